@@ -29,13 +29,14 @@ interface Emoji {
   readonly tags?: readonly string[];
   readonly group?: number;
   readonly order?: number;
+  readonly skins?: readonly Emoji[];
 }
 type Shortcodes = Readonly<Record<string, string | readonly string[]>>;
 
 /**
  * Provides `virtual:emoji`, the subset of emojibase that the web app needs. Each tab-separated line
- * has one emoji, its shortcodes, and its English and Japanese keywords. The last keyword is the
- * Japanese reading.
+ * has one emoji, its shortcodes, its English and Japanese keywords, its group, and its form with the
+ * lightest skin tone. The last keyword is the Japanese reading.
  */
 export function emoji(): Plugin {
   return {
@@ -55,7 +56,7 @@ function lines(): string {
   return data<Emoji[]>("ja/compact")
     .filter(({ group }) => group !== undefined && group !== COMPONENTS)
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
-    .map(({ hexcode, unicode, label, tags = [] }) => {
+    .map(({ hexcode, unicode, label, group, skins, tags = [] }) => {
       const other = english.get(hexcode);
       const more = EXTRA_KEYWORDS[unicode.replace("\ufe0f", "")]?.split(",") ?? [];
       const own = [label, ...tags, ...more];
@@ -66,6 +67,8 @@ function lines(): string {
         unicode,
         [...new Set(names.flatMap((codes) => codes[hexcode] ?? []))].join(" "),
         [...new Set(words.filter((word) => word !== "" && word !== sound)), sound].join(","),
+        group,
+        skins?.find((skin) => !/1F3F[C-F]/.test(skin.hexcode))?.unicode,
       ].join("\t");
     })
     .join("\n");

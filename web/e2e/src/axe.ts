@@ -13,7 +13,12 @@ const SKIP_MILD_RULES = `axe.configure({
 })`;
 
 /** A theme changes only colors, so the dark one needs only the rules that read colors. */
-const RULES = { dark: { runOnly: ["color-contrast", "link-in-text-block"] }, light: {} };
+const RULES = {
+  dark: { runOnly: ["color-contrast", "link-in-text-block"] },
+  light: {
+    rules: { "target-size": { enabled: true }, "label-content-name-mismatch": { enabled: true } },
+  },
+};
 
 /** Returns the serious and critical axe violations, in both the light and the dark theme. */
 export async function violations(page: Page, screen: string): Promise<string[]> {

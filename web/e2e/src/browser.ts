@@ -270,5 +270,10 @@ export async function numberedMessages(visitor: Visitor): Promise<readonly strin
 export async function chooseForMessage(page: Page, text: string, item: string): Promise<void> {
   await messageToolsReady(page);
   await message(page, text).hover();
-  await chooseFromMenu(page, "More", item);
+  await openMenu(page, () => button(page.getByRole("toolbar"), "More").click());
+  const target = page.getByRole("menuitem", { name: item });
+  if ((await target.count()) === 0) {
+    await page.getByRole("menuitem", { name: "More actions" }).click();
+  }
+  await target.click();
 }

@@ -11,6 +11,7 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { violations } from "../src/axe.js";
 import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
@@ -244,19 +245,26 @@ test("shows offline changes immediately, and to others once they are sent", asyn
 });
 
 test("opens message actions with a long press on a phone", async () => {
-  const roomId = await openConversation([ken, "A long press"]);
+  const roomId = await openConversation([ken, "A long press"], [ann, "Noted"], [ann, "Done"]);
+await ken.api.markRead(roomId, 2);
   const page = await open(ann, roomId, {
     viewport: { width: 390, height: 780 },
     hasTouch: true,
     isMobile: true,
   });
-  const touch = await page.context().newCDPSession(page);
+  await page.getByRole("button", { name: "Ken has read up to here" }).waitFor();
+expect(await violations(page, "read receipt")).toEqual([]);
+const touch = await page.context().newCDPSession(page);
   const box = await message(page, "A long press").locator("[data-prose]").boundingBox();
   const point = { x: (box?.x ?? 0) + 20, y: (box?.y ?? 0) + 10 };
   await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [point] });
   const sheet = page.getByRole("dialog", { name: "Message actions" });
   await sheet.waitFor();
   await touch.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await sheet.getByText("A long press").waitFor();
+  await sheet.getByRole("button", { name: "More actions" }).click();
+  await sheet.getByRole("button", { name: "Report message" }).waitFor();
+  await sheet.getByRole("button", { name: "More actions" }).click();
   await sheet.getByRole("button", { name: "🙏" }).click();
   await message(page, "A long press").getByRole("button", { name: "🙏: you" }).waitFor();
 });

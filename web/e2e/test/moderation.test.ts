@@ -46,6 +46,7 @@ test("a block collapses messages and closes the direct room on all devices", asy
   await message(page, "Buy my coins").waitFor();
   await composer(page).press("Shift+Tab");
   await openMenu(page, () => button(page, "More").press("Enter"));
+  await page.getByRole("menuitem", { name: "More actions" }).press("ArrowRight");
   await page.keyboard.type("b\n");
   await button(page, "Block").waitFor();
   await checkScreen(page, "block-dialog");
@@ -92,6 +93,7 @@ test("a report from a phone reaches an administrator, who deletes the message", 
     pointerType: "touch",
     isPrimary: true,
   });
+  await button(phone, "More actions").tap();
   await button(phone, "Report message").tap();
   await phone.getByLabel("Reason").fill("Phishing");
   await checkScreen(phone, "report-dialog");

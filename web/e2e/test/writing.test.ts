@@ -25,6 +25,26 @@ async function conversation() {
   return { ann, stored, page: await open(ann, `/r/${roomId}`) };
 }
 
+test("continues and ends a list, and undo turns a rich paste into text", async () => {
+  const { page } = await conversation();
+  const box = composer(page);
+  await box.fill("- rake");
+  await box.press("Shift+Enter");
+  await page.keyboard.type("hoe");
+  await box.press("Shift+Enter");
+  await box.press("Shift+Enter");
+  await box.evaluate((field) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", "Dig now");
+    clipboardData.setData("text/html", '<style>p{}</style><span style="font-weight:700">Dig</span> now');
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  });
+  await button(page, "Paste as text instead").waitFor();
+  expect(await box.inputValue()).toBe("- rake\n- hoe\n**Dig** now");
+  await box.press("ControlOrMeta+z");
+  expect(await box.inputValue()).toBe("- rake\n- hoe\nDig now");
+});
+
 test("formats Japanese text during an IME composition, and undo reverts a shortcut", async () => {
   const { page } = await conversation();
   const box = composer(page);

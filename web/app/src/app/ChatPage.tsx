@@ -3,6 +3,7 @@ import { loadOnFirstInput } from "../browser/firstInput";
 import { CoveredContext, useWidth } from "../browser/page";
 import { handleInternalLink, navigate, type Route } from "../browser/router";
 import { useChatState } from "../chat/context";
+import { MediaPlayers } from "../features/attachments/players";
 import { Calls } from "../features/calls/Calls";
 import { ChannelLabel } from "../features/channels/ChannelLabel";
 import { LazyUnsentBanner, loadRecovery } from "../features/composer/editor/Recoverable";
@@ -159,6 +160,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
         )}
       </Suspense>
       <RoomMenuLayer />
+      <MediaPlayers />
       <ModerationDialogs />
       <Toasts />
     </div>

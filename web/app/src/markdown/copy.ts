@@ -31,7 +31,8 @@ export function installCopyHandler(): void {
     // Leave interface text, and text replaced by browser translation, to the browser.
     if (texts.some((text) => text !== "") && !texts.includes(null)) {
       event.clipboardData.setData("text/plain", texts.filter((text) => text !== "").join("\n"));
-      event.clipboardData.setData("text/html", htmlOf(range));
+      // The attribute makes the composer paste the text as typed, instead of converting the HTML.
+      event.clipboardData.setData("text/html", `<div data-as-typed>${htmlOf(range)}</div>`);
       event.preventDefault();
     }
   });

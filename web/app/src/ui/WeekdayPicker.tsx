@@ -25,7 +25,7 @@ export function WeekdayPicker({
         <button
           key={day}
           type="button"
-          aria-label={named(day, "long")}
+          title={named(day, "long")}
           aria-pressed={days.includes(day)}
           onClick={() =>
             onChange(

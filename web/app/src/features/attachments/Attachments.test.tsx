@@ -1,6 +1,6 @@
 import { type Attachment, NetworkError } from "@kodama/client";
 import { act, fireEvent, render, screen } from "@testing-library/react";
-import type { ReactNode } from "react";
+import { type ReactNode, useState } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
@@ -9,6 +9,7 @@ import { createChatStore } from "../../chat/store/store";
 import { useLanguage } from "../../i18n/i18n";
 import { TextWithEmoji } from "../emoji/EmojiGlyph";
 import Attachments from "./Attachments";
+import { MediaPlayers } from "./players";
 
 const HOUR = 3_600_000;
 const TEXT: Attachment = { fileId: "1", name: "a.txt", contentType: "text/plain", size: 9 };
@@ -32,7 +33,10 @@ function show(content: ReactNode, isUp = true) {
   const notify = vi.fn();
   const client = { api: { baseUrl: "", files: { links }, emoji: { list } } };
   render(
-    <ChatProvider value={{ client, store, notify } as unknown as Chat}>{content}</ChatProvider>,
+    <ChatProvider value={{ client, store, notify } as unknown as Chat}>
+      <MediaPlayers />
+      <div>{content}</div>
+    </ChatProvider>,
   );
   const downloads: (string | null)[] = [];
   vi.spyOn(HTMLAnchorElement.prototype, "click").mockImplementation(function (this: Element) {
@@ -55,7 +59,7 @@ afterEach(() => {
 test("retries a failed link request with backoff and shows the card until it succeeds", async () => {
   const { server, links } = show(<Attachments files={[IMAGE]} />, false);
   await advance(60_000);
-  expect(screen.getByLabelText("Download a.png")).toHaveTextContent("a.png9 bytes");
+  expect(screen.getByRole("button", { name: /^Download a.png/ })).toHaveTextContent("a.png9 bytes");
   expect(links.mock.calls.length).toBeLessThan(10);
 
   server.isUp = true;
@@ -158,12 +162,50 @@ test("continues paused audio at its position with the renewed URL", async () => 
   expect(play).toHaveBeenCalledOnce();
 });
 
+function Row() {
+  const [isShown, setShown] = useState(true);
+  return (
+    <>
+      <button type="button" onClick={() => setShown(!isShown)}>
+        Scroll
+      </button>
+      {isShown && <Attachments files={[AUDIO]} />}
+    </>
+  );
+}
+
+test.each(["stopped", "ended", "deleted"])(
+  "a player outlives its row until it is %s",
+  async (end) => {
+    const { server } = show(<Row />);
+    await advance();
+    const audio = screen.getByLabelText<HTMLAudioElement>("a.ogg");
+    vi.spyOn(audio, "paused", "get").mockReturnValue(false);
+    const scroll = () => fireEvent.click(screen.getByText("Scroll"));
+    scroll();
+    expect(screen.getByLabelText("Now playing")).toContainElement(audio);
+    scroll();
+    expect(screen.getByRole("listitem")).toContainElement(audio);
+    expect(screen.queryByLabelText("Now playing")).toBeNull();
+
+    server.hasFiles = end !== "deleted";
+    scroll();
+    await advance();
+    if (end === "stopped") {
+      fireEvent.click(screen.getByLabelText("Stop playback"));
+    } else if (end === "ended") {
+      fireEvent.ended(audio);
+    }
+    expect(audio).not.toBeInTheDocument();
+  },
+);
+
 test("shows a card for tiny and very tall images", async () => {
   const tiny = { ...IMAGE, width: 1, height: 1 };
   const tall = { ...IMAGE, fileId: "2", width: 400, height: 20_000 };
   show(<Attachments files={[tiny, tall]} />);
   await advance();
-  expect(screen.getAllByRole("link", { name: "Download a.png" })).toHaveLength(2);
+  expect(screen.getAllByRole("link", { name: /^Download a.png/ })).toHaveLength(2);
 });
 
 test("retries the list of custom emoji and their images", async () => {

@@ -16,7 +16,7 @@ import {
   pageSize,
 } from "./imageSize";
 import { largestImageUrl, thumbnailSources } from "./imageSources";
-import { MediaPlayer } from "./MediaPlayer";
+import { PlayerSlot } from "./PlayerSlot";
 import { useFileSource } from "./useFileSource";
 
 const ImageViewer = lazyComponent(() => import("./ImageViewer"));
@@ -54,7 +54,7 @@ export default function Attachments({ files }: { readonly files: readonly Attach
           ) : (
             <li key={file.fileId} className="max-w-full">
               {/^(video|audio)\//.test(file.contentType) ? (
-                <MediaPlayer file={file} />
+                <PlayerSlot file={file} />
               ) : isDocument(file) ? (
                 <PdfThumbnail file={file} />
               ) : (

@@ -11,10 +11,13 @@ import { isFresh, useFileLink } from "./fileLinks";
 export function FileAnchor({
   file: { fileId, name },
   opens = false,
+  hasText = false,
   ...rest
 }: {
   readonly file: Attachment;
   readonly opens?: boolean;
+  /** Whether the content is the accessible name, which must include all visible text. */
+  readonly hasText?: boolean;
   readonly className?: string;
   readonly style?: CSSProperties;
   readonly children: ReactNode;
@@ -52,7 +55,7 @@ export function FileAnchor({
   }
   const props = {
     ...rest,
-    "aria-label": t(opens ? "file.open" : "file.save", { name }),
+    "aria-label": hasText ? undefined : t(opens ? "file.open" : "file.save", { name }),
     "aria-busy": isBusy || undefined,
     onClick: follow,
     onAuxClick: follow,

@@ -29,6 +29,7 @@ export function FileCard({
   const Icon = isDeleted ? FileX : FileText;
   return (
     <FileAnchor
+      hasText
       file={file}
       className={cx(
         "flex min-h-12 items-center gap-2.5 px-3 py-1.5 text-start text-ink",
@@ -38,15 +39,24 @@ export function FileCard({
         !isDeleted && "hover:bg-hover",
       )}
     >
+      {!isDeleted && (
+        <Download
+          size={16}
+          role="img"
+          aria-label={t("file.save", { name: file.name })}
+          className="order-last shrink-0 text-ink-faint"
+        />
+      )}
       <Icon size={20} aria-hidden="true" className="shrink-0 text-ink-soft" />
       <span className="flex min-w-0 flex-1 flex-col leading-snug">
-        <FileName name={file.name} className="text-sm font-semibold" />
+        <span aria-hidden={!isDeleted}>
+          <FileName name={file.name} className="text-sm font-semibold" />
+        </span>
         <span className="flex flex-wrap gap-x-2 text-xs text-ink-soft">
           <span>{size(file.size)}</span>
           {note && <span>{note}</span>}
         </span>
       </span>
-      {!isDeleted && <Download size={16} aria-hidden="true" className="shrink-0 text-ink-faint" />}
     </FileAnchor>
   );
 }

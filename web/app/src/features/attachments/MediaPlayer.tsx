@@ -6,8 +6,19 @@ import { displaySize, MAX_WIDTH } from "./imageSize";
 import { useFileSource } from "./useFileSource";
 
 const DEFAULT_SIZE = { width: MAX_WIDTH, height: 203 };
+const AUDIO_HEIGHT = 56;
+/** The card and the borders. */
+const FOOTER_HEIGHT = 50;
 
 type MediaEvent = SyntheticEvent<HTMLMediaElement>;
+
+function videoSize(file: Attachment) {
+  return file.contentType.startsWith("video/") ? (displaySize(file) ?? DEFAULT_SIZE) : undefined;
+}
+
+export function playerHeight(file: Attachment): number {
+  return (videoSize(file)?.height ?? AUDIO_HEIGHT) + FOOTER_HEIGHT;
+}
 
 /** A video or audio player above the file's card. It keeps its position when the URL changes. */
 export function MediaPlayer({ file }: { readonly file: Attachment }) {
@@ -81,9 +92,7 @@ export function MediaPlayer({ file }: { readonly file: Attachment }) {
       }
     },
   };
-  const size = file.contentType.startsWith("video/")
-    ? (displaySize(file) ?? DEFAULT_SIZE)
-    : undefined;
+  const size = videoSize(file);
   return (
     <div
       className="max-w-full overflow-hidden rounded-lg border border-line bg-raise"

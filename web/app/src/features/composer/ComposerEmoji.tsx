@@ -20,7 +20,7 @@ export function ComposerEmoji({ onChoose }: { readonly onChoose: (text: string) 
       }
       label={t("composer.emoji")}
       side="above"
-      className="w-84 rounded-2xl p-2.5"
+      className="flex h-112 max-h-(--available-height) w-84 flex-col rounded-2xl p-2.5"
     >
       {(close) => (
         <Suspense fallback={<Loading />}>

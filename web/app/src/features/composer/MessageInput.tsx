@@ -19,11 +19,13 @@ import { lazyComponent } from "../../ui/lazy";
 import { sanitizeText } from "../drafts/sanitize";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { ComposerEmoji } from "./ComposerEmoji";
+import type { Paste } from "./clipboard/RichPaste";
 import type { Draft } from "./content";
 import { isNonImePress, shouldSend, useEnterSends } from "./enterKey";
+import { useListContinuation } from "./format/continueList";
 import { handleFormatKey, toggleToolbar, useToolbar } from "./format/controls";
 import { insertText } from "./insertText";
-import { type PastedBlock, pastedBlockOf } from "./paste";
+import { isFilePaste, type PastedBlock, pastedBlockOf } from "./paste";
 import { tokenAt } from "./token";
 import { useAutoGrow } from "./useAutoGrow";
 import { useShortcodeReplacement } from "./useShortcodeReplacement";
@@ -31,6 +33,7 @@ import type { Suggestions } from "./useSuggestions";
 
 const ComposerSuggestions = lazyComponent(() => import("./ComposerSuggestions"));
 const FormatToolbar = lazyComponent(() => import("./format/FormatToolbar"));
+const RichPaste = lazyComponent(() => import("./clipboard/RichPaste"));
 const PastedBlocks = lazyComponent(() => import("./PastedBlocks"));
 
 interface MessageInputProps
@@ -76,11 +79,13 @@ export function MessageInput({
   const listId = useId();
   const suggestions = useRef<Suggestions>(null);
   const [activeId, setActiveId] = useState<string>();
+  const [paste, setPaste] = useState<Paste>();
   const hasToolbar = useToolbar();
   useParser(); // Finding the token needs the parser for text with code or URLs.
   const token = tokenAt(text, caret);
   useShortcodeReplacement(area, text);
   useAutoGrow(area, text);
+  useListContinuation(area);
 
   const handleKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
     if (!isNonImePress(event.nativeEvent, compositionEndedAt.current)) {
@@ -104,19 +109,29 @@ export function MessageInput({
   };
 
   const onPaste = (event: ClipboardEvent) => {
+    if (rest.readOnly) {
+      return;
+    }
     const { clipboardData } = event;
-    const pasted = clipboardData.getData("text/plain");
+    const pasted = clipboardData.getData("text/plain").replace(/\r\n?/g, "\n");
     const plain = sanitizeText(pasted);
-    const block = pastedBlockOf(plain, clipboardData.getData("text/html"));
+    const html = clipboardData.getData("text/html");
+    const files = [...clipboardData.files];
+    if (isFilePaste(plain, html, files)) {
+      event.preventDefault();
+      onPasteFiles(files);
+      return;
+    }
+    const block = pastedBlockOf(plain, html);
+    const at = block ? undefined : area.current?.selectionStart;
     if (block) {
       onChange({ text, blocks: [...blocks, block] });
-    } else if (plain === "" && clipboardData.files.length > 0) {
-      onPasteFiles([...clipboardData.files]);
-    } else if (plain !== pasted) {
+    } else if (html || plain !== pasted) {
       insertHere(plain);
     } else {
       return;
     }
+    setPaste(html ? { plain, html, at } : undefined);
     event.preventDefault();
   };
 
@@ -150,12 +165,17 @@ export function MessageInput({
       </Suspense>
       {aboveSlot}
       <Suspense>
+        {paste && (
+          <RichPaste paste={paste} area={area} draft={{ text, blocks }} onChange={onChange} />
+        )}
+      </Suspense>
+      <Suspense>
         {blocks.length > 0 && (
           <PastedBlocks
             blocks={blocks}
             onRemove={removeBlock}
             onMoveToInput={(block) => {
-              insertHere(block.text);
+              insertHere(block.plain ?? block.text);
               removeBlock(block);
             }}
           />

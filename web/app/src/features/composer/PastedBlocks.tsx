@@ -43,7 +43,7 @@ export default function PastedBlocks({
               <button
                 type="button"
                 onClick={() => onMoveToInput(block)}
-                className="text-ink-soft underline decoration-dotted underline-offset-3 hover:text-ink"
+                className="min-h-6 text-ink-soft underline decoration-dotted underline-offset-3 hover:text-ink"
               >
                 {t("composer.asText")}
               </button>

@@ -10,7 +10,8 @@ export function insertText(
 ): void {
   area.focus();
   area.setSelectionRange(from, to);
-  if (!document.execCommand?.("insertText", false, text)) {
+  // Inserting nothing in place of the last line moves the caret to the line above in Chrome.
+  if (!document.execCommand?.(text === "" && from < to ? "delete" : "insertText", false, text)) {
     area.setRangeText(text, from, to, "end");
     area.dispatchEvent(new Event("input", { bubbles: true }));
   }

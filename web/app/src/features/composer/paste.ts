@@ -2,10 +2,27 @@ import { isLong } from "../../markdown/excerpt";
 
 /** Pasted content that is kept outside the input: spreadsheet cells or a long text. */
 export interface PastedBlock {
-  /** The original clipboard text. */
+  /** The clipboard text, or the Markdown of rich text. */
   readonly text: string;
+  /** The clipboard text of rich text. */
+  readonly plain?: string;
   /** Null for plain text. */
   readonly rows: readonly (readonly string[])[] | null;
+}
+
+/**
+ * Whether the files of a paste are its content: the text has only their URLs, paths or names. Office
+ * programs also put an image of copied text on the clipboard.
+ */
+export function isFilePaste(text: string, html: string, files: readonly File[]): boolean {
+  const isLocation = (line: string) =>
+    /^(file:.*|(https?|blob|data):\S+)?$/i.test(line) ||
+    files.some(({ name }) => line.endsWith(name));
+  return (
+    files.length > 0 &&
+    (text === "" || html === "" || /<img\b/i.test(html)) &&
+    text.split(/[\r\n]/).every((line) => isLocation(line.trim()))
+  );
 }
 
 /** Returns a tile for a pasted table or long text, or null if the content belongs in the input. */
@@ -67,7 +84,7 @@ function cellsOf(text: string): readonly (readonly string[])[] {
   return rows;
 }
 
-function tableOf(rows: readonly (readonly string[])[]): string {
+export function tableOf(rows: readonly (readonly string[])[]): string {
   const width = Math.max(...rows.map((row) => row.length));
   const columns = Array.from({ length: width }, (_, index) => index);
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;

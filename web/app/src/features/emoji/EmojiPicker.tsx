@@ -1,19 +1,26 @@
-import { useEffect, useMemo, useState } from "react";
-import { readStorage, writeStorage } from "../../browser/storage";
+import { Search } from "lucide-react";
+import { type KeyboardEvent, useMemo, useRef, useState } from "react";
 import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
+import { useLoad } from "../../requests/useLoad";
+import { isComposing } from "../../ui/composing";
 import { hasKeyboard } from "../../ui/focus";
-import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
 import { asEmoji, useCustomEmoji } from "./customEmoji";
-import { EmojiGlyph } from "./EmojiGlyph";
+import { EmojiGrid, focusGrid } from "./EmojiGrid";
 import { type Emoji, findEmoji, loadEmoji } from "./emoji";
+import {
+  readRecent,
+  readSkinTone,
+  SKIN_TONES,
+  saveRecent,
+  saveSkinTone,
+  withSkinTone,
+} from "./pickerStorage";
+import { sectionsOf } from "./sections";
 
 const QUICK_REPLIES = ["got", "thanks", "work", "please"] as const;
-const COMMON = ["👍️", "🙏", "😊", "👏", "🎉", "👀", "😂", "🍵"];
-const KEY = "kodama.emoji";
-const ROW_LENGTH = 8;
-const MAX_SHOWN = 5 * ROW_LENGTH;
 
-/** A picker with quick replies, emoji and an emoji search. */
+/** A picker with a search, all emoji by category, a skin tone and quick replies. */
 export default function EmojiPicker({
   onChoose,
   hidesQuickReplies = false,
@@ -26,124 +33,112 @@ export default function EmojiPicker({
   readonly plain?: boolean;
 }) {
   const t = useT();
-  const choices = useListNavigation<HTMLDivElement>();
-  const [all, setAll] = useState<readonly Emoji[] | null>(null);
-  const [requested, setRequested] = useState("");
-  useEffect(() => {
-    loadEmoji().then(setAll, () => setAll([]));
-  }, []);
+  const picker = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState("");
+  const [tone, setTone] = useState(readSkinTone);
+  const [recent] = useState(readRecent);
+  const standard = useLoad(() => loadEmoji(), [], { refresh: false });
   const { byName } = useCustomEmoji(!plain);
-  const own = useMemo(() => (plain ? [] : [...byName.values()].map(asEmoji)), [plain, byName]);
-  const chooseEmoji = (emoji: string) => {
-    saveRecentEmoji(emoji);
-    onChoose(emoji);
+  const custom = useMemo(() => (plain ? [] : [...byName.values()].map(asEmoji)), [plain, byName]);
+  const query = text.trim().replace(/^:|:$/g, "");
+  const sections = useMemo(() => {
+    const all = [...custom, ...(standard.value ?? [])];
+    return query === ""
+      ? sectionsOf(all, recent, t)
+      : [{ title: t("composer.emoji.results"), Icon: Search, emoji: search(all, query, recent) }];
+  }, [custom, standard.value, query, recent, t]);
+  const first = sections[0]?.emoji[0];
+
+  const choose = (emoji: Emoji | undefined) => {
+    if (emoji) {
+      saveRecent(emoji);
+      onChoose(withSkinTone(emoji, tone));
+    }
   };
-  const found =
-    requested.trim() === "" || all === null
-      ? null
-      : findEmoji([...own, ...all], requested, 8 * ROW_LENGTH);
+  const onKeyDown = async (event: KeyboardEvent) => {
+    if (isComposing(event.nativeEvent) || !["ArrowDown", "Enter"].includes(event.key)) {
+      return;
+    }
+    event.preventDefault();
+    if (event.key === "ArrowDown") {
+      focusGrid(picker.current);
+    } else if (query !== "") {
+      // A fast typist presses Enter before the emoji have loaded.
+      const loaded = standard.value ?? (await loadEmoji().catch(() => []));
+      if (field.current?.value === text) {
+        choose(search([...custom, ...loaded], query, recent)[0]);
+      }
+    }
+  };
   return (
-    <div ref={choices} aria-busy={all === null}>
-      <input
-        type="search"
-        // biome-ignore lint/a11y/noAutofocus: the panel was opened to look for something
-        autoFocus={hasKeyboard()}
-        value={requested}
-        onChange={(event) => setRequested(event.target.value)}
-        aria-label={t("composer.emoji.search")}
-        placeholder={t("composer.emoji.hint")}
-        className="mb-1 h-10 w-full rounded-lg border border-edge bg-transparent px-3 text-base outline-none focus:border-ink md:text-sm"
-      />
-      <div className="quiet-scroll max-h-[min(22rem,45dvh)] overflow-y-auto">
-        {found !== null ? (
-          found.length > 0 ? (
-            <EmojiGrid emojis={found.map(({ glyph }) => glyph)} all={all} onChoose={chooseEmoji} />
-          ) : (
-            <p className="p-3 text-sm text-ink-soft">{t("composer.emoji.none")}</p>
-          )
-        ) : (
-          <>
-            {!hidesQuickReplies && <Heading text={t("composer.words")} />}
-            <div hidden={hidesQuickReplies} className="flex flex-wrap gap-1.5 px-1">
-              {QUICK_REPLIES.map((word) => (
-                <button
-                  key={word}
-                  type="button"
-                  {...LIST_ITEM}
-                  onClick={() => onChoose(t(`composer.words.${word}`))}
-                  className="min-h-8 rounded-full border border-edge px-3 text-fine hover:bg-press"
-                >
-                  {t(`composer.words.${word}`)}
-                </button>
-              ))}
-            </div>
-            <Heading text={t("composer.emoji.common")} />
-            <EmojiGrid emojis={recentEmoji(own)} all={all} onChoose={chooseEmoji} />
-            {own.length > 0 && (
-              <>
-                <Heading text={t("composer.emoji.own")} />
-                <EmojiGrid
-                  emojis={own.map(({ glyph }) => glyph)}
-                  all={all}
-                  onChoose={chooseEmoji}
-                />
-              </>
-            )}
-            <Heading text={t("composer.emoji.faces")} />
-            <EmojiGrid
-              emojis={(all ?? []).slice(0, MAX_SHOWN).map(({ glyph }) => glyph)}
-              all={all}
-              onChoose={chooseEmoji}
-            />
-          </>
-        )}
-      </div>
-    </div>
-  );
-}
-
-function EmojiGrid({
-  emojis,
-  all,
-  onChoose,
-}: {
-  readonly emojis: readonly string[];
-  readonly all: readonly Emoji[] | null;
-  readonly onChoose: (emoji: string) => void;
-}) {
-  return (
-    <div translate="no" className="grid grid-cols-8">
-      {emojis.map((sign) => (
-        <button
-          key={sign}
-          type="button"
-          {...LIST_ITEM}
-          aria-label={all?.find((emoji) => emoji.glyph === sign)?.name ?? sign}
-          onClick={() => onChoose(sign)}
-          className="flex aspect-square items-center justify-center rounded-lg text-xl hover:bg-press focus-visible:bg-press"
+    <div ref={picker} aria-busy={standard.loading} className="flex min-h-0 grow flex-col">
+      <div className="mb-1 flex gap-1.5">
+        <input
+          ref={field}
+          type="search"
+          // biome-ignore lint/a11y/noAutofocus: the panel was opened to look for something
+          autoFocus={hasKeyboard()}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          onKeyDown={onKeyDown}
+          aria-label={t("composer.emoji.search")}
+          placeholder={t("composer.emoji.hint")}
+          className="h-10 min-w-0 flex-1 rounded-lg border border-edge bg-transparent px-3 text-base outline-none focus:border-ink md:text-sm"
+        />
+        <select
+          aria-label={t("composer.emoji.tone")}
+          title={t("composer.emoji.tone")}
+          value={tone}
+          onChange={({ target }) => {
+            setTone(target.value);
+            saveSkinTone(target.value);
+          }}
+          className="h-10 rounded-lg border border-edge bg-raise px-1.5 text-lg"
         >
-          <EmojiGlyph glyph={sign} />
-        </button>
-      ))}
+          {SKIN_TONES.map((modifier) => (
+            <option key={modifier} value={modifier}>{`✋${modifier}`}</option>
+          ))}
+        </select>
+      </div>
+      <LoadStatus of={standard} />
+      {first && !standard.loading && (
+        <EmojiGrid
+          key={query}
+          sections={sections}
+          tone={tone}
+          onChoose={choose}
+          onExit={() => field.current?.focus()}
+        />
+      )}
+      {!first && standard.value !== undefined && (
+        <p role="status" className="p-3 text-sm text-ink-soft">
+          {t("composer.emoji.none")}
+        </p>
+      )}
+      {!hidesQuickReplies && query === "" && (
+        <fieldset
+          aria-label={t("composer.words")}
+          className="mt-auto flex shrink-0 flex-wrap gap-1 border-t border-line pt-2"
+        >
+          {QUICK_REPLIES.map((word) => (
+            <button
+              key={word}
+              type="button"
+              onClick={() => onChoose(t(`composer.words.${word}`))}
+              className="min-h-8 rounded-full border border-edge px-2 text-xs hover:bg-press"
+            >
+              {t(`composer.words.${word}`)}
+            </button>
+          ))}
+        </fieldset>
+      )}
     </div>
   );
 }
 
-function Heading({ text }: { readonly text: string }) {
-  return <h3 className="px-1 pt-3 pb-1.5 text-xs font-semibold text-ink-soft">{text}</h3>;
-}
-
-/** Returns the emoji recently used in this browser, padded with popular ones. */
-function recentEmoji(own: readonly Emoji[] = []): readonly string[] {
-  const isThere = (emoji: string) =>
-    !emoji.startsWith(":") || own.some((item) => item.glyph === emoji);
-  return [...new Set([...chosen().filter(isThere), ...COMMON])].slice(0, ROW_LENGTH);
-}
-
-function chosen(): readonly string[] {
-  return (readStorage(KEY) ?? "").split(" ").filter(Boolean);
-}
-
-function saveRecentEmoji(emoji: string): void {
-  writeStorage(KEY, [...new Set([emoji, ...chosen(), ...COMMON])].slice(0, ROW_LENGTH).join(" "));
+/** Among equally good matches, the recently used emoji come first. */
+function search(all: readonly Emoji[], query: string, recent: readonly string[]): readonly Emoji[] {
+  const used = all.filter(({ glyph }) => recent.includes(glyph));
+  return findEmoji([...new Set([...used, ...all])], query, all.length);
 }

@@ -10,6 +10,10 @@ export interface Emoji {
   readonly japanese: string;
   /** Normalized English and Japanese keywords. The last is the reading in canonical romaji. */
   readonly words: readonly string[];
+  /** The number of its Unicode group. A custom emoji has none. */
+  readonly group?: number;
+  /** The glyph with the lightest skin tone, or "" if it has no tones. */
+  readonly lightSkin?: string;
 }
 
 let loading: Promise<readonly Emoji[]> | undefined;
@@ -27,13 +31,15 @@ export function loadEmoji(): Promise<readonly Emoji[]> {
 }
 
 function parse(line: string): Emoji {
-  const [emoji = "", names = "", words = ""] = line.split("\t");
+  const [emoji = "", names = "", words = "", group, lightSkin = ""] = line.split("\t");
   const all = names.split(" ");
   const [japanese = ""] = words.split(",", 1);
   return {
     glyph: emoji,
     name: all[0] ?? "",
     names: all,
+    group: Number(group),
+    lightSkin,
     japanese,
     words: words.split(",").map(fold),
   };
@@ -41,7 +47,7 @@ function parse(line: string): Emoji {
 
 /**
  * Searches emoji by name, keyword or prefix, in English, Japanese or romaji. Best matches come
- * first.
+ * first, and equal ones keep their order.
  */
 export function findEmoji(all: readonly Emoji[], requested: string, max: number): readonly Emoji[] {
   const text = fold(requested).replaceAll(" ", "_");
@@ -53,7 +59,7 @@ export function findEmoji(all: readonly Emoji[], requested: string, max: number)
 }
 
 function ranked(all: readonly Emoji[], text: string, sound: string): readonly Emoji[] {
-  const ranks: Emoji[][] = [[], [], [], [], [], []];
+  const ranks: Emoji[][] = [[], [], [], [], [], [], []];
   for (const emoji of all) {
     const rank = rankOf(emoji, text, sound);
     if (rank >= 0) {
@@ -66,13 +72,15 @@ function ranked(all: readonly Emoji[], text: string, sound: string): readonly Em
 /** Returns the match rank, where lower is better, or -1 for no match. */
 function rankOf({ names, words }: Emoji, text: string, sound: string): number {
   const phrase = text.replaceAll("_", " ");
+  const startsName = names.some((name) => name.startsWith(text));
   const begins = (word: string) =>
     word.startsWith(phrase) || (sound !== "" && ` ${word}`.includes(` ${sound}`));
   return [
     names.includes(text) || words[0] === phrase,
     sound !== "" && words.at(-1) === sound,
+    startsName && words.some((word) => `${word} `.startsWith(`${phrase} `)),
     words.includes(phrase),
-    names.some((name) => name.startsWith(text)),
+    startsName,
     words.some(begins),
     text.length > 1 &&
       (names.some((name) => name.includes(text)) || words.some((word) => word.includes(phrase))),

@@ -1,7 +1,9 @@
 import type { Room } from "@kodama/client";
-import { useChatState } from "../../chat/context";
+import { useChat, useChatState } from "../../chat/context";
 import { useRoomName } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
+import { useLoad } from "../../requests/useLoad";
 import { mayInviteTo } from "./invitations";
 
 /** Selects the rooms that invited users will join, among those that the user may invite to. */
@@ -14,8 +16,14 @@ export function RoomPicker({
 }) {
   const t = useT();
   const all = useChatState((state) => state.rooms);
+  const chat = useChat();
+  const cursor = useChatState((state) => state.roomsCursor);
+  // Each page changes the cursor, until all rooms are loaded.
+  const rest = useLoad(async () => cursor && chat.rooms.loadMore(), [chat, cursor], {
+    enabled: cursor !== undefined,
+  });
   const rooms = [...all.values()].filter(mayInviteTo);
-  if (rooms.length === 0) {
+  if (rooms.length === 0 && cursor === undefined) {
     return null;
   }
   return (
@@ -42,6 +50,7 @@ export function RoomPicker({
           </li>
         ))}
       </ul>
+      <LoadStatus of={rest} />
     </fieldset>
   );
 }

@@ -1,16 +1,20 @@
 import type { Message, Room } from "@kodama/client";
-import { SmilePlus } from "lucide-react";
+import { ChevronLeft, ChevronRight, Ellipsis, SmilePlus } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { type ActionGroups, groupActions, SHEET } from "./actionGroups";
+import { Excerpt } from "./Excerpt";
 import { isTextReaction, useFrequentReactions } from "./frequentReactions";
 import { type EmojiSlot, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
+
+const ROW = "flex min-h-11 w-full items-center gap-4 rounded-lg px-2 text-left";
 
 /** The message actions sheet that a long press opens on phones. */
 export default function MessageSheet({
@@ -29,6 +33,8 @@ export default function MessageSheet({
   const t = useT();
   const chat = useChat();
   const [isChoosing, setChoosing] = useState(false);
+  const [showsMore, setShowsMore] = useState(false);
+  const { common, more, last } = groupActions(messageActions(chat, message, room, rootSeq), SHEET);
   const frequent = useFrequentReactions((state) => state.signs);
   const choose = (reaction: string) => {
     onClose();
@@ -36,12 +42,15 @@ export default function MessageSheet({
   };
   return (
     <Dialog open onClose={onClose} title={t("message.actions")}>
+      <p className="mx-5 mb-1 flex border-l-3 border-line-strong pl-2.5 text-sm">
+        <Excerpt message={message} />
+      </p>
       <DialogBody>
         {isChoosing ? (
           emojiSlot(choose)
         ) : (
           <>
-            {isWritable(chat, room) && (
+            {!showsMore && isWritable(chat, room) && (
               <div className="flex items-center justify-between gap-1 pb-2">
                 {frequent.map((emoji) => (
                   <button
@@ -66,31 +75,56 @@ export default function MessageSheet({
                 </button>
               </div>
             )}
-            <ul className="border-t border-line py-2">
-              {messageActions(chat, message, room, rootSeq).map(
-                ({ name, label, icon, danger, run }) => (
-                  <li key={name}>
-                    <button
-                      type="button"
-                      onClick={() => {
-                        onClose();
-                        run();
-                      }}
-                      className={cx(
-                        "flex min-h-12 w-full items-center gap-4 rounded-lg px-2 text-left",
-                        danger && "text-danger",
-                      )}
-                    >
-                      {icon}
-                      <span>{t(label)}</span>
-                    </button>
-                  </li>
-                ),
-              )}
-            </ul>
+            {!showsMore && <Groups groups={common} onClose={onClose} />}
+            <div className="border-t border-line py-1">
+              <button
+                type="button"
+                aria-expanded={showsMore}
+                onClick={() => setShowsMore(!showsMore)}
+                className={cx(ROW, showsMore && "font-semibold")}
+              >
+                {showsMore ? (
+                  <ChevronLeft size={17} aria-hidden="true" />
+                ) : (
+                  <Ellipsis size={17} aria-hidden="true" />
+                )}
+                <span className="flex-1">{t("message.moreActions")}</span>
+                {!showsMore && <ChevronRight size={17} aria-hidden="true" />}
+              </button>
+            </div>
+            <Groups groups={showsMore ? more : last} onClose={onClose} />
           </>
         )}
       </DialogBody>
     </Dialog>
   );
+}
+
+function Groups({
+  groups,
+  onClose,
+}: {
+  readonly groups: ActionGroups;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  return groups.map((group) => (
+    <ul key={group[0]?.name} className="border-t border-line py-1">
+      {group.map(({ name, label, icon, danger, run }) => (
+        <li key={name}>
+          <button
+            type="button"
+            onClick={() => {
+              onClose();
+              run();
+            }}
+            className={cx(ROW, danger && "text-danger")}
+          >
+            {icon}
+            <span>{t(label)}</span>
+          </button>
+        </li>
+      ))}
+    </ul>
+  ));
 }

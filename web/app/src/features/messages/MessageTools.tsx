@@ -9,14 +9,15 @@ import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
-import { Menu, MenuItem } from "../../ui/Menu";
+import { Menu } from "../../ui/Menu";
 import { Popover } from "../../ui/Popover";
-import { messageShortcutKey, onShortcuts } from "../../ui/shortcuts";
+import { onShortcuts } from "../../ui/shortcuts";
 import { useLongPress } from "../../ui/useLongPress";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
 import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { useFrequentReactions } from "./frequentReactions";
+import { MessageMenuItems } from "./MessageMenuItems";
 import { type EmojiSlot, type MessageAction, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
@@ -148,7 +149,7 @@ function Toolbar({
               </IconButton>
             }
             label={t("message.react")}
-            className="w-84 rounded-2xl p-2.5"
+            className="flex h-96 max-h-(--available-height) w-84 flex-col rounded-2xl p-2.5"
           >
             {(close) =>
               emojiSlot((emoji) => {
@@ -174,19 +175,7 @@ function Toolbar({
           </IconButton>
         }
       >
-        {actions
-          .filter(({ isInToolbar }) => !isInToolbar)
-          .map(({ name, label, icon, danger, run }) => (
-            <MenuItem
-              key={name}
-              icon={icon}
-              danger={danger === true}
-              press={messageShortcutKey(name)}
-              onSelect={run}
-            >
-              {t(label)}
-            </MenuItem>
-          ))}
+        <MessageMenuItems actions={actions.filter(({ isInToolbar }) => !isInToolbar)} />
       </Menu>
     </div>
   );

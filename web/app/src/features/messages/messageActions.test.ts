@@ -5,7 +5,8 @@ import type { Chat } from "../../chat/chat";
 import { NO_MEMBERS, withMembers } from "../../chat/store/members";
 import type { ChatState } from "../../chat/store/store";
 import { createChatStore } from "../../chat/store/store";
-import { messageActions } from "./messageActions";
+import { groupActions, MENU, SHEET } from "./actionGroups";
+import { type MessageAction, messageActions } from "./messageActions";
 
 function actionsOf(userId: string, shown: Room, state: Partial<ChatState>) {
   const store = createChatStore(member(SELF));
@@ -41,3 +42,23 @@ test("only admins can quote in an announcement room", () => {
   expect(actionsOf(OTHER, room({ postsFrom: "admins" }), {})).not.toContain("quote");
   expect(actionsOf(OTHER, room({ postsFrom: "admins", role: "admin" }), {})).toContain("quote");
 });
+
+test.each([SELF, OTHER])(
+  "menus have each action once, and at most seven outside the submenu",
+  (author) => {
+    const names = actionsOf(author, room({ role: "admin" }), {});
+    for (const layout of [MENU, SHEET]) {
+      const { common, more, last } = groupActions(
+        names.map((name) => ({ name }) as MessageAction),
+        layout,
+      );
+      expect([common, last].flat(2).length).toBeLessThanOrEqual(7);
+      expect(
+        [common, more, last]
+          .flat(2)
+          .map(({ name }) => name)
+          .sort(),
+      ).toEqual(names.toSorted());
+    }
+  },
+);

@@ -1,14 +1,15 @@
 import { useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
-import { roomName } from "../../chat/store/names";
-import { byActivity } from "../../chat/store/rooms";
+import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
-import { matchRank } from "../../text/fold";
+import { LoadStatus } from "../../requests/LoadStatus";
+import { useAction } from "../../requests/useAction";
+import { Avatar } from "../../ui/Avatar";
 import { ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
 import { uploadsOf } from "../attachments/plugin";
 import { draftsOf } from "../drafts/plugin";
+import { useDestinations } from "../messages/useDestinations";
 import { RoomItem } from "./RoomItem";
 import { clearShared, SharedContent, useShared } from "./SharedContent";
 
@@ -16,16 +17,15 @@ import { clearShared, SharedContent, useShared } from "./SharedContent";
 export default function SharePage() {
   const t = useT();
   const chat = useChat();
-  const rooms = useChatState((state) => state.rooms);
+  const opening = useAction();
   const [query, setQuery] = useState("");
+  const { destinations, search, isEmpty } = useDestinations(query);
   const shared = useShared();
   if (!shared) {
     return null;
   }
   const { text, files } = shared;
-  const shown = byActivity(rooms).filter(
-    (room) => matchRank(roomName(room, t), query) !== undefined,
-  );
+
   const choose = (roomId: string) => {
     const draft = draftsOf(chat).get(roomId);
     draftsOf(chat).put(roomId, [draft, text].filter((part) => part.trim() !== "").join("\n"));
@@ -53,21 +53,42 @@ export default function SharePage() {
         onChange={(event) => setQuery(event.target.value)}
         className="mb-2 h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
+      {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
       <ul>
-        {shown.map((room) => (
+        {destinations.map(({ key, title, room, user, open }) => (
           <li
-            key={room.roomId}
+            key={key}
             onClickCapture={(event) => {
               // Reuses the sidebar row, but intercepts the click to pass the share on.
               event.preventDefault();
               event.stopPropagation();
-              choose(room.roomId);
+              void opening.run(async () => choose((await open()).roomId));
             }}
           >
-            <RoomItem room={room} open={false} />
+            {room ? (
+              <RoomItem room={room} open={false} />
+            ) : (
+              user && (
+                <button
+                  type="button"
+                  className="flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm"
+                >
+                  <Avatar id={user.userId} name={title} size="tiny" />
+                  <bdi translate="no" className="truncate">
+                    {title}
+                  </bdi>
+                  <span
+                    translate="no"
+                    className="ml-auto truncate text-xs text-ink-faint"
+                  >{`@${user.username}`}</span>
+                </button>
+              )
+            )}
           </li>
         ))}
       </ul>
+      <LoadStatus of={search} />
+      {isEmpty && <p className="text-sm text-ink-faint">{t("forward.none")}</p>}
     </Page>
   );
 }

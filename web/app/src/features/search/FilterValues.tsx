@@ -117,6 +117,10 @@ function RoomValues({ query, onChoose }: Values) {
   const rooms = useChatState((state) => state.rooms);
   const groupMembers = useChatState((state) => state.groupMembers);
   const known = useChatState((state) => state.users);
+  const more = useSearch(
+    query,
+    useCallback((name: string, signal: AbortSignal) => chat.rooms.find(name, signal), [chat]),
+  );
   const named = byActivity(rooms).flatMap((room) => {
     const others = (groupMembers.get(room.roomId) ?? []).map(
       (id) => known.get(id)?.displayName ?? "",
@@ -125,25 +129,28 @@ function RoomValues({ query, onChoose }: Values) {
     return matches(name, query) ? [{ room, name }] : [];
   });
   return (
-    <ul>
-      {named.slice(0, MAX_VALUES).map(({ room, name }) => (
-        <Value
-          key={room.roomId}
-          icon={
-            room.peer ? (
-              <Avatar id={room.peer.userId} name={name} size="tiny" />
-            ) : room.roomType === "channel" ? (
-              <Hash size={17} />
-            ) : (
-              <UsersRound size={17} />
-            )
-          }
-          onChoose={async () => onChoose(await roomSearchTerm(chat, room))}
-        >
-          <bdi translate="no">{name}</bdi>
-        </Value>
-      ))}
-    </ul>
+    <>
+      <ul>
+        {named.slice(0, MAX_VALUES).map(({ room, name }) => (
+          <Value
+            key={room.roomId}
+            icon={
+              room.peer ? (
+                <Avatar id={room.peer.userId} name={name} size="tiny" />
+              ) : room.roomType === "channel" ? (
+                <Hash size={17} />
+              ) : (
+                <UsersRound size={17} />
+              )
+            }
+            onChoose={async () => onChoose(await roomSearchTerm(chat, room))}
+          >
+            <bdi translate="no">{name}</bdi>
+          </Value>
+        ))}
+      </ul>
+      <LoadStatus of={more} quiet />
+    </>
   );
 }
 

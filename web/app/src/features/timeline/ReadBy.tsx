@@ -30,7 +30,7 @@ export function ReadBy({ readers }: { readonly readers: readonly Member[] }) {
         <button
           type="button"
           title={label}
-          className="rounded-full outline-offset-2 max-md:-m-2 max-md:p-2"
+          className="relative -m-1 flex min-h-6 min-w-6 items-center justify-center rounded-full p-1 max-md:m-0 max-md:min-w-8 max-md:justify-end max-md:p-0"
         >
           <span className="sr-only">{label}</span>
           <AvatarStack users={readers} />

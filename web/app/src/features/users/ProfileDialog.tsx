@@ -1,6 +1,6 @@
 import { type FormEvent, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
+import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { isDisplayName, isReading } from "../../text/validation";
 import { Button } from "../../ui/Button";
@@ -18,6 +18,8 @@ export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
   const [name, setName] = useState(self.displayName);
   const [reading, setReading] = useState(self.reading ?? "");
   const [hours, setHours] = useState(self.workingHours ?? null);
+  const asksReading =
+    useCurrentLanguage() === "ja" || /\p{sc=Han}/u.test(name) || !!(self.reading || reading);
   const saving = useAction();
   const valid = isDisplayName(name) && isReading(reading);
   const save = async (event: FormEvent) => {
@@ -43,14 +45,16 @@ export function ProfileDialog({ onClose }: { readonly onClose: () => void }) {
               error={isDisplayName(name) ? undefined : t("error.displayName.form")}
               autoComplete="name"
             />
-            <Field
-              label={t("profile.reading")}
-              hint={t("profile.reading.hint")}
-              value={reading}
-              onChange={(event) => setReading(event.target.value)}
-              error={isReading(reading) ? undefined : t("profile.reading.form")}
-              autoComplete="off"
-            />
+            {asksReading && (
+              <Field
+                label={t("profile.reading")}
+                hint={t("profile.reading.hint")}
+                value={reading}
+                onChange={(event) => setReading(event.target.value)}
+                error={isReading(reading) ? undefined : t("profile.reading.form")}
+                autoComplete="off"
+              />
+            )}
             <WorkingHoursField hours={hours} onChange={setHours} />
             {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
           </div>

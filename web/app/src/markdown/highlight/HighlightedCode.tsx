@@ -1,4 +1,4 @@
-import { useEffect, useState } from "react";
+import { useLoad } from "../../requests/useLoad";
 import { Highlighter } from "./highlighter";
 
 const highlighter = new Highlighter();
@@ -11,14 +11,12 @@ export function HighlightedCode({
   readonly language: string;
   readonly text: string;
 }) {
-  const [tokens, setTokens] = useState(() => highlighter.cached(language, text) ?? []);
-  useEffect(() => {
-    const abort = new AbortController();
-    void highlighter
-      .highlight(language, text, abort.signal)
-      .then((found) => found.length > 0 && setTokens(found));
-    return () => abort.abort();
-  }, [language, text]);
+  const { value } = useLoad(
+    (signal) => highlighter.highlight(language, text, signal),
+    [language, text],
+    { refresh: false },
+  );
+  const tokens = value ?? highlighter.cached(language, text) ?? [];
   return (
     <code>
       {tokens.length === 0

@@ -58,3 +58,9 @@ test("terminates a stuck worker once, and skips aborted and oversized blocks", a
   expect(await Promise.all(results)).toEqual([[], [], [], [], [{ text: "fast" }]]);
   expect(calls).toEqual(["slow", "terminate", "fast"]);
 });
+
+test("a shell block is a script unless it has a prompt", () => {
+  const script = '# Set up\nexport A="x"';
+  expect(tokensOf("shell", script)).toEqual(tokensOf("bash", script));
+  expect(tokensOf("shell", "$ ls\nexport").at(-1)).toEqual({ text: "\nexport", color: undefined });
+});

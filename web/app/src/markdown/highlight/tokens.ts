@@ -12,6 +12,9 @@ export interface Token {
 /** Each token becomes an element, so code with more tokens is not highlighted. */
 const MAX_TOKENS = 3_000;
 
+/** A lone `#` is more often a comment than the prompt of root. */
+const PROMPT = /^[\w/~@[\]()-]*[$%] /m;
+
 /** The highlight.js scopes of each colour in `styles.css`. */
 const SCOPES = {
   "code-keyword": ["keyword", "doctag", "name", "selector-tag", "template-tag"],
@@ -38,12 +41,15 @@ const COLORS = new Map<unknown, string>(
 );
 
 const lowlight = createLowlight({ ...common, dockerfile, powershell });
+lowlight.registerAlias({ bash: ["shellscript", "shell-script", "ksh"], shell: ["shell-session"] });
 type Node = ReturnType<typeof lowlight.highlight>["children"][number];
 
 /** Returns no tokens if the language is unknown or the code has too many. */
 export function tokensOf(language: string, text: string): readonly Token[] {
+  // In highlight.js, these names mean a transcript, in which only lines with a prompt are code.
+  const isScript = /^(shell|console)$/i.test(language) && !PROMPT.test(text);
   const tokens = lowlight.registered(language)
-    ? flatten(lowlight.highlight(language, text).children)
+    ? flatten(lowlight.highlight(isScript ? "bash" : language, text).children)
     : [];
   return tokens.length > MAX_TOKENS ? [] : tokens;
 }

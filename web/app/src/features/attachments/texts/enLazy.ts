@@ -5,6 +5,8 @@ export const texts = {
   "files.title": "Files and images",
   "file.show": "Enlarge {name}",
   "file.open": "Open {name}",
+  "file.playing": "Now playing",
+  "file.stop": "Stop playback",
   "file.save": "Download {name}",
   "file.save.failed": "“{name}” could not be downloaded. Check your connection and try again.",
   "file.save.deleted": "“{name}” was deleted, or you no longer have access to it.",

@@ -8,6 +8,8 @@ export const texts: Translated<typeof english> = {
   "files.title": "ファイルと画像",
   "file.show": "{name}を拡大",
   "file.open": "{name}を開く",
+  "file.playing": "再生中",
+  "file.stop": "再生を停止",
   "file.save": "{name}をダウンロード",
   "file.save.failed":
     "「{name}」をダウンロードできませんでした。接続を確認して、もう一度お試しください。",

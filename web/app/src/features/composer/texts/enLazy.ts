@@ -3,6 +3,7 @@ export const texts = {
   "composer.table.remove": "Remove the table",
   "composer.text": { one: "Text, {count} line", other: "Text, {count} lines" },
   "composer.text.remove": "Remove the text",
+  "composer.formatted": "Pasted with formatting.",
   "composer.asText": "Paste as text instead",
   "composer.channels": "Channels to link",
   "composer.people": "People to mention",

@@ -6,6 +6,7 @@ export const texts: Translated<typeof english> = {
   "composer.table.remove": "表を外す",
   "composer.text": { other: "テキスト {count}行" },
   "composer.text.remove": "テキストを外す",
+  "composer.formatted": "書式付きで貼り付けました。",
   "composer.asText": "テキストとして貼り付け",
   "composer.channels": "リンクするチャンネル",
   "composer.people": "メンションする人",

@@ -2,7 +2,7 @@ import { ProblemError } from "@kodama/client";
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { click, fill, showInChat } from "../../../../test/show";
-import { member, message, room } from "../../../../test/values";
+import { member, message, room, SELF } from "../../../../test/values";
 import ForwardDialog from "./ForwardDialog";
 import ReadersDialog from "./ReadersDialog";
 
@@ -25,8 +25,29 @@ function showForward(sendMessage = vi.fn()) {
 test("forwarding offers the rooms that the user can post in, and needs a visible choice", () => {
   showForward();
   expect(screen.getByRole("group").textContent).toBe("#sales#board");
-  fill("Find a conversation", "boa");
+  fill("Find a conversation or person", "boa");
   expect(screen.getByRole<HTMLButtonElement>("button", { name: "Forward" }).disabled).toBe(true);
+});
+
+test("forwarding finds unloaded rooms and users, and creates the direct room", async () => {
+  const sendMessage = vi.fn();
+  const findUsers = async () => [member("mei"), member("meg"), member(SELF)];
+  const chat = showInChat(
+    <ForwardDialog message={message(7)} onClose={vi.fn()} />,
+    { sendMessage, findUsers },
+    { blocked: new Set(["meg"]) },
+  );
+  const find = async () =>
+    chat.store.setState({ rooms: new Map([["r1", room({ name: "media" })]]) });
+  const direct = vi.fn(async () => room({ roomId: "new" }));
+  Object.assign(chat, { rooms: { find, direct } });
+  fill("Find a conversation or person", "me");
+  fireEvent.click(await screen.findByRole("radio", { name: /@mei/ }));
+  expect(screen.getByRole("group").textContent).toBe("#mediamei@mei");
+  expect(direct).not.toHaveBeenCalled();
+
+  await act(async () => click("Forward"));
+  expect(sendMessage).toHaveBeenCalledExactlyOnceWith("new", expect.anything());
 });
 
 test("a retried forward keeps its comment and its client ID", async () => {

@@ -46,6 +46,7 @@ export const texts = {
   "report.open": "Report message",
   "message.change.again": "Edit again",
   "message.actions": "Message actions",
+  "message.moreActions": "More actions",
   "message.more": "More",
   "message.edit.label": "Edit the message",
   "message.edit.save": "Save",

@@ -32,7 +32,7 @@ export const texts = {
   "readers.count": { one: "{count} member", other: "{count} members" },
   "forward.title": "Forward message",
   "forward.hint": "All members of the conversation can read the copy and its files.",
-  "forward.search": "Find a conversation",
+  "forward.search": "Find a conversation or person",
   "forward.to": "Forward to",
   "forward.none": "No matching conversation that you can post in.",
   "forward.comment": "Comment (optional)",

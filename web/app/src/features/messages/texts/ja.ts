@@ -49,6 +49,7 @@ export const texts: Translated<typeof english> = {
   "report.open": "メッセージを報告",
   "message.change.again": "もう一度編集",
   "message.actions": "メッセージの操作",
+  "message.moreActions": "その他の操作",
   "message.more": "その他",
   "message.edit.label": "メッセージを編集",
   "message.edit.save": "保存",

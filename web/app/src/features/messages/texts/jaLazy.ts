@@ -35,7 +35,7 @@ export const texts: Translated<typeof english> = {
   "readers.count": { other: "{count}人" },
   "forward.title": "メッセージを転送",
   "forward.hint": "転送先のメンバー全員が、本文とファイルを見られるようになります。",
-  "forward.search": "会話を検索",
+  "forward.search": "会話やメンバーを検索",
   "forward.to": "転送先",
   "forward.none": "投稿できる会話が見つかりません。",
   "forward.comment": "コメント（任意）",

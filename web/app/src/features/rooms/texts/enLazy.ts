@@ -8,7 +8,7 @@ export const texts = {
   "admin.remove.hint": "They will no longer see this conversation.",
   "share.empty": "Nothing was received. Share it again from the other app.",
   "share.title": "Share with",
-  "share.search": "Find a conversation",
+  "share.search": "Find a conversation or person",
   "invite.title": "Invite to {name}",
   "invite.submit": { one: "Invite {count} person", other: "Invite {count} people" },
   "room.markRead": "Mark as read",

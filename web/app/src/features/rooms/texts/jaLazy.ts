@@ -11,7 +11,7 @@ export const texts: Translated<typeof english> = {
   "admin.remove.hint": "この会話を見られなくなります。",
   "share.empty": "共有された内容がありません。元のアプリからもう一度共有してください。",
   "share.title": "共有先を選択",
-  "share.search": "会話を探す",
+  "share.search": "会話やメンバーを探す",
   "invite.title": "{name}に招待",
   "invite.submit": { other: "{count}人を招待" },
   "room.markRead": "既読にする",

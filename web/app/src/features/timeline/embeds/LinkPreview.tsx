@@ -2,7 +2,7 @@ import type { Message } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
 
-/** A preview of a web page. Its height does not depend on the image, which loads later. */
+/** A preview of a web page or an image. Its height does not depend on the image, which loads later. */
 export function LinkPreview({ link }: { readonly link: NonNullable<Message["links"]>[number] }) {
   const { baseUrl } = useChat().client.api;
   const [failedUrl, setFailedUrl] = useState<string>();
@@ -13,13 +13,14 @@ export function LinkPreview({ link }: { readonly link: NonNullable<Message["link
   }
   // The host comes first, because a page can claim any site name.
   const source = [...new Set([host, site])].filter(Boolean).join(" · ");
+  const isImage = !title && !description && imageUrl !== undefined;
   return (
     <a
       href={url}
       title={url}
       target="_blank"
       rel="noopener noreferrer nofollow"
-      className={`flex overflow-hidden rounded-lg border border-line bg-raise hover:border-line-strong ${description ? "h-24" : "h-15"}`}
+      className={`flex overflow-hidden rounded-lg border border-line bg-raise hover:border-line-strong ${isImage ? "h-60 max-w-90 flex-col-reverse" : description ? "h-24" : "h-15"}`}
     >
       <span className="flex min-w-0 flex-1 flex-col justify-center px-3">
         <span translate="no" className="truncate text-xs text-ink-faint">
@@ -38,7 +39,7 @@ export function LinkPreview({ link }: { readonly link: NonNullable<Message["link
           alt=""
           loading="lazy"
           onError={() => setFailedUrl(imageUrl)}
-          className="w-24 shrink-0 object-cover"
+          className={isImage ? "h-46 bg-wash object-scale-down" : "w-24 shrink-0 object-cover"}
         />
       )}
     </a>

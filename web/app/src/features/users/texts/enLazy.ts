@@ -4,7 +4,7 @@ export const texts = {
   "profile.picture.remove": "Remove",
   "profile.picture.form": "This image cannot be read. Choose a PNG, JPEG, WebP or GIF file.",
   "profile.reading": "Phonetic name",
-  "profile.reading.hint": "The kana reading of a name in kanji. Used for search and sorting.",
+  "profile.reading.hint": "How your name is pronounced. Used for search and sorting.",
   "profile.reading.form": "Use kana or Latin letters, up to 64.",
   "profile.hours": "Working hours",
   "profile.hours.hint": "Your profile shows your working hours and local time.",

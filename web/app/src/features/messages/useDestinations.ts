@@ -1,0 +1,98 @@
+import type { Room, User } from "@kodama/client";
+import { useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { nameOf, roomName } from "../../chat/store/names";
+import { byActivity } from "../../chat/store/rooms";
+import type { ChatState } from "../../chat/store/store";
+import { type Translate, useT } from "../../i18n/i18n";
+import { useLoad } from "../../requests/useLoad";
+import { matchRank } from "../../text/fold";
+import { canPost } from "./permissions";
+
+/** The numbers listed at once. The search finds the others. */
+const MAX_ROOMS = 50;
+const MAX_USERS = 20;
+const DEBOUNCE_MS = 180;
+
+/** A room, or a user with whom there may be no direct room yet. */
+export interface Destination {
+  /** Stays the same when the direct room is created. */
+  readonly key: string;
+  readonly title: string;
+  readonly room?: Room;
+  readonly user?: User | null | undefined;
+  /** Returns the room, and creates it if necessary. */
+  readonly open: () => Promise<Room>;
+}
+
+/** Finds where the user can send a message: loaded rooms at once, then other rooms and users. */
+export function useDestinations(text: string) {
+  const t = useT();
+  const chat = useChat();
+  const state = useChatState((all) => all);
+  // The order is fixed, so that a new message does not move a room under the pointer.
+  const [order] = useState(() => byActivity(state.rooms).map(({ roomId }) => roomId));
+  const query = text.trim().replace(/^[#@]/, "");
+  const search = useLoad(
+    (signal) =>
+      Promise.all([
+        chat.users.find(query, { signal, limit: MAX_USERS }),
+        chat.rooms.find(query, signal),
+      ]),
+    [chat, query],
+    { enabled: query !== "", delayMs: DEBOUNCE_MS, refresh: false },
+  );
+  const [foundUsers = [], foundRooms = []] = search.value ?? [];
+
+  const rooms = [...new Set([...order, ...state.rooms.keys()])]
+    .flatMap((roomId) => state.rooms.get(roomId) ?? [])
+    .filter((room) => room.role !== null && canPost(chat, room))
+    .map((room) => {
+      const name = nameOfRoom(room, state, t);
+      const isFound = foundRooms.some(({ roomId }) => roomId === room.roomId);
+      const rank = matchRank(`${name} ${room.peer?.username ?? ""}`, query) ?? (isFound ? 9 : -1);
+      return { room, name, rank };
+    })
+    .filter(({ rank }) => rank >= 0)
+    .sort((a, b) => a.rank - b.rank)
+    .slice(0, MAX_ROOMS)
+    .map(
+      ({ room, name }): Destination => ({
+        key: room.peer ? `@${room.peer.userId}` : room.roomId,
+        title: room.roomType === "channel" ? `#${name}` : name,
+        room,
+        user: room.peer,
+        open: async () => room,
+      }),
+    );
+  const omitted = new Set([
+    state.self.userId,
+    ...state.blocked,
+    ...rooms.map(({ user }) => user?.userId),
+  ]);
+  const users = foundUsers
+    .filter(({ userId }) => !omitted.has(userId))
+    .map(
+      (user): Destination => ({
+        key: `@${user.userId}`,
+        title: user.displayName,
+        user,
+        open: () => chat.rooms.direct(user),
+      }),
+    );
+  const destinations = [...rooms, ...users];
+  return {
+    destinations,
+    search,
+    isEmpty: destinations.length === 0 && !search.loading && search.failure === null,
+  };
+}
+
+function nameOfRoom(room: Room, state: ChatState, t: Translate): string {
+  const members =
+    state.members.get(room.roomId)?.byId.keys() ?? state.groupMembers.get(room.roomId) ?? [];
+  const others = (room.name === null ? [...members] : [])
+    .filter((userId) => userId !== state.self.userId)
+    .map((userId) => nameOf(state, userId) ?? "…");
+  return (room.peer && nameOf(state, room.peer.userId)) ?? roomName(room, t, others);
+}
