@@ -111,9 +111,9 @@ test("opens a thread on a phone at the first unread reply, or at a linked one", 
   await reply(page, "Reply 1.").waitFor();
   await onScreen(reply(page, "Reply 20."));
 
-await thread(page).locator("[data-seq='5']").focus();
-await page.keyboard.press("u");
-await expect.poll(readSeq).toBe(4);
+  await thread(page).locator("[data-seq='5']").focus();
+  await page.keyboard.press("u");
+  await expect.poll(readSeq).toBe(4);
 });
 
 test("warns the sender about users that a message does not reach", async () => {

@@ -99,7 +99,7 @@ test("a jump past the unread line reads nothing until the user returns to it", a
   await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBeGreaterThan(0);
   await page.getByRole("log").getByRole("button", { name: "Jump to date" }).first().click();
   await page.getByLabel("Date", { exact: true }).fill("2999-01-01");
-expect(await violations(page, "jump to date")).toEqual([]);
+  expect(await violations(page, "jump to date")).toEqual([]);
   await page.keyboard.press("Enter");
   await message(page, "note 200.").waitFor();
   await page.getByRole("button", { name: /^1\d\d unread messages/ }).waitFor();

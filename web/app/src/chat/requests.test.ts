@@ -285,7 +285,8 @@ describe("threads", () => {
     server.chat.reads.keepThreadMarker("r1", 1, 3);
     server.chat.reads.replied("r1", 1, 9);
     expect((await server.settle()).filter((path) => path.includes("/thread/"))).toEqual([
-      "/rooms/r1/messages/1/thread/read", "/rooms/r1/messages/1/thread/unread",
+      "/rooms/r1/messages/1/thread/read",
+      "/rooms/r1/messages/1/thread/unread",
     ]);
   });
 

@@ -208,12 +208,14 @@ export function messageActions(
       icon: <Eye size={17} aria-hidden="true" />,
       run: () => showMessageDialog("readers", message),
     },
-    // Marking unread moves the room's marker, which does not cover thread-only replies.
-    isInRoom(message) && {
+    {
       name: "markUnread",
       label: "message.markUnread",
       icon: <MailPlus size={17} aria-hidden="true" />,
-      run: () => markUnread(chat, message, room),
+      run: () =>
+        isInRoom(message) && (rootSeq ?? message.seq) === message.seq
+          ? markUnread(chat, message, room)
+          : chat.reads.markThreadUnread(message),
     },
     !isOwn && {
       name: "diagnostics",

@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import {  useState } from "react";
+import { useState } from "react";
 import { lazyComponent } from "../../../ui/lazy";
 
 const DateDialog = lazyComponent(() => import("./DateDialog"));
@@ -12,15 +12,13 @@ export function useDateJump(
 ) {
   const [day, open] = useState<Date>();
   const dialog = day && (
-    
-      <DateDialog
-        room={room}
-        threadSeq={threadSeq}
-        initial={day}
-        onGo={onGo}
-        onClose={() => open(undefined)}
-      />
-    
+    <DateDialog
+      room={room}
+      threadSeq={threadSeq}
+      initial={day}
+      onGo={onGo}
+      onClose={() => open(undefined)}
+    />
   );
   return { open, dialog };
 }

@@ -77,8 +77,8 @@ export class ScrollAnchor {
    */
   toRow(key: string, list: ScrollView, top?: number): boolean {
     this.jumps++;
-// On a phone, the bar for skipped unread messages would cover a row at the top.
-const lead = list.startOf(UNREAD_KEY) === null ? list.lead : leadOf(list.viewport, false);
+    // On a phone, the bar for skipped unread messages would cover a row at the top.
+    const lead = list.startOf(UNREAD_KEY) === null ? list.lead : leadOf(list.viewport, false);
     this.#anchor =
       top === undefined
         ? leading(key, { top: list.top, lead })
