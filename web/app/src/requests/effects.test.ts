@@ -1,0 +1,59 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseAst, Visitor } from "vite";
+import { expect, test } from "vitest";
+
+const SOURCE = join(import.meta.dirname, "..");
+/** Waiting for a result, starting a `useAction`, or calling the API. */
+const LOADS = /\.then\(|\bawait |\bvoid (\w+\.)?run\(|\bapi(\.\w+)+\(|\bfetch\(/;
+
+/** The files whose asynchronous effects load no data for display, with what they do instead. */
+const EXCEPTIONS = {
+  "app/App.tsx": "starts the chat",
+  "features/composer/useShortcodeReplacement.ts": "edits the input",
+  "features/notifications/useUnreadAlerts.ts": "plays a sound",
+  "features/signin/SsoCallbackPage.tsx": "redeems a code that must not be sent twice",
+  "features/signin/qr/QrScanner.tsx": "opens the camera",
+  "requests/useLoad.ts": "is the hook",
+  "ui/lazy.ts": "loads code",
+};
+
+/** Whether an effect loads data, by itself or through a function of the same file. */
+function loadsInEffect(source: string, lang: "ts" | "tsx" = "tsx"): boolean {
+  const functions = new Map<string, string>();
+  const effects: string[] = [];
+  const textOf = ({ start, end }: { start: number; end: number }) => source.slice(start, end);
+  new Visitor({
+    FunctionDeclaration: (node) => void functions.set(node.id?.name ?? "", textOf(node)),
+    VariableDeclarator: ({ id, init }) => void (init && functions.set(textOf(id), textOf(init))),
+    CallExpression: ({ callee, arguments: [effect] }) => {
+      if (effect && /\buse(Layout)?Effect$/.test(textOf(callee))) {
+        effects.push(textOf(effect));
+      }
+    },
+  }).visit(parseAst(source, { lang }));
+  return effects.some((effect) => {
+    const called = effect.match(/(?<![.\w])\w+(?=\(|$)/g) ?? [];
+    return [effect, ...called.map((name) => functions.get(name) ?? "")].some((code) => LOADS.test(code));
+  });
+}
+
+test.each([
+  "useEffect(() => { rooms.list().then(setRooms); }, []);",
+  "useEffect(() => void run(reload), []);",
+  "const load = useCallback(async () => set(await list()), []); useEffect(load, [load]);",
+  "async function load() { set(await list()); } useEffect(() => void load(), []);",
+])("recognizes %s", (source) => {
+  expect(loadsInEffect(source)).toBe(true);
+});
+
+test("components load data with useLoad, not with their own effects", () => {
+  const found = readdirSync(SOURCE, { recursive: true, encoding: "utf8" })
+    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
+    .filter((file) => {
+      const source = readFileSync(join(SOURCE, file), "utf8");
+      return source.includes("Effect(") && loadsInEffect(source, file.endsWith("x") ? "tsx" : "ts");
+    });
+
+  expect(found.sort()).toEqual(Object.keys(EXCEPTIONS).sort());
+});
