@@ -10,6 +10,7 @@ import { icons } from "./build/icons.ts";
 import { checkInitialTexts } from "./build/initial-texts.ts";
 import { lazyAdminApi } from "./build/lazy-admin-api.ts";
 import { manual } from "./build/manual.ts";
+import { minifyAgain } from "./build/minify-again.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
@@ -30,6 +31,7 @@ export default defineConfig({
     lazyAdminApi(),
     checkBrowserSupport(),
     shellPrecache([checkBrowserSupport("service-worker/tsconfig.json")]),
+    minifyAgain(["early", "index", "Conversation", "InboxPane"]),
     compressed(),
   ],
   // Builds the SDK from source, so that one build covers the app and the SDK.
@@ -47,13 +49,10 @@ export default defineConfig({
     // preloading.
     modulePreload: {
       polyfill: false,
-      // A dynamic import preloads only what it would otherwise discover a round trip later.
-      resolveDependencies: (file, dependencies, { hostType }) =>
-        hostType === "html"
-          ? dependencies
-          : dependencies.filter(
-              (other) => other !== file && !/\b(index|early|rolldown-runtime)-/.test(other),
-            ),
+      // Preload lists for dynamic imports would add 2 KB to the first load. The service worker
+      // caches all chunks instead.
+      resolveDependencies: (_file, dependencies, { hostType }) =>
+        hostType === "html" ? dependencies : [],
     },
     reportCompressedSize: true,
     // The browser tests check the compressed size of the initial scripts.

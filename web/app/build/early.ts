@@ -1,12 +1,38 @@
 import type { Plugin, Rolldown } from "vite";
 
 const SOURCE = "/src/early.ts";
-const NAMED = ["early", "rolldown-runtime", "tools"];
+const CONVERSATION = "/timeline/Conversation.tsx";
+/** Modules that both a conversation and the inbox load right after their messages. */
+const TOOLS = /\/(PinBar|MessageTools|DeliveryWarnings)\.tsx$/;
+
+/** Returns the entry points that import a module statically, directly or not. */
+function entriesOf(id: string, graph: Rolldown.ChunkingContext): string[] {
+  const found = new Set([id]);
+  const entries = [];
+  for (const next of found) {
+    const { importers = [], dynamicImporters = [], isEntry } = graph.getModuleInfo(next) ?? {};
+    importers.forEach((importer) => void found.add(importer));
+    if (isEntry || dynamicImporters.length > 0) {
+      entries.push(next);
+    }
+  }
+  return entries;
+}
+
+/** What the conversation shares with other lazy code would otherwise become many small chunks. */
+function isInMainChunk(id: string, graph: Rolldown.ChunkingContext): boolean {
+  if (graph.getModuleInfo(id)?.isEntry || TOOLS.test(id)) {
+    return true;
+  }
+  // Through its index file, every module of a library appears to be imported.
+  const entries = /\/app\/src\/|@tanstack/.test(id) ? entriesOf(id, graph) : [];
+  return entries.length > 1 && entries.some((entry) => entry.endsWith(CONVERSATION));
+}
 
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
  * loads. The rest of the chat forms a second, because each extra chunk costs a round trip and
- * compresses worse.
+ * compresses worse. Only the code that is specific to the conversation or the inbox is separate.
  */
 export function early(): Plugin {
   return {
@@ -16,11 +42,6 @@ export function early(): Plugin {
       build: {
         rolldownOptions: {
           output: {
-            // The initial script lists every chunk, so shared chunks get no name.
-            chunkFileNames: ({ isDynamicEntry, name }) =>
-              isDynamicEntry || NAMED.includes(name)
-                ? "assets/[name]-[hash].js"
-                : "assets/[hash].js",
             codeSplitting: {
               groups: [
                 {
@@ -29,13 +50,10 @@ export function early(): Plugin {
                     id.endsWith(SOURCE) || /rolldown.runtime|vite.preload-helper/.test(id),
                   priority: 2,
                 },
-                { name: "page", tags: ["$initial"], priority: 1 },
-
-                // Every conversation loads these three right after its messages.
                 {
-                  name: "tools",
-                  test: /(PinBar|MessageTools|DeliveryWarnings).tsx$/,
-                  priority: 0.2,
+                  debugName: "index",
+                  name: (id, graph) => (isInMainChunk(id, graph) ? "index" : null),
+                  priority: 1,
                 },
               ],
             },

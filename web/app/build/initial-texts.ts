@@ -7,7 +7,7 @@ const INITIAL_CHUNKS = [
   "index",
   "early",
 
-  "tools",
+  "Conversation", "InboxPane",
   "recovery",
   "richText",
 ];

@@ -20,7 +20,7 @@ const PRECACHED_CHUNKS = [
   "copy",
   "recovery",
 
-  "tools",
+  "Conversation",
   "richText",
   "InboxPane",
   "ThreadPanel",

@@ -60,6 +60,9 @@ const unwatch = session.state.subscribe(() => {
   void (session.user === undefined ? prefetchSignIn() : prefetchChat());
 });
 void session.restore();
+if (parseRoute(location.pathname).page === "room") {
+  import("./features/timeline/Conversation").catch(() => undefined);
+}
 // Prefetch the translations for the language that `boot.js` selected.
 void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));
 // Warm up date formatting while idle: the first call takes 20 ms or more.

@@ -15,16 +15,19 @@ import {
 import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
-/** The budget of compressed JavaScript before the first conversation is usable. */
+/** The budget of compressed JavaScript before the first page is usable. */
 const MAX_SCRIPT_BYTES = 180_000;
 
 /** Signs in to a new context. `path` leads to a conversation with one message. */
-async function signedIn(options: ContextOptions) {
+async function signedIn(options: ContextOptions, isUnread = false) {
   const ann = await account(url, "Ann");
-  const { roomId } = await direct(ann, await account(url, "Ken"));
-  await sendMany(url, ann, roomId, ["Here we are"]);
+  const ken = await account(url, "Ken");
+  const { roomId } = await direct(ann, ken);
+  await sendMany(url, isUnread ? ken : ann, roomId, ["Here we are"]);
   await expect.poll(() => stored(ann, roomId)).toHaveLength(1);
-  await ann.api.markRead(roomId, 1);
+  if (!isUnread) {
+    await ann.api.markRead(roomId, 1);
+  }
   const visitor = await Visitor.open(url, options);
   await visitor.storeSession(ann);
   return { page: visitor.page, path: `/r/${roomId}` };
@@ -39,45 +42,50 @@ async function conversation(options: ContextOptions) {
   return { page, path };
 }
 
-test.each(["en", "ja"])(
-  "loads at most 180 KB of scripts until a conversation is usable (%s)",
-  async (language) => {
-    // Load everything over the network, without the HTTP cache or the service worker.
-    const { page, path } = await signedIn(NEW_CONTEXT);
-    await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
-    const devtools = await page.context().newCDPSession(page);
-    await devtools.send("Network.enable");
-    await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
-    const scripts: Request[] = [];
-    const calls: string[] = [];
-    page.on("requestfinished", (request) => {
-      if (request.resourceType() === "script") {
-        scripts.push(request);
-      } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
-        calls.push(request.url());
-      }
-    });
+test.each([
+  ["conversation", "en"],
+  ["conversation", "ja"],
+  ["inbox", "ja"],
+])("loads at most 180 KB of scripts until the %s is usable (%s)", async (screen, language) => {
+  const isInbox = screen === "inbox";
+  // Load everything over the network, without the HTTP cache or the service worker.
+  const { page, path } = await signedIn(NEW_CONTEXT, isInbox);
+  await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Network.enable");
+  await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
+  const scripts: Request[] = [];
+  const calls: string[] = [];
+  page.on("requestfinished", (request) => {
+    if (request.resourceType() === "script") {
+      scripts.push(request);
+    } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
+      calls.push(request.url());
+    }
+  });
 
-    await page.goto(path);
-    await message(page, "Here we are").waitFor();
-    await page.locator(`html[lang=${language}] [data-composer] textarea`).waitFor();
+  await page.goto(isInbox ? "/" : path);
+  await message(page, "Here we are").waitFor();
+  const control = isInbox ? "[role=radiogroup]" : "[data-composer] textarea";
+  await page.locator(`html[lang=${language}] ${control}`).waitFor();
+  if (!isInbox) {
     await messageToolsReady(page);
+  }
 
-    const sizes = await Promise.all(scripts.map((script) => script.sizes()));
-    const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
-    const lengths = await Promise.all(
-      scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
-    );
-    const unpacked = lengths.reduce((sum, length) => sum + length, 0);
-    expect(scripts.length).toBeGreaterThan(0);
-    // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
-    expect(unpacked).toBeGreaterThan(2 * bytes);
-    expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
-    // Prefetched requests are not repeated.
-    expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(1);
-    await page.context().close();
-  },
-);
+  const sizes = await Promise.all(scripts.map((script) => script.sizes()));
+  const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
+  const lengths = await Promise.all(
+    scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
+  );
+  const unpacked = lengths.reduce((sum, length) => sum + length, 0);
+  expect(scripts.length).toBeGreaterThan(0);
+  // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
+  expect(unpacked).toBeGreaterThan(2 * bytes);
+  expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
+  // Prefetched requests are not repeated.
+  expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(isInbox ? 0 : 1);
+  await page.context().close();
+});
 
 test("repeats no request before it is connected", async () => {
   // The scripts are cached, so they all run before the session is restored.

@@ -83,15 +83,11 @@ test("shows the actions of a message that was hovered before they loaded", async
   const roomId = await openConversation([ken, "Already here"]);
   const visitor = await Visitor.open(url);
   const { page } = visitor;
-  let release = () => {};
-  const released = new Promise<void>((resolve) => {
-    release = resolve;
-  });
-  await page.route("**/tools-*.js", (route) => released.then(() => route.continue()));
   await visitor.openSignedIn(ann, `/r/${roomId}`);
 
+  // The pointer stays where the message appears again.
   await message(page, "Already here").hover();
-  release();
+  await page.reload();
 
   await act(page, "More").waitFor();
 });

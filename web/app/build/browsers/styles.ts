@@ -4,8 +4,9 @@ import { browsersWithout, compatData, type Violation } from "./support.ts";
 /** Finds unsupported properties, keywords, functions, selectors and at-rules in minified CSS. */
 export function checkStyles(file: string, source: string): Violation[] {
   const { properties, selectors, types, "at-rules": atRules } = compatData().css;
-  // Escapes in class names, strings and feature queries are not uses.
-  const css = source.replace(/\\.|"[^"]*"|@supports[^{]*/g, "_");
+  // Escapes in class names, strings and feature queries are not uses. Tailwind's `open:` variant
+  // is a selector list in which browsers skip what they do not know.
+  const css = source.replace(/\\.|"[^"]*"|@supports[^{]*|:is\(\[open\][^)]*\)/g, "_");
   const found = new Map<string, Violation>();
   const check = (feature: string, name: string, data: Identifier | undefined) => {
     const browsers = browsersWithout(data, (prefix) => css.includes(prefix + name));

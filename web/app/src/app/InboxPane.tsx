@@ -9,11 +9,11 @@ import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { MessageDialogs } from "../features/messages/dialogs/MessageDialogs";
 import { dismissNotifications } from "../features/notifications/push";
 import { Welcome } from "../features/rooms/Welcome";
-import { RoomPage } from "../features/timeline/Conversation";
 import { useT } from "../i18n/i18n";
 import { Loading } from "../ui/Loading";
 import { onShortcuts } from "../ui/shortcuts";
 import { MESSAGE_SLOTS, REPLY_SLOTS, Tools } from "./messageSlots";
+import { RoomPage } from "./RoomPage";
 import { ThreadPane } from "./SidePanel";
 
 const CARD_SLOTS = { room: MESSAGE_SLOTS, thread: REPLY_SLOTS, Tools };

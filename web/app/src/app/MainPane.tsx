@@ -5,9 +5,9 @@ import { Pins } from "../features/messages/Pins";
 import { dismissNotifications } from "../features/notifications/push";
 import { RoomItem } from "../features/rooms/RoomItem";
 import { SearchPage } from "../features/search/SearchPage";
-import { RoomPage } from "../features/timeline/Conversation";
 import { lazyComponent, lazyPage, withAdminTexts } from "../ui/lazy";
 import { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
+import { RoomPage } from "./RoomPage";
 
 // Components that a basic conversation does not need are loaded lazily.
 const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));

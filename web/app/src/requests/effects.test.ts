@@ -1,3 +1,4 @@
+// biome-ignore-all lint/correctness/noComponentHookFactories: visitors are named after node types
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAst, Visitor } from "vite";
@@ -7,11 +8,14 @@ const SOURCE = join(import.meta.dirname, "..");
 /** Waiting for a result, starting a `useAction`, or calling the API. */
 const LOADS = /\.then\(|\bawait |\bvoid (\w+\.)?run\(|\bapi(\.\w+)+\(|\bfetch\(/;
 
-/** The files whose asynchronous effects load no data for display, with what they do instead. */
+/** The files that may have asynchronous effects, with the reason. */
 const EXCEPTIONS = {
   "app/App.tsx": "starts the chat",
+  "features/calls/useRingtone.ts": "plays a sound",
   "features/composer/useShortcodeReplacement.ts": "edits the input",
+  "features/emoji/customEmoji.ts": "refreshes a shared cache, which retries by itself",
   "features/notifications/useUnreadAlerts.ts": "plays a sound",
+  "features/rooms/sidebar/MoreRooms.tsx": "asks the room store for a page on scrolling",
   "features/signin/SsoCallbackPage.tsx": "redeems a code that must not be sent twice",
   "features/signin/qr/QrScanner.tsx": "opens the camera",
   "requests/useLoad.ts": "is the hook",
@@ -34,7 +38,9 @@ function loadsInEffect(source: string, lang: "ts" | "tsx" = "tsx"): boolean {
   }).visit(parseAst(source, { lang }));
   return effects.some((effect) => {
     const called = effect.match(/(?<![.\w])\w+(?=\(|$)/g) ?? [];
-    return [effect, ...called.map((name) => functions.get(name) ?? "")].some((code) => LOADS.test(code));
+    return [effect, ...called.map((name) => functions.get(name) ?? "")].some((code) =>
+      LOADS.test(code),
+    );
   });
 }
 

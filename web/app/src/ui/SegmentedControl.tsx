@@ -1,9 +1,27 @@
-import { RadioGroup } from "radix-ui";
-import { useId } from "react";
+import { type KeyboardEvent, useId } from "react";
 import { cx } from "./classes";
 import { Setting } from "./Setting";
 
-/** A segmented radio group. */
+function selectByKey(event: KeyboardEvent<HTMLElement>): void {
+  const radios = [...event.currentTarget.querySelectorAll("button")];
+  const at = radios.indexOf(event.target as HTMLButtonElement);
+  const to = {
+    ArrowLeft: at - 1,
+    ArrowUp: at - 1,
+    ArrowRight: at + 1,
+    ArrowDown: at + 1,
+    Home: 0,
+    End: -1,
+  }[event.key];
+  if (to !== undefined && !event.altKey && !event.ctrlKey && !event.metaKey) {
+    event.preventDefault();
+    const radio = radios.at(to % radios.length);
+    radio?.focus();
+    radio?.click();
+  }
+}
+
+/** A segmented radio group. It does not use Radix, because the inbox shows it on the first load. */
 export function SegmentedControl<T extends string>({
   label,
   value,
@@ -23,33 +41,34 @@ export function SegmentedControl<T extends string>({
   readonly onChange: (value: T) => void;
 }) {
   const id = useId();
+  const tabStop = options.find((option) => option.value === value) ?? options[0];
   const choiceSlot = (
-    <RadioGroup.Root
+    <div
+      role="radiogroup"
       aria-labelledby={id}
-      value={value}
-      onValueChange={(next) => {
-        const option = options.find((candidate) => candidate.value === next);
-        if (option) {
-          onChange(option.value);
-        }
-      }}
+      onKeyDown={selectByKey}
       className="inline-flex max-w-full flex-wrap rounded-xl bg-wash p-0.75"
     >
       {options.map((option) => (
-        <RadioGroup.Item
+        // biome-ignore lint/a11y/useSemanticElements: the whole segment is the control
+        <button
+          type="button"
+          role="radio"
           key={option.value}
-          value={option.value}
+          aria-checked={option.value === value}
+          tabIndex={option === tabStop ? 0 : -1}
+          onClick={() => option.value !== value && onChange(option.value)}
           lang={option.lang}
           translate={option.lang === undefined ? undefined : "no"}
           className={cx(
-            "rounded-lg text-fine leading-tight font-semibold whitespace-nowrap text-ink-soft hover:text-ink data-[state=checked]:bg-raise data-[state=checked]:text-ink data-[state=checked]:shadow-[0_0_0_1px_var(--edge)]",
+            "rounded-lg text-fine leading-tight font-semibold whitespace-nowrap text-ink-soft hover:text-ink aria-checked:bg-raise aria-checked:text-ink aria-checked:shadow-[0_0_0_1px_var(--edge)]",
             compact ? "min-h-7 px-2.5" : "min-h-9 px-3 md:min-h-7",
           )}
         >
           {option.label}
-        </RadioGroup.Item>
+        </button>
       ))}
-    </RadioGroup.Root>
+    </div>
   );
   return compact ? (
     <div>
