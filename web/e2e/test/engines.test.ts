@@ -80,7 +80,9 @@ test.for([
     await sendMany(url, ken, roomId, ["Found it"]);
     await browser.hover("[data-message-tools] article", "Found it");
     await browser.press("button[aria-label=More]");
-    await browser.press("[role=menuitem]", "Reply in thread");
+    await browser.type("[role=menu]", KEYS.escape);
+await browser.hover("[data-message-tools] article", "Found it");
+await browser.press("button[aria-label='Reply in thread']");
     await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
 

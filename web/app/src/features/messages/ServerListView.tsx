@@ -7,14 +7,13 @@ import { useLoad } from "../../requests/useLoad";
 import { ErrorNotice } from "../../ui/Notice";
 import { RestoredList } from "./RestoredList";
 
-/** Renders a paginated server list. Reloads it on mount, unless it is live and already loaded. */
+/** Renders a paginated server list. Reloads it on mount. */
 export function ServerListView<T>({
   list,
   name,
   label,
   keyOf,
   emptySlot,
-  isLive = false,
   children,
 }: {
   readonly list: ServerList<T>;
@@ -23,14 +22,11 @@ export function ServerListView<T>({
   readonly label: string;
   readonly keyOf: (item: T) => string;
   readonly emptySlot: ReactNode;
-  /** Whether frames report every change of the list. */
-  readonly isLive?: boolean;
   readonly children: (item: T) => ReactNode;
 }) {
   const listed = useStore(list.store, (state) => state.list);
   const loaded = useLoad(
-    async () => (!isLive || list.store.getState().list === null) && list.load(),
-    [list, isLive],
+    () => list.load(), [list],
     { refresh: false },
   );
   const more = useAction();
