@@ -7,7 +7,8 @@ const INITIAL_CHUNKS = [
   "index",
   "early",
 
-  "Conversation", "InboxPane",
+  "Conversation",
+  "InboxPane",
   "recovery",
   "richText",
 ];

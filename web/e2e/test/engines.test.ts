@@ -81,8 +81,8 @@ test.for([
     await browser.hover("[data-message-tools] article", "Found it");
     await browser.press("button[aria-label=More]");
     await browser.type("[role=menu]", KEYS.escape);
-await browser.hover("[data-message-tools] article", "Found it");
-await browser.press("button[aria-label='Reply in thread']");
+    await browser.hover("[data-message-tools] article", "Found it");
+    await browser.press("button[aria-label='Reply in thread']");
     await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
 

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
+import { violations } from "../src/axe.js";
 import {
   composer,
   message,
@@ -11,7 +12,6 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
-import { violations } from "../src/axe.js";
 import type { ContextOptions } from "../src/contexts.js";
 
 const url = inject("url");
@@ -242,15 +242,15 @@ test("shows offline changes immediately, and to others once they are sent", asyn
 
 test("opens message actions with a long press on a phone", async () => {
   const roomId = await openConversation([ken, "A long press"], [ann, "Noted"], [ann, "Done"]);
-await ken.api.markRead(roomId, 2);
+  await ken.api.markRead(roomId, 2);
   const page = await open(ann, roomId, {
     viewport: { width: 390, height: 780 },
     hasTouch: true,
     isMobile: true,
   });
   await page.getByRole("button", { name: "Ken has read up to here" }).waitFor();
-expect(await violations(page, "read receipt")).toEqual([]);
-const touch = await page.context().newCDPSession(page);
+  expect(await violations(page, "read receipt")).toEqual([]);
+  const touch = await page.context().newCDPSession(page);
   const box = await message(page, "A long press").locator("[data-prose]").boundingBox();
   const point = { x: (box?.x ?? 0) + 20, y: (box?.y ?? 0) + 10 };
   await touch.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [point] });

@@ -25,10 +25,7 @@ export function ServerListView<T>({
   readonly children: (item: T) => ReactNode;
 }) {
   const listed = useStore(list.store, (state) => state.list);
-  const loaded = useLoad(
-    () => list.load(), [list],
-    { refresh: false },
-  );
+  const loaded = useLoad(() => list.load(), [list], { refresh: false });
   const more = useAction();
   const busy = loaded.loading || more.busy;
   const { items = [], cursor } = listed ?? {};
