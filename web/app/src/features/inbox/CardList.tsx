@@ -1,11 +1,19 @@
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import {
+  type ReactNode,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
 import { useStore } from "zustand";
 import { useChat, useChatState } from "../../chat/context";
 import { markRead } from "../../chat/store/markAsRead";
 import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
 import type { CardSlots } from "./CardMessages";
-import { CardView, cardElement } from "./CardView";
+import { type CardAction, CardView, cardElement } from "./CardView";
 import { type Card, inSeenOrder, isUnread, positionsOf, withHeld } from "./cards";
 import { contextOf, openContext } from "./context";
 import { useInboxKeys } from "./keys";
@@ -53,7 +61,7 @@ export function CardList({ filter, cards: listed, hasPanel, slots, emptySlot, fo
   };
   const actions = {
     read(card: Card) {
-      const index = cards.indexOf(card);
+      const index = cards.findIndex(({ key }) => key === card.key);
       release(card);
       setReplying((key) => (key === card.key ? undefined : key));
       focus((cards[index + 1] ?? (filter === "all" ? cards[index - 1] : card))?.key);
@@ -66,12 +74,22 @@ export function CardList({ filter, cards: listed, hasPanel, slots, emptySlot, fo
       setReplying(card.key);
       cardElement(card.key)?.querySelector<HTMLElement>("[data-composer] textarea")?.focus();
     },
+    endReply(card: Card) {
+      setReplying(undefined);
+      focus(card.key);
+    },
     open(card: Card, seq?: number) {
       hold(card);
       select(card.key);
       openContext(contextOf(card, seq));
     },
   };
+  const latest = useRef(actions);
+  latest.current = actions;
+  const onAction = useCallback(
+    (action: CardAction, card: Card, seq?: number) => latest.current[action](card, seq),
+    [],
+  );
   const move = (step: number) => {
     const card = cards[(currentIndex() ?? startIndex - step) + step];
     return card && focus(card.key);
@@ -122,15 +140,11 @@ export function CardList({ filter, cards: listed, hasPanel, slots, emptySlot, fo
                   card={card}
                   slots={slots}
                   loading={loading}
-                  actions={actions}
+                  onAction={onAction}
                   heldAtSeq={held.get(card.key)?.room.lastSeq}
                   isSelected={card.key === selected}
                   isReplying={card.key === replying}
                   isDismissible={filter === "all" || isUnread(card)}
-                  onReplyEnd={() => {
-                    setReplying(undefined);
-                    focus(card.key);
-                  }}
                 />
               </li>
             );

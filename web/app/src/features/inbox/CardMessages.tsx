@@ -7,7 +7,7 @@ import { findAwaitingReply } from "../timeline/awaitingReply";
 import { MessageRow } from "../timeline/MessageRow";
 import { RowBuilder } from "../timeline/rows";
 import { type MessageSlots, MessageSlotsContext, type RoomSlotProps } from "../timeline/slots";
-import { belongsTo, type Card, isUnread } from "./cards";
+import { belongsTo, type Card } from "./cards";
 
 /** The parts of a message that other features supply. */
 export interface CardSlots {
@@ -48,7 +48,7 @@ export function CardMessages({
     hasBefore: true,
     events: NONE,
   });
-  const awaited = isUnread(card) ? findAwaitingReply(messages, pending, room, self) : undefined;
+  const awaited = findAwaitingReply(messages, pending, room, self);
   return (
     <CoveredContext value>
       <MessageSlotsContext value={rootSeq === undefined ? slots.room : slots.thread}>

@@ -1,6 +1,7 @@
 import { AtSign, Check, PanelRight, Reply } from "lucide-react";
-import { type KeyboardEvent, Suspense, useEffect, useRef, useSyncExternalStore } from "react";
+import { type KeyboardEvent, memo, Suspense, useEffect, useRef, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
+import { shallow } from "zustand/vanilla/shallow";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
@@ -30,22 +31,23 @@ export function cardElement(key: string | undefined): HTMLElement | null {
   return document.getElementById(`card-${key}`);
 }
 
+export type CardAction = "read" | "reply" | "endReply" | "open";
+
 interface Props {
   readonly card: Card;
   readonly slots: CardSlots;
   readonly loading: LoadState;
-  readonly actions: Record<"read" | "reply" | "open", (card: Card, seq?: number) => void>;
+  readonly onAction: (action: CardAction, card: Card, seq?: number) => void;
   /** The room's position when the user opened the card or began a reply. It shows their later messages. */
   readonly heldAtSeq: number | undefined;
   readonly isSelected: boolean;
   readonly isReplying: boolean;
   readonly isDismissible: boolean;
-  readonly onReplyEnd: () => void;
 }
 
 /** A room or thread with its first new messages, and a composer on demand. */
-export function CardView(props: Props) {
-  const { card, slots, loading, actions, heldAtSeq, isReplying } = props;
+export const CardView = memo(function CardView(props: Props) {
+  const { card, slots, loading, onAction, heldAtSeq, isReplying } = props;
   const { room, rootSeq } = card;
   const t = useT();
   const chat = useChat();
@@ -61,10 +63,10 @@ export function CardView(props: Props) {
       !messages.some(({ seq }) => seq === message.seq),
   );
   const isBlank = !isComplete && messages.every(({ seq }) => seq === rootSeq);
-  const swipe = useSwipe(props.isDismissible ? () => actions.read(card) : undefined);
+  const swipe = useSwipe(props.isDismissible ? () => onAction("read", card) : undefined);
 
   // "Quote and reply" on one of the card's messages needs the composer.
-  const drafts = draftsOf(useChat());
+  const drafts = draftsOf(chat);
   const quoteSeq = useSyncExternalStore(
     drafts.subscribe,
     () => drafts.details(draftKeyOf(room.roomId, rootSeq)).quoteSeq,
@@ -76,7 +78,7 @@ export function CardView(props: Props) {
       messages.some(({ seq }) => seq === quoteSeq) &&
       !document.activeElement?.closest("[data-part=panel]")
     ) {
-      actions.reply(card);
+      onAction("reply", card);
     }
     lastQuote.current = quoteSeq;
   });
@@ -93,11 +95,11 @@ export function CardView(props: Props) {
     const key = keyComboOf(nativeEvent);
     const isOnCard = target === currentTarget;
     if (isOnCard && key === "Enter") {
-      actions.open(card);
+      onAction("open", card);
     } else if (isOnCard && key === "ArrowDown") {
       currentTarget.querySelector("article")?.focus();
     } else if (!isOnCard && key === "Escape") {
-      props.onReplyEnd();
+      onAction("endReply", card);
     } else {
       return;
     }
@@ -132,7 +134,7 @@ export function CardView(props: Props) {
           timestamp={messages.find(({ seq }) => seq !== rootSeq)?.timestamp}
         />
         <div style={isBlank ? { minHeight: estimateBodyHeight(card) } : undefined}>
-          <GoToMessageContext value={(_, seq) => actions.open(card, seq)}>
+          <GoToMessageContext value={(_, seq) => onAction("open", card, seq)}>
             <CardMessages
               card={card}
               cardId={id}
@@ -147,13 +149,13 @@ export function CardView(props: Props) {
             kind="quiet"
             size="small"
             aria-expanded={isReplying}
-            onClick={() => (isReplying ? props.onReplyEnd() : actions.reply(card))}
+            onClick={() => (isReplying ? onAction("endReply", card) : onAction("reply", card))}
           >
             <Reply size={16} aria-hidden="true" />
             <span>{t("inbox.reply")}</span>
           </Button>
           {hidden > 0 && !isBlank && (
-            <Button kind="quiet" size="small" onClick={() => actions.open(card)}>
+            <Button kind="quiet" size="small" onClick={() => onAction("open", card)}>
               {t("inbox.showMore", { count: hidden })}
             </Button>
           )}
@@ -169,11 +171,23 @@ export function CardView(props: Props) {
       </div>
     </div>
   );
+}, hasSameProps);
+
+/** Each change of any room derives all cards again, so they are compared by value. */
+function hasSameProps(before: Props, now: Props): boolean {
+  const valuesOf = ({ card: { featured, mentions, ...card }, loading, ...rest }: Props) => ({
+    ...rest,
+    ...card,
+    loading: loading.loading,
+    failure: loading.failure,
+    seqs: `${featured}/${mentions}`,
+  });
+  return shallow(valuesOf(before), valuesOf(now));
 }
 
 function CardHeader({
   card,
-  actions,
+  onAction,
   isDismissible,
   id,
   timestamp,
@@ -207,7 +221,7 @@ function CardHeader({
       </h2>
       <IconButton
         label={t("inbox.open")}
-        onClick={() => actions.open(card)}
+        onClick={() => onAction("open", card)}
         className="max-md:size-11"
       >
         <PanelRight size={18} strokeWidth={1.75} aria-hidden="true" />
@@ -215,7 +229,7 @@ function CardHeader({
       {isDismissible && (
         <IconButton
           label={t(isUnread(card) ? "inbox.markRead" : "inbox.dismiss")}
-          onClick={() => actions.read(card)}
+          onClick={() => onAction("read", card)}
           className="max-md:size-11"
         >
           <Check size={19} aria-hidden="true" />

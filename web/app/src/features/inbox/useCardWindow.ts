@@ -11,6 +11,22 @@ export function estimateBodyHeight({ unread, featured }: Card): number {
   return Math.min(CARD_SIZE, unread + featured.length) * MESSAGE_HEIGHT;
 }
 
+function heightOf(card: Card, { heights }: Visit): number {
+  return heights.get(card.key) ?? FRAME_HEIGHT + estimateBodyHeight(card);
+}
+
+/** If the card at the saved position has been read in the meantime, the next one takes its place. */
+function restoredOffset(cards: readonly Card[], visit: Visit): number {
+  const { position, seen } = visit;
+  if (!position || position.isAtNewest) {
+    return 0;
+  }
+  const index = cards.findIndex(({ key }) => key === position.key);
+  const earlier = [...seen].slice(0, [...seen].indexOf(position.key));
+  const above = index < 0 ? cards.filter(({ key }) => earlier.includes(key)) : cards.slice(0, index);
+  return above.reduce((sum, card) => sum + heightOf(card, visit), index < 0 ? 0 : -position.top);
+}
+
 /** Renders only the cards near the viewport and the `mounted` ones, and keeps the reading position. */
 export function useCardWindow(
   cards: readonly Card[],
@@ -25,10 +41,8 @@ export function useCardWindow(
     count: cards.length,
     getScrollElement: () => scroller.current,
     getItemKey: useCallback((index: number) => cards[index]?.key ?? index, [cards]),
-    estimateSize: (index) => {
-      const card = cards[index] as Card;
-      return visit.heights.get(card.key) ?? FRAME_HEIGHT + estimateBodyHeight(card);
-    },
+    estimateSize: (index) => heightOf(cards[index] as Card, visit),
+initialOffset: () => restoredOffset(cards, visit),
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), ...extra])].sort((a, b) => a - b),
     useFlushSync: false,
@@ -38,16 +52,8 @@ export function useCardWindow(
 
   useLayoutEffect(() => {
     const element = scroller.current as HTMLElement;
-    const { position, name } = visit;
-    // If the card has been read in the meantime, the next one takes its place.
-    const above = [...visit.seen].slice(0, [...visit.seen].indexOf(position?.key ?? ""));
-    const all = virtualizer.measurementsCache;
-    const same = all.find(({ key }) => key === position?.key);
-    const next = all.find(({ key }) => !above.includes(String(key)));
-    if (position && !position.isAtNewest) {
-      element.scrollTop = same ? same.start - position.top : (next?.start ?? element.scrollHeight);
-    }
-    return trackPosition(() => {
+    const { name } = visit;
+return trackPosition(() => {
       const { scrollTop } = element;
       const first = virtualizer.getVirtualItemForOffset(scrollTop);
       visit.position = first && {
