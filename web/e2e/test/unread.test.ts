@@ -134,7 +134,7 @@ test("nothing is read behind a modal dialog", async () => {
 
 /** The title, the sidebar's links and the open list. The order of rooms and threads is frozen while the user looks. */
 async function visibleState(page: Page) {
-  const links = await sidebar(page).getByRole("link").allTextContents();
+  const links = await sidebar(page).locator("a, button:has(bdi)").allTextContents();
   const items = await page.getByRole("main").getByRole("listitem").allTextContents();
   const keepsOrder = /inbox(\/threads)?$/.test(page.url());
   return {

@@ -23,7 +23,8 @@ function restoredOffset(cards: readonly Card[], visit: Visit): number {
   }
   const index = cards.findIndex(({ key }) => key === position.key);
   const earlier = [...seen].slice(0, [...seen].indexOf(position.key));
-  const above = index < 0 ? cards.filter(({ key }) => earlier.includes(key)) : cards.slice(0, index);
+  const above =
+    index < 0 ? cards.filter(({ key }) => earlier.includes(key)) : cards.slice(0, index);
   return above.reduce((sum, card) => sum + heightOf(card, visit), index < 0 ? 0 : -position.top);
 }
 
@@ -42,7 +43,7 @@ export function useCardWindow(
     getScrollElement: () => scroller.current,
     getItemKey: useCallback((index: number) => cards[index]?.key ?? index, [cards]),
     estimateSize: (index) => heightOf(cards[index] as Card, visit),
-initialOffset: () => restoredOffset(cards, visit),
+    initialOffset: () => restoredOffset(cards, visit),
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), ...extra])].sort((a, b) => a - b),
     useFlushSync: false,
@@ -53,7 +54,7 @@ initialOffset: () => restoredOffset(cards, visit),
   useLayoutEffect(() => {
     const element = scroller.current as HTMLElement;
     const { name } = visit;
-return trackPosition(() => {
+    return trackPosition(() => {
       const { scrollTop } = element;
       const first = virtualizer.getVirtualItemForOffset(scrollTop);
       visit.position = first && {
