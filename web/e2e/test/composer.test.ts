@@ -100,7 +100,7 @@ test("continues a draft with its option, poll and file on another device", async
     .setInputFiles({ name: "plan.txt", mimeType: "text/plain", buffer: Buffer.from("plan") });
   await chooseFromMenu(page, "Message options", "Create a poll");
   await page.getByLabel("Option 1").fill("Fine");
-  await page.keyboard.press("Escape");
+  await page.locator("[data-composer] li [role=status]", { hasNotText: "%" }).waitFor();
   await page.reload();
 
   const other = await Visitor.open(url);
