@@ -474,6 +474,9 @@ describe("the shown room", () => {
     chat.store.setState({ listedRoomId: "r1" });
     expect(fake.watchPresence.mock.lastCall?.[0]).toHaveLength(100);
     emit("presence", { userId: "u1", status: "online", lastSeen: null });
+    emit("presence", { userId: "u2", status: "online", lastSeen: null });
+    expect(state().presence.size).toBe(0); // A burst is applied in one update.
+    await vi.waitFor(() => expect(state().presence.size).toBe(2));
     chat.store.setState({ listedRoomId: undefined });
     expect(fake.watchPresence).toHaveBeenLastCalledWith([]);
     expect(state().presence.size).toBe(0);

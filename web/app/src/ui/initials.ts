@@ -16,9 +16,12 @@ export function initials(name: string): string {
   return (first + (/^\p{L}/u.test(last) ? last : "")).toUpperCase();
 }
 
+let segmenter: Intl.Segmenter | undefined;
+
 function firstGrapheme(text: string): string {
   if (typeof Intl.Segmenter === "function") {
-    for (const { segment } of new Intl.Segmenter().segment(text)) {
+    segmenter ??= new Intl.Segmenter();
+    for (const { segment } of segmenter.segment(text)) {
       return segment;
     }
     return "";

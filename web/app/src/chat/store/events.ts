@@ -1,4 +1,4 @@
-import type { KodamaClient, Message, RoomChange, User } from "@kodama/client";
+import type { KodamaClient, Message, RoomChange, User, UserPresence } from "@kodama/client";
 import { currentTranslator } from "../../i18n/i18n";
 import { describeRejection, reportUnhandled } from "../../requests/errors";
 import { LARGE_ROOM, SMALL_ROOM } from "./members";
@@ -11,6 +11,8 @@ import type { UserCache } from "./users";
 
 /** The protocol's limit of `watch_presence`. */
 const MAX_WATCHED_USERS = 1_000;
+/** A subscription reports every watched user at once, and each store update runs all selectors. */
+const PRESENCE_BATCH_MS = 20;
 
 interface EventContext {
   readonly client: KodamaClient;
@@ -28,6 +30,7 @@ interface EventContext {
 export function applyEvents(chat: EventContext): (() => void)[] {
   const { client, store } = chat;
   const selfId = client.userId;
+  const pendingPresence = new Map<string, UserPresence>();
   let watched = "";
   /** The latest `people` frame. In a crowded room, one precedes the messages of its users. */
   let latestProfiles: readonly User[] = [];
@@ -89,8 +92,16 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       watched = key;
       client.watchPresence(ids);
       // The status of a user who is no longer watched would become outdated.
-      store.setState({ presence: new Map([...presence].filter(([id]) => userIds.has(id))) });
+      const kept = [...presence, ...pendingPresence].filter(([id]) => userIds.has(id));
+      pendingPresence.clear();
+      store.setState({ presence: new Map(kept) });
     }
+  }
+
+  function applyPresence(): void {
+    const presence = new Map([...store.getState().presence, ...pendingPresence]);
+    pendingPresence.clear();
+    store.setState({ presence });
   }
 
   return [
@@ -135,9 +146,10 @@ export function applyEvents(chat: EventContext): (() => void)[] {
       }
     }),
     client.on("presence", (presence) => {
-      store.setState((state) => ({
-        presence: new Map(state.presence).set(presence.userId, presence),
-      }));
+      if (pendingPresence.size === 0) {
+        setTimeout(applyPresence, PRESENCE_BATCH_MS);
+      }
+      pendingPresence.set(presence.userId, presence);
     }),
     client.on("people", (users) => {
       latestProfiles = users;

@@ -44,12 +44,11 @@ export function nameOf(
   if (!user && hiddenUsers.has(userId)) {
     return currentTranslator()("user.unknown");
   }
+  // The few member lists come first: this runs for each name on screen after each store update.
   const isInRooms = (id: string) =>
+    [...members].some(([roomId, { byId }]) => byId.has(id) && rooms.has(roomId)) ||
     [...rooms.values()].some(
-      ({ roomId, peer }) =>
-        peer?.userId === id ||
-        members.get(roomId)?.byId.has(id) ||
-        groupMembers.get(roomId)?.includes(id),
+      ({ roomId, peer }) => peer?.userId === id || groupMembers.get(roomId)?.includes(id),
     );
   return user?.username && namesakesOf(users, userId)?.some((id) => id !== userId && isInRooms(id))
     ? `${user.displayName} (@${user.username})`
