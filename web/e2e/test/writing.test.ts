@@ -36,7 +36,10 @@ test("continues and ends a list, and undo turns a rich paste into text", async (
   await box.evaluate((field) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", "Dig now");
-    clipboardData.setData("text/html", '<style>p{}</style><span style="font-weight:700">Dig</span> now');
+    clipboardData.setData(
+      "text/html",
+      '<style>p{}</style><span style="font-weight:700">Dig</span> now',
+    );
     field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
   });
   await button(page, "Paste as text instead").waitFor();

@@ -28,13 +28,15 @@ export const JumpButton = memo(function JumpButton({
     <button
       type="button"
       onClick={onJump}
-      
       title={t("history.jump", { count })}
       className="rise absolute right-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-sm:size-11 lg:right-[max(0.75rem,calc(50%-23rem))]"
     >
       <ArrowDown size={18} role="img" aria-label={t("history.jump", { count })} />
       {count > 0 && (
-        <span aria-hidden="true" className="tabular absolute -top-2 min-w-4.5 rounded-full bg-ink px-1 text-center text-[0.6875rem] leading-4.5 font-semibold text-canvas">
+        <span
+          aria-hidden="true"
+          className="tabular absolute -top-2 min-w-4.5 rounded-full bg-ink px-1 text-center text-[0.6875rem] leading-4.5 font-semibold text-canvas"
+        >
           {count > MAX_COUNT ? `${MAX_COUNT}+` : count}
         </span>
       )}
