@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
-import { composer, message, Visitor } from "../src/browser.js";
-import { NEW_CONTEXT } from "../src/contexts.js";
+import { composer, message, NEW_CONTEXT, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
