@@ -32,7 +32,7 @@ test("a channel link opens a preview that follows the channel until it becomes p
     .getByRole("link", { name: `#green-${name}` })
     .click();
   await page.getByRole("link", { name: "1 reply" }).click();
-  await page.getByRole("complementary").getByText("Hot").waitFor();
+  await page.getByRole("complementary").getByText("Hot", { exact: true }).waitFor();
   expect(await composer(page).count()).toBe(0);
 
   await api.sendMessage(roomId, { clientId: randomUUID(), content: "Iced", threadSeq: 1 });
@@ -40,7 +40,7 @@ test("a channel link opens a preview that follows the channel until it becomes p
   await expect.poll(async () => (await api.room(roomId)).lastSeq).toBe(4);
   await page.clock.fastForward(5_000);
   await message(page, "Matcha").waitFor();
-  await page.getByRole("complementary").getByText("Iced").waitFor();
+  await page.getByRole("complementary").getByText("Iced", { exact: true }).waitFor();
 
   await api.updateRoom(roomId, { makePrivate: true, name: "Secret" });
   await page.clock.fastForward(5_000);

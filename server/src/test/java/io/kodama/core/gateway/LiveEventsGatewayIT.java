@@ -342,14 +342,14 @@ class LiveEventsGatewayIT {
     try (GatewayFixture polling = fixture.polling(GatewayFixture.defaults());
         RawConnection member = polling.connect(owner);
         RawConnection visitor = polling.connect(fixture.user())) {
-      watch(member, room);
-      awaitReceived(member, "watchers=1");
       watch(visitor, room);
-      awaitReceived(member, "watchers=1", "watchers=2");
+      awaitReceived(visitor, "watchers=1");
+      watch(member, room);
+      awaitReceived(member, "watchers=2");
 
       new RoomSettingsChange(fixture.database, room).makePrivate();
 
-      awaitReceived(member, "watchers=1", "watchers=2", "watchers=1");
+      awaitReceived(member, "watchers=2", "watchers=1");
     }
   }
 }

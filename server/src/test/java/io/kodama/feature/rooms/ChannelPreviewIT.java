@@ -67,17 +67,13 @@ class ChannelPreviewIT {
         path + "/messages",
         Map.of("client_id", UUID.randomUUID(), "content", "Plan", "file_ids", List.of(file)));
 
-    String url =
-        await()
-            .until(() -> links(bob, request), urls -> !urls.isEmpty())
-            .getFirst()
-            .substring("/api/v1".length());
-    assertThat(bob.get(url).status()).isEqualTo(200);
+    String url = await().until(() -> links(bob, request), urls -> !urls.isEmpty()).getFirst();
+    assertThat(api.client.headStatus(url, Map.of())).isEqualTo(200);
     assertThat(bob.get("/files/" + file).status()).isEqualTo(404);
     assertThat(links(bob, Map.of("file_ids", List.of(file)))).isEmpty();
     assertThat(links(api.createGuest(), request)).isEmpty();
     makePrivate(ann);
-    assertThat(bob.get(url).status()).isEqualTo(404);
+    assertThat(api.client.headStatus(url, Map.of())).isEqualTo(404);
   }
 
   @Test
