@@ -1,5 +1,5 @@
 import type { Confirmations, Forwarded, LinkPreview, Message, Poll, User } from "@kodama/client";
-import { fileNames, forwardedText } from "../../app/src/content/parts";
+import { fileNames, forwardedText, hostOf } from "../../app/src/content/parts";
 import { element, externalLink } from "./dom";
 import { textView } from "./text";
 import { LANGUAGE, texts } from "./texts";
@@ -85,7 +85,7 @@ function pollView(message: Message, poll: Poll, context: ExtrasContext) {
 
 /** Shows the real host name, because the page chooses its own title and site name. */
 function linkView({ url, title, description, site, imageUrl }: LinkPreview, id: string) {
-  const host = URL.canParse(url) ? new URL(url).host : undefined;
+  const host = hostOf(url);
   const view = element(
     "div",
     { className: "card", dir: "auto" },

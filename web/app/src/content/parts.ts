@@ -37,3 +37,12 @@ export function fullText(message: Parts): string {
   ];
   return parts.filter(Boolean).join("\n\n") || fileNames(message, message.forwarded).join("\n");
 }
+
+/** Returns the host of a valid HTTP or HTTPS URL. */
+export function hostOf(url: string): string | undefined {
+  try {
+    return /^https?:\/\//i.test(url) ? new URL(url).host : undefined;
+  } catch {
+    return undefined;
+  }
+}

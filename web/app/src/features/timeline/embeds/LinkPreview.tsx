@@ -1,6 +1,7 @@
 import type { Message } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
+import { hostOf } from "../../../content/parts";
 
 /** A preview of a web page or an image. Its height does not depend on the image, which loads later. */
 export function LinkPreview({ link }: { readonly link: NonNullable<Message["links"]>[number] }) {
@@ -44,13 +45,4 @@ export function LinkPreview({ link }: { readonly link: NonNullable<Message["link
       )}
     </a>
   );
-}
-
-/** Returns the host of a valid HTTP or HTTPS URL. */
-function hostOf(url: string): string | undefined {
-  try {
-    return /^https?:\/\//i.test(url) ? new URL(url).host : undefined;
-  } catch {
-    return undefined;
-  }
 }
