@@ -67,6 +67,7 @@ test.for([
     await fill("input[name=username]", ann.username);
     await fill("input[name=password]", PASSWORD + KEYS.enter);
     await browser.press(`nav a[href="/r/${roomId}"]`);
+    await browser.find(COMPOSER); // The inbox shows the message too.
     await browser.find("[role=log] article strong", "spade");
 
     await browser.evaluate(attachFile);
