@@ -45,7 +45,7 @@ class IndexerTest {
             null,
             Set.of(),
             Set.of());
-    return index.searchNewest(List.of(selection), new MessageId(Long.MAX_VALUE), 20).stream()
+    return index.searchNewest(List.of(selection), new MessageId(Long.MAX_VALUE), null, 20).stream()
         .map(Hit::messageId)
         .map(MessageId::value)
         .toList();

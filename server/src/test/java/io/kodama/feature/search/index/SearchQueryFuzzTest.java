@@ -136,7 +136,7 @@ class SearchQueryFuzzTest {
             null,
             Set.of(),
             Set.of());
-    List<Hit> hits = index.searchNewest(List.of(selection), NEWEST, MESSAGES);
+    List<Hit> hits = index.searchNewest(List.of(selection), NEWEST, null, MESSAGES);
     assertThat(index.searchByRelevance(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
         .hasSameElementsAs(hits);
     return hits;
