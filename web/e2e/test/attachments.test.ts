@@ -75,7 +75,7 @@ test("sends an image and a document to another user, and deletes them", {
 
   await ann.api.changes.delete(roomId, 1);
   await shown.waitFor({ state: "detached" });
-  await stored.waitFor({ state: "detached" });
+  await expect.poll(() => stored.getByRole("listitem").count()).toBe(0);
   expect((await ken.api.files.list(roomId)).files).toEqual([]);
   expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
 });

@@ -163,8 +163,9 @@ test("stays signed in when three tabs refresh the session at once", async () => 
     const before = visitor.requested.filter((address) => address.endsWith("/refresh")).length;
     await Promise.all(tabs.map((tab) => tab.reload()));
     await Promise.all(tabs.map((tab) => composer(tab).waitFor()));
-    await Promise.all(tabs.map((tab, i) => sendMessage(tab, `tab ${round}.${i}`)));
+    // The tabs share one draft, so they take turns.
     for (const [i, tab] of tabs.entries()) {
+      await sendMessage(tab, `tab ${round}.${i}`);
       await delivery(tab, `tab ${round}.${i}`, "acked").waitFor();
     }
     const after = visitor.requested.filter((address) => address.endsWith("/refresh")).length;

@@ -174,7 +174,7 @@ test("scrolls far up and back down while keeping only nearby messages", async ()
 
   // A new message updates the jump button and does not move the reading position.
   const mark = await settled(page);
-  const name = (await jump(page).getAttribute("aria-label")) ?? "";
+  const name = (await jump(page).getAttribute("title")) ?? "";
   const more = Number(/([\d,]+) more/.exec(name)?.[1]?.replace(",", ""));
   await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "from far below" });
   await page.getByRole("button", { name: `${(more + 1).toLocaleString("en")} more` }).waitFor();
