@@ -2,13 +2,7 @@ import type { Browser } from "playwright-core";
 import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { button, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
-import {
-  CALL_ARGS,
-  expectMedia,
-  incomingCall,
-  openCaller,
-  startCall,
-} from "../src/calls.js";
+import { CALL_ARGS, expectMedia, incomingCall, openCaller, startCall } from "../src/calls.js";
 import { sharedFullBrowser } from "../src/chromium.js";
 import { PushService } from "../src/push-service.js";
 import {
@@ -87,8 +81,10 @@ test("Decline stops the ringing with no page open, and the missed call notifies"
 
   await dispatch(worker, "notificationclick", { action: "decline" });
   await caller.getByText("Your call was declined.").waitFor();
-// The caller hangs up at once, so the two pushes arrive in any order.
-expect([await receive(), await receive()]).toContainEqual(expect.objectContaining({ kind: "call_stop", reason: "declined" }));
+  // The caller hangs up at once, so the two pushes arrive in any order.
+  expect([await receive(), await receive()]).toContainEqual(
+    expect.objectContaining({ kind: "call_stop", reason: "declined" }),
+  );
 
   await expect.poll(() => shown(worker)).toMatchObject([{ title: "Ken", body: "Missed call" }]);
 });

@@ -129,9 +129,12 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
 
   // A fresh page learns the remaining time from the rejection.
   const fresh = await open(ken, path);
-  await sendMessage(fresh, "Third");
-  await message(fresh, "Third").getByText("Slow mode is on.").waitFor();
+  await expect.poll(() => composer(fresh).inputValue()).toBe("Second");
+  await composer(fresh).press("Enter");
+  await message(fresh, "Second").getByText("Slow mode is on.").waitFor();
   await fresh.getByText("you can send again in").waitFor();
+  await expect.poll(() => composer(member).inputValue()).toBe("");
+  await composer(member).fill("Third");
 
   await selectDetailsTab(owner, "Members");
   await chooseFromMenu(owner, "Actions for Ken", "Ban from the conversation");
@@ -148,7 +151,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await button(owner, "Lift ban").click();
   await owner.getByText("No banned users").waitFor();
   await button(member, "Join channel").click();
-  expect(await composer(member).inputValue()).toBe("Second");
+  expect(await composer(member).inputValue()).toBe("Third");
 });
 
 test("a blocked word rejects a message and an edit, and both keep their text", async (context) => {

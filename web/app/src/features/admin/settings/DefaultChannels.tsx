@@ -11,6 +11,7 @@ import { ErrorNotice } from "../../../ui/Notice";
 
 const MAX_CHANNELS = 20;
 const MAX_OFFERED = 8;
+const ROW = "flex flex-wrap gap-1.5 empty:hidden";
 
 /** Chooses the channels that every new account joins. Each change applies immediately. */
 export function DefaultChannels() {
@@ -40,27 +41,24 @@ export function DefaultChannels() {
   const buttons = (
     channels: readonly { roomId: string; name: string }[],
     action: "add" | "remove",
-  ) => (
-    <div className="flex flex-wrap gap-1.5 empty:hidden">
-      {channels.map(({ roomId, name }) => (
-        <Button
-          key={roomId}
-          size="small"
-          className="max-w-full"
-          disabled={saving.busy || (action === "add" && ids.length >= MAX_CHANNELS)}
-          aria-label={t(`team.defaults.${action}`, { name })}
-          onClick={(event) => toggle(roomId, event.currentTarget)}
-        >
-          <bdi translate="no" className="truncate">{`#${name}`}</bdi>
-          {action === "add" ? (
-            <Plus size={14} aria-hidden="true" />
-          ) : (
-            <X size={14} aria-hidden="true" />
-          )}
-        </Button>
-      ))}
-    </div>
-  );
+  ) =>
+    channels.map(({ roomId, name }) => (
+      <Button
+        key={roomId}
+        size="small"
+        className="max-w-full"
+        disabled={saving.busy || (action === "add" && ids.length >= MAX_CHANNELS)}
+        aria-label={t(`team.defaults.${action}`, { name })}
+        onClick={(event) => toggle(roomId, event.currentTarget)}
+      >
+        <bdi translate="no" className="truncate">{`#${name}`}</bdi>
+        {action === "add" ? (
+          <Plus size={14} aria-hidden="true" />
+        ) : (
+          <X size={14} aria-hidden="true" />
+        )}
+      </Button>
+    ));
   return (
     <fieldset className="min-w-0 space-y-2 py-3">
       <legend className="float-left w-full">{t("team.defaults")}</legend>
@@ -70,7 +68,7 @@ export function DefaultChannels() {
       <LoadStatus of={chosen} quiet />
       {chosen.value && (
         <>
-          {buttons(chosen.value, "remove")}
+          <div className={ROW}>{buttons(chosen.value, "remove")}</div>
           <Field
             type="search"
             label={t("team.defaults.find")}
@@ -79,7 +77,7 @@ export function DefaultChannels() {
             onChange={(event) => setText(event.target.value)}
           />
           <LoadStatus of={found} quiet />
-          {buttons(offered ?? [], "add")}
+          <div className={ROW}>{buttons(offered ?? [], "add")}</div>
           {offered?.length === 0 && (
             <p role="status" className="text-sm text-ink-faint">
               {t("browse.none")}
