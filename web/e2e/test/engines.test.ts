@@ -26,7 +26,12 @@ async function isolatedHost(): Promise<Host> {
 function preparePage(): void {
   const errors: string[] = [];
   Object.assign(window, { errors });
-  addEventListener("error", ({ message }) => errors.push(message));
+  addEventListener("error", ({ message }) => {
+    // This notice depends on timing, and only means that a resize is reported in the next frame.
+    if (!message.startsWith("ResizeObserver loop")) {
+      errors.push(message);
+    }
+  });
   addEventListener("unhandledrejection", ({ reason }) => errors.push(String(reason)));
   addEventListener("securitypolicyviolation", (event) => errors.push(event.violatedDirective));
   Reflect.deleteProperty(AbortSignal, "any");
@@ -58,7 +63,7 @@ test.for([
     await ann.api.markRead(roomId, history.length);
     const browser = await engine.launch(await isolatedHost());
     const fill = async (selector: string, keys: string) => {
-      await browser.press(selector);
+      await browser.focus(selector);
       await browser.type(selector, keys);
     };
 
@@ -66,7 +71,7 @@ test.for([
     await browser.evaluate(preparePage);
     await fill("input[name=username]", ann.username);
     await fill("input[name=password]", PASSWORD + KEYS.enter);
-    await browser.press(`nav a[href="/r/${roomId}"]`);
+    await fill(`nav a[href="/r/${roomId}"]`, KEYS.enter);
     await browser.find(COMPOSER); // The inbox shows the message too.
     await browser.find("[role=log] article strong", "spade");
 
@@ -79,13 +84,13 @@ test.for([
     await browser.find("[role=log] article", "tools.txt");
 
     await sendMany(url, ken, roomId, ["Found it"]);
-    await browser.hover("[data-message-tools] article", "Found it");
-    await browser.press("button[aria-label=More]");
-    await browser.type("[role=menu]", KEYS.escape);
-    await browser.hover("[data-message-tools] article", "Found it");
-    await browser.press("button[aria-label='Reply in thread']");
+    const found = `main[data-message-tools] article[data-seq="${history.length + 3}"]`;
+    await fill(found, "t");
     await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
+    await browser.focus(found);
+    await fill("main button[aria-label=More]", KEYS.enter);
+    await browser.type("[role=menu]", KEYS.escape);
 
     await expect.poll(async () => (await ann.api.search("spade")).messages).toHaveLength(1);
     await browser.press("nav button", "Search");

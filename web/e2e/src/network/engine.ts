@@ -32,25 +32,20 @@ export abstract class Engine {
     await this.perform({ type: "key", id: "keyboard", actions });
   }
 
-  hover(selector: string, text?: string): Promise<void> {
-    return this.#point(selector, text, []);
+  /** Focuses an element. Unlike a click, this cannot miss while the layout is still changing. */
+  async focus(selector: string): Promise<void> {
+    await this.find(selector);
+    await this.evaluate((target) => document.querySelector<HTMLElement>(target)?.focus(), selector);
   }
 
   /** Clicks with the mouse. */
-  press(selector: string, text?: string): Promise<void> {
-    return this.#point(selector, text, [
-      { type: "pointerDown", button: 0 },
-      { type: "pointerUp", button: 0 },
-    ]);
-  }
-
-  async #point(selector: string, text: string | undefined, then: readonly object[]): Promise<void> {
+  async press(selector: string, text?: string): Promise<void> {
     const move = { type: "pointerMove", duration: 0, ...(await this.find(selector, text)) };
     await this.perform({
       type: "pointer",
       id: "mouse",
       parameters: { pointerType: "mouse" },
-      actions: [move, ...then],
+      actions: [move, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }],
     });
   }
 }

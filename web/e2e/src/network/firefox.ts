@@ -12,6 +12,9 @@ const TIMEOUT_MS = 60_000;
 const PREFERENCES = `
 user_pref("media.navigator.streams.fake", true);
 user_pref("media.navigator.permission.disabled", true);
+// Reports a mouse (fine pointer and hover), which a headless Firefox lacks.
+user_pref("ui.primaryPointerCapabilities", 6);
+user_pref("ui.allPointerCapabilities", 6);
 `;
 
 type ScriptResult =
