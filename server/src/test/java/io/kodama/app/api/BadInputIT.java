@@ -129,7 +129,9 @@ class BadInputIT {
               ? Endpoint.ADMIN_MAX_BODY_BYTES
               : operation.path().endsWith("/picture")
                   ? AvatarRoutes.MAX_BODY_BYTES
-                  : Endpoint.DEFAULT_MAX_BODY_BYTES;
+                  : operation.path().contains("/inbox/")
+                      ? 1024 * 1024
+                      : Endpoint.DEFAULT_MAX_BODY_BYTES;
 
       largest.computeIfAbsent(
           maxBytes, size -> ("{\"x\":\"" + "x".repeat(size - 8) + "\"}").getBytes(ISO_8859_1));
