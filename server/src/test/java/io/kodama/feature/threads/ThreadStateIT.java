@@ -75,13 +75,31 @@ class ThreadStateIT {
         "thread_started ON message_changes",
         "thread_replies_changed ON message_changes",
         "thread_follower_added ON thread_followers",
-        "thread_follower_changed ON thread_followers",
-        "all_members_mentioned ON mentions"
+        "thread_follower_changed ON thread_followers"
       })
   void shouldNeedEveryTrigger(String trigger) {
     store.database.write(Sql.parse("DROP TRIGGER " + trigger)).update();
 
     assertThat(runUntilRowsAreWrong()).isNotEmpty();
+  }
+
+  @Test
+  @Tag("postgres-only")
+  void shouldFillAMentionThatWasStoredWithoutItsTime() {
+    store.send(room, users.getFirst(), "text");
+    store
+        .database
+        .write(
+            Sql.parse(
+                "INSERT INTO mentions (room_id, seq, user_id, message_id) SELECT room_id, seq, 0, message_id FROM messages"))
+        .update();
+    assertThat(wrongRows(store.database)).isEmpty();
+    store.database.write(Sql.parse("UPDATE mentions SET sent_at = NULL")).update();
+    assertThat(wrongRows(store.database)).hasSize(1);
+
+    store.database.write(Sql.parse("UPDATE mentions SET is_on = true")).update();
+
+    assertThat(wrongRows(store.database)).isEmpty();
   }
 
   @Test
