@@ -1,6 +1,7 @@
 package io.kodama.platform.db;
 
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -159,7 +160,8 @@ public final class ReadBudget {
   /** Returns a mapper that aborts the read at the row where PostgreSQL stopped. */
   static <T> Query.RowMapper<T> checking(ResultSet rows, Query.RowMapper<T> mapper)
       throws SQLException {
-    if (CURRENT.orElse(UNLIMITED) == UNLIMITED) {
+    ReadBudget budget = CURRENT.orElse(UNLIMITED);
+    if (budget == UNLIMITED) {
       return mapper;
     }
     int last = rows.getMetaData().getColumnCount();
@@ -168,11 +170,20 @@ public final class ReadBudget {
     }
     return row -> {
       if (row.getLong(last) > 0) {
-        boolean isMeasured = !row.getMetaData().getColumnLabel(last - 1).equals(LARGE_COLUMN);
+        boolean isMeasured = !budget.isOptimistic || !hasLargeColumn(row.getMetaData());
         throw new ExceededException(isMeasured ? row.getRow() - 1 : ExceededException.NOT_MEASURED);
       }
       return mapper.read(row);
     };
+  }
+
+  private static boolean hasLargeColumn(ResultSetMetaData columns) throws SQLException {
+    for (int i = 1; i <= columns.getColumnCount(); i++) {
+      if (columns.getColumnLabel(i).equals(LARGE_COLUMN)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static final class ExceededException extends RuntimeException {
