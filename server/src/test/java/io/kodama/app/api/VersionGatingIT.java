@@ -33,7 +33,10 @@ class VersionGatingIT {
 
   /** New writing routes whose effects the previous release handles correctly. */
   private static final Set<String> SAFE_NEW_ROUTES =
-      Set.of("POST /rooms/:room_id/messages/:seq/thread/unread", "POST /inbox/read", "POST /inbox/unread");
+      Set.of(
+          "POST /rooms/:room_id/messages/:seq/thread/unread",
+          "POST /inbox/read",
+          "POST /inbox/unread");
 
   private final ApiFixture api = ApiFixture.shared();
   private final ClusterVersions versions = api.database.versions();
