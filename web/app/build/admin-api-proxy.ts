@@ -11,7 +11,7 @@ export function AdminApi(http: HttpClient): object {
   });
 }
 
-/** Stands for the object or method that `load` returns. Members keep their identity, as hooks need. */
+/** A proxy for the object or method that `load` returns. Members keep their identity, as hooks need. */
 function deferred(load: () => Promise<unknown>): object {
   const members = new Map<PropertyKey, object>();
   const call = async (...args: unknown[]) => ((await load()) as CallableFunction)(...args);

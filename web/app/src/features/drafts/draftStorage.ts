@@ -3,7 +3,7 @@ import { clearStorage, readStorage, storageKeys, writeStorage } from "../../brow
 /**
  * Each part of a draft has its own key, so that a tab that synchronizes does not overwrite the text
  * of a tab in which the user types. `draft` is the text, and `draftTab` the tab that is writing it.
- * `draftSync` is cleared first, because without its text it stands for a deletion.
+ * `draftSync` is cleared first, because without its text it means a deletion.
  */
 const PARTS = ["draftSync", "draft", "draftDetails", "draftTab"] as const;
 type Part = (typeof PARTS)[number];

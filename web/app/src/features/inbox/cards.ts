@@ -162,7 +162,7 @@ export function withHeld(
     const room = rooms.get(before.room.roomId);
     if (room) {
       const now = byKey.get(key) ?? { ...before, room, unread: 0, mentions: [] };
-      // A message that arrives after the card was read starts it anew.
+      // A message that arrives after the card was read resets it.
       const isRenewed = (now.afterSeq ?? 0) >= before.lastSeq;
       const featured = [...new Set([...before.featured, ...now.featured])].slice(-CARD_SIZE - 1);
       byKey.set(

@@ -7,7 +7,7 @@ import { belongsTo, CARD_SIZE, type Card } from "./cards";
 /** The limits of one request. */
 export const MAX_RANGES = 20;
 const MAX_SINGLE_MESSAGES = 60;
-/** A room with this many messages takes no more live ones from other users. */
+/** A room with this many messages ignores further live messages from other users. */
 const MAX_LIVE_MESSAGES = 30;
 
 /** What a request has fetched for a card. */

@@ -8,7 +8,7 @@ function isLargeChannel(room: Room | undefined): boolean {
   return room?.roomType === "channel" && room.membersCount > LARGE_CHANNEL_MEMBERS;
 }
 
-/** Returns the level of a room that has none of its own. */
+/** Returns the default level of a room. */
 export function defaultLevel(
   room: Room | undefined,
   settings: NotificationSettings | null,
@@ -19,7 +19,7 @@ export function defaultLevel(
 
 /**
  * Applies the default for large channels once per account, when the user is first in one. The server
- * does not apply it by itself, because other clients expect a notification for every message.
+ * does not apply it automatically, because other clients expect a notification for every message.
  */
 export function applyLargeChannelDefault({
   store,
