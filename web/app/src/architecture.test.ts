@@ -22,7 +22,15 @@ const SHARED: Dependencies = {
 
 /** The features, each with the features that it may import. A feature may import every shared folder. */
 const FEATURES: Dependencies = {
-  admin: ["compliance", "emoji", "importexport", "integrations", "notifications", "users"],
+  admin: [
+    "compliance",
+    "emoji",
+    "importexport",
+    "integrations",
+    "invitations",
+    "notifications",
+    "users",
+  ],
   attachments: ["drafts"],
   calls: ["messages", "notifications"],
   channels: [],

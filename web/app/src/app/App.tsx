@@ -9,7 +9,7 @@ import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
 import { AvatarContext } from "../ui/avatars";
-import { lazyPage, withAdminTexts, withTexts } from "../ui/lazy";
+import { lazyPage, withTexts } from "../ui/lazy";
 import ChatPage from "./ChatPage";
 import { PLUGINS } from "./plugins";
 
@@ -28,10 +28,6 @@ const FirstInvitation = lazyPage(
 const SsoCallbackPage = lazyPage(withTexts(() => import("../features/signin/SsoCallbackPage")));
 const ForgotPasswordPage = lazyPage(
   withTexts(() => import("../features/signin/ForgotPasswordPage")),
-  goHome,
-);
-const OperationsPage = lazyPage(
-  withTexts(withAdminTexts(() => import("./OperationsLayout"))),
   goHome,
 );
 
@@ -198,7 +194,7 @@ function SignedIn({
   return (
     <ChatProvider value={chat}>
       <AvatarContext value={chat.avatars}>
-        {route.page === "ops" ? <OperationsPage session={session} /> : <ChatPage route={route} />}
+        <ChatPage route={route} />
       </AvatarContext>
     </ChatProvider>
   );

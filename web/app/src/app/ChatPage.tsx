@@ -77,6 +77,8 @@ function ChatLayout({ route }: { readonly route: Route }) {
       : undefined;
   // On phones the room list is a separate page. On wider screens it is a sidebar.
   const listAlone = width === "narrow" && route.page === "home";
+  // The Administration area has its own navigation in place of the room list.
+  const isAdminArea = route.page === "manage";
   const isCovered = width === "narrow" && panelRoute !== undefined;
   const hasPanel = panelRoute !== undefined || (route.page === "inbox" && !!route.context);
   const [overlay, setOverlay] = useState<"shortcuts" | "switcher" | "availability">();
@@ -107,7 +109,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
           {...(listAlone ? { role: "main", id: "main" } : {})}
           className={cx(
             "min-h-0 w-full md:w-auto print:hidden",
-            width === "narrow" && !listAlone && "hidden",
+            (isAdminArea || (width === "narrow" && !listAlone)) && "hidden",
           )}
         >
           {listAlone && <h1 className="sr-only">{t("app.name")}</h1>}
@@ -127,7 +129,10 @@ function ChatLayout({ route }: { readonly route: Route }) {
           />
         </div>
         {!listAlone && (
-          <div inert={isCovered} className="sheet flex min-h-0 min-w-0 flex-1">
+          <div
+            inert={isCovered}
+            className={cx("flex min-h-0 min-w-0 flex-1", !isAdminArea && "sheet")}
+          >
             <CoveredContext value={isCovered || isSwitching}>
               <Suspense
                 fallback={

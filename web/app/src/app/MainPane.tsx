@@ -1,4 +1,3 @@
-import { Suspense } from "react";
 import type { Width } from "../browser/page";
 import type { Route } from "../browser/router";
 import { Pins } from "../features/messages/Pins";
@@ -12,9 +11,6 @@ import { RoomPage } from "./RoomPage";
 // Components that a basic conversation does not need are loaded lazily.
 const UserDirectoryPage = lazyComponent(() => import("../features/users/UserDirectoryPage"));
 const UserListActions = lazyComponent(() => import("./UserListActions"));
-const MaintenanceSummary = lazyComponent(
-  withAdminTexts(() => import("../features/admin/operations/MaintenanceSummary")),
-);
 const AdminPage = lazyComponent(withAdminTexts(() => import("../features/admin/AdminPage")));
 const OnboardingPage = lazyComponent(() => import("../features/invitations/OnboardingPage"));
 const InboxPane = lazyPage(() => import("./InboxPane"));
@@ -46,16 +42,7 @@ export function MainPane({ route, width }: { readonly route: Route; readonly wid
     case "people":
       return <UserDirectoryPage actionsSlot={<UserListActions />} />;
     case "manage":
-      return (
-        <AdminPage
-          actionsSlot={<UserListActions isManaging />}
-          maintenanceSlot={
-            <Suspense>
-              <MaintenanceSummary />
-            </Suspense>
-          }
-        />
-      );
+      return <AdminPage sectionId={route.section} />;
     case "later":
       return <SavedPage scheduledSlot={<ScheduledMessages />} />;
     case "start":

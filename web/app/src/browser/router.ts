@@ -22,6 +22,7 @@ export interface InboxRoute {
 export type Route =
   | { readonly page: "home" }
   | InboxRoute
+  | { readonly page: "manage"; readonly section?: string | undefined }
   | {
       readonly page: "room";
       readonly roomId: string;
@@ -36,14 +37,11 @@ export type Route =
 
 const PAGES = [
   "search",
-
   "later",
   "people",
-  "manage",
   "start",
   "settings",
   "share",
-  "ops",
   "register",
   "forgotten",
   "qr",
@@ -88,6 +86,10 @@ export function parseRoute(address: string): Route {
   if (members) {
     return { page: "company", code: members };
   }
+  const [, area, section] = /^\/(manage|ops)(?:\/([\w-]+))?\/?$/.exec(path) ?? [];
+  if (area) {
+    return { page: "manage", section: area === "ops" ? "operations" : section };
+  }
   const page = PAGES.find((item) => path.replace(/\/+$/, "") === `/${item}`);
   return { page: page ?? "home" };
 }
@@ -111,6 +113,8 @@ function locationOf(route: Route): string {
     case "reset":
     case "authorize":
       return `/${route.page}/${route.code}`;
+    case "manage":
+      return route.section ? `/manage/${route.section}` : "/manage";
     case "company":
       return `/sign-in/${route.code}`;
     default:

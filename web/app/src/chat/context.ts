@@ -30,3 +30,8 @@ export function useIsGuest(): boolean {
 export function useIsBlocked(userId: string | undefined): boolean {
   return useChatState((state) => state.blocked.has(userId ?? ""));
 }
+
+/** Whether the user may open the Administration area. */
+export function useCanAdminister(): boolean {
+  return useChatState(({ self }) => self.admin === true);
+}

@@ -1,6 +1,7 @@
 import { texts as admin } from "../features/admin/texts/enAdmin";
 import { texts as calls } from "../features/admin/texts/enCalls";
 import { texts as directory } from "../features/admin/texts/enDirectory";
+import { texts as sections } from "../features/admin/texts/enSections";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
 import { texts as importexport } from "../features/importexport/texts/enAdmin";
 import { texts as integrations } from "../features/integrations/texts/enAdmin";
@@ -13,4 +14,5 @@ export const enAdmin = {
   ...compliance,
   ...directory,
   ...importexport,
+  ...sections,
 } as const;

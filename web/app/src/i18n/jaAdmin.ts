@@ -1,6 +1,7 @@
 import { texts as admin } from "../features/admin/texts/jaAdmin";
 import { texts as calls } from "../features/admin/texts/jaCalls";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
+import { texts as sections } from "../features/admin/texts/jaSections";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
 import { texts as importexport } from "../features/importexport/texts/jaAdmin";
 import { texts as integrations } from "../features/integrations/texts/jaAdmin";
@@ -13,4 +14,5 @@ export const jaAdmin = {
   ...compliance,
   ...directory,
   ...importexport,
+  ...sections,
 } as const;

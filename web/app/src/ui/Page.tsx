@@ -1,7 +1,8 @@
 import { ArrowLeft } from "lucide-react";
 import type { ReactNode } from "react";
-import { useRoute } from "../browser/router";
+import { type Route, useRoute } from "../browser/router";
 import { useT } from "../i18n/i18n";
+import { cx } from "./classes";
 import { Link } from "./Link";
 import { isTabPage } from "./Tab";
 
@@ -9,14 +10,21 @@ import { isTabPage } from "./Tab";
 export function Page({
   title,
   actionsSlot,
+  parent,
+  wide,
   children,
 }: {
   readonly title: string;
   /** Actions shown next to the title. */
   readonly actionsSlot?: ReactNode;
+  /** Where the back button leads. The default is the room list. */
+  readonly parent?: { readonly route: Route; readonly label: string };
+  /** Whether the content uses the full width. */
+  readonly wide?: boolean | undefined;
   readonly children: ReactNode;
 }) {
   const t = useT();
+  const back = parent?.label ?? t("app.toList");
   const isTab = isTabPage(useRoute());
   return (
     <main
@@ -27,10 +35,10 @@ export function Page({
       <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 md:min-h-14 md:px-5">
         {!isTab && (
           <Link
-            to={{ page: "home" }}
+            to={parent?.route ?? { page: "home" }}
             how="up"
-            aria-label={t("app.toList")}
-            title={t("app.toList")}
+            aria-label={back}
+            title={back}
             className="inline-flex size-11 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-wash md:hidden"
           >
             <ArrowLeft size={20} aria-hidden="true" />
@@ -40,7 +48,9 @@ export function Page({
         <div className="flex shrink-0 items-center gap-1 pr-2 md:pr-0">{actionsSlot}</div>
       </header>
       <div data-scroller className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
-        <div className="mx-auto w-full max-w-[42rem] px-4 pb-10 md:px-5">{children}</div>
+        <div className={cx("mx-auto w-full px-4 pb-10 md:px-5", !wide && "max-w-[42rem]")}>
+          {children}
+        </div>
       </div>
     </main>
   );

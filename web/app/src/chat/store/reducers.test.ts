@@ -184,7 +184,7 @@ describe("routes", () => {
     for (const route of [
       { page: "home" },
       { page: "room", roomId: "12/3 あ" },
-      { page: "ops" },
+      { page: "manage", section: "legal-holds" },
       { page: "register" },
     ] as const) {
       expect(parseRoute(pathOf(route))).toEqual(route);

@@ -1,90 +1,78 @@
-import { type ReactNode, Suspense, useState } from "react";
+import { ArrowLeft } from "lucide-react";
+import { Suspense, useEffect } from "react";
 import { useWidth } from "../../browser/page";
-import { useChatState } from "../../chat/context";
+import { navigate } from "../../browser/router";
+import { useCanAdminister, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { Link } from "../../ui/Link";
 import { Loading } from "../../ui/Loading";
-import { lazyComponent } from "../../ui/lazy";
 import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { SegmentedControl } from "../../ui/SegmentedControl";
-import { LegalHolds } from "../compliance/LegalHolds";
-import { ExportChat } from "../importexport/ExportChat";
-import { ImportChat } from "../importexport/ImportChat";
-import { Bots } from "../integrations/bots/Bots";
-import { AuditLog } from "./audit/AuditLog";
-import { CurrentHealthProblems } from "./operations/HealthProblems";
-import { AdminRoomList } from "./rooms/AdminRoomList";
-import { TeamSettings } from "./settings/TeamSettings";
-import { UserList } from "./users/UserList";
+import { AdminNavigation } from "./AdminNavigation";
+import { HealthProblems, HealthProblemsContext } from "./operations/HealthProblems";
+import { useHealthProblems } from "./operations/useHealthProblems";
+import { SECTION_GROUPS } from "./sections";
 
-const GroupList = lazyComponent(() => import("./groups/GroupList"));
-const ReportQueue = lazyComponent(() => import("./reports/ReportQueue"));
-const DirectoryPage = lazyComponent(() => import("./directory/DirectoryPage"));
-const CallsPage = lazyComponent(() => import("./calls/CallsPage"));
+const SECTIONS = SECTION_GROUPS.flatMap((group) => group.sections);
 
-type Tab = "people" | "rooms" | "groups" | "reports" | "directory" | "calls" | "settings" | "log";
-
-/** The administration page: users, groups, rooms, reports, directory sync, calls, settings and the audit log. */
-export default function AdminPage({
-  actionsSlot,
-  maintenanceSlot,
-}: {
-  readonly actionsSlot: ReactNode;
-  /** The server's maintenance status, shown above the settings. */
-  readonly maintenanceSlot?: ReactNode;
-}) {
+/** The Administration area: the navigation and one section. Phones show one of them at a time. */
+export default function AdminPage({ sectionId }: { readonly sectionId: string | undefined }) {
   const t = useT();
-  const isAdmin = useChatState((state) => state.self.admin === true);
-  const [part, setPart] = useState<Tab>("people");
   const isNarrow = useWidth() === "narrow";
-  if (!isAdmin) {
-    return (
-      <Page title={t("admin.title")}>
-        <Empty title={t("ops.forbidden")} />
-      </Page>
-    );
-  }
+  const isAdmin = useChatState((state) => state.self.admin === true);
+  const canAdminister = useCanAdminister();
+  const problems = useHealthProblems(isAdmin);
+  const allowed = SECTIONS.filter(({ managers }) => isAdmin || (managers && canAdminister));
+  const id = sectionId ?? (isNarrow ? undefined : allowed[0]?.id);
+  const section = allowed.find((item) => item.id === id);
+  const isUnknown = canAdminister && !SECTIONS.some((item) => item.id === id);
+  useEffect(() => {
+    if (id !== sectionId) {
+      navigate({ page: "manage", section: id }, "replace");
+    }
+  }, [id, sectionId]);
   return (
-    <Page title={t(isNarrow ? "admin.open" : "admin.title")} actionsSlot={actionsSlot}>
-      <CurrentHealthProblems>
-        <SegmentedControl<Tab>
-          compact
-          label={t("admin.part")}
-          value={part}
-          options={[
-            { value: "people", label: t("footer.people") },
-            { value: "groups", label: t("groups.title") },
-            { value: "rooms", label: t("adminRooms.title") },
-            { value: "reports", label: t("reports.title") },
-            { value: "directory", label: t("directory.title") },
-            { value: "calls", label: t("adminCalls.title") },
-            { value: "settings", label: t("settings.title") },
-            { value: "log", label: t("audit.title") },
-          ]}
-          onChange={setPart}
-        />
-        <div className="mt-4">
-          {part === "people" && <UserList />}
-          {part === "rooms" && <AdminRoomList />}
-          {part === "settings" && (
-            <div className="space-y-5">
-              {maintenanceSlot}
-              <TeamSettings />
-              <Bots />
-              <LegalHolds />
-              <ImportChat />
-              <ExportChat />
-            </div>
+    <HealthProblemsContext value={problems}>
+      {!isNarrow && (
+        <nav
+          aria-label={t("admin.title")}
+          className="quiet-scroll w-56 shrink-0 overflow-y-auto px-2 py-3 print:hidden"
+        >
+          <Link
+            to={{ page: "home" }}
+            className="flex min-h-9 items-center gap-2 rounded-lg px-2 text-sm font-semibold hover:bg-wash"
+          >
+            <ArrowLeft size={17} aria-hidden="true" />
+            <span>{t("ops.back")}</span>
+          </Link>
+          <AdminNavigation allowed={allowed} current={section} />
+        </nav>
+      )}
+      <div className="sheet flex min-h-0 min-w-0 flex-1">
+        <Page
+          key={id}
+          title={t(section ? `section.${section.id}` : "admin.title")}
+          wide={section?.wide}
+          parent={
+            id && canAdminister
+              ? { route: { page: "manage" }, label: t("sections.back") }
+              : { route: { page: "settings" }, label: t("ops.back") }
+          }
+        >
+          <HealthProblems problems={problems} />
+          {section ? (
+            <Suspense fallback={<Loading />}>
+              <section.Content />
+            </Suspense>
+          ) : canAdminister && id === undefined ? (
+            <nav aria-label={t("admin.title")}>
+              <AdminNavigation allowed={allowed} />
+            </nav>
+          ) : (
+            <Empty title={t(isUnknown ? "sections.unknown" : "ops.forbidden")} />
           )}
-          {part === "log" && <AuditLog />}
-          <Suspense fallback={<Loading />}>
-            {part === "groups" && <GroupList />}
-            {part === "reports" && <ReportQueue />}
-            {part === "directory" && <DirectoryPage />}
-            {part === "calls" && <CallsPage />}
-          </Suspense>
-        </div>
-      </CurrentHealthProblems>
-    </Page>
+        </Page>
+      </div>
+    </HealthProblemsContext>
   );
 }

@@ -8,11 +8,11 @@ import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
-import { Setting, SettingGroup } from "../../ui/Setting";
+import { Empty, ErrorNotice } from "../../ui/Notice";
+import { Setting } from "../../ui/Setting";
 
-/** Lists the active legal holds, if any. Each can be exported or released. */
-export function LegalHolds() {
+/** Lists the active legal holds. Each can be exported or released. */
+export default function LegalHolds() {
   const t = useT();
   const { api } = useChat().client;
   const loaded = useLoad((signal) => api.admin.holds({ signal }), [api]);
@@ -20,12 +20,12 @@ export function LegalHolds() {
   const [ending, setEnding] = useState<LegalHold>();
   const saving = useAction();
 
-  if (holds.length === 0 && loaded.failure == null) {
-    return null;
+  if (loaded.value?.length === 0) {
+    return <Empty title={t("hold.none")} hint={t("hold.none.hint")} />;
   }
   const name = (hold: LegalHold) => hold.name || t("room.unnamed");
   return (
-    <SettingGroup title={t("hold.title")}>
+    <div className="divide-y divide-line">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
       <LoadStatus of={loaded} />
       {holds.map((hold) => (
@@ -57,6 +57,6 @@ export function LegalHolds() {
           onConfirm={() => api.admin.releaseHold(ending.holdId).then(loaded.reload)}
         />
       )}
-    </SettingGroup>
+    </div>
   );
 }

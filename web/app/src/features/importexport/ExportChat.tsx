@@ -7,7 +7,6 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { SegmentedControl } from "../../ui/SegmentedControl";
-import { SettingGroup } from "../../ui/Setting";
 
 const POLL_INTERVAL_MS = 1000;
 const FORMATS = ["kodama", "mattermost", "html"] as const;
@@ -16,7 +15,7 @@ const FORMATS = ["kodama", "mattermost", "html"] as const;
 const MAX_POLLS = 30;
 
 /** Exports all messages. The browser downloads the file while the server writes it. */
-export function ExportChat() {
+export default function ExportChat() {
   const t = useT();
   const { api } = useChat().client;
   const [format, setFormat] = useState<(typeof FORMATS)[number]>("kodama");
@@ -39,29 +38,27 @@ export function ExportChat() {
       setRun(now);
     });
   return (
-    <SettingGroup title={t("export.title")}>
-      <div className="py-3">
-        <p className="phrases text-fine text-ink-faint">{t("export.hint")}</p>
-        <SegmentedControl
-          label={t("export.format")}
-          value={format}
-          options={FORMATS.map((value) => ({ value, label: t(`export.format.${value}`) }))}
-          onChange={setFormat}
-        />
-        <Button busy={taking.busy} onClick={take}>
-          {t("export.now")}
-        </Button>
-        {taking.error !== null && <ErrorNotice>{taking.error}</ErrorNotice>}
-        {run !== undefined && (
-          <p role="status" className="mt-3 text-sm">
-            {t(`export.${run.state}`, {
-              rooms: run.rooms.toLocaleString(),
-              all: run.allRooms.toLocaleString(),
-              messages: run.messages.toLocaleString(),
-            })}
-          </p>
-        )}
-      </div>
-    </SettingGroup>
+    <div className="py-3">
+      <p className="phrases text-fine text-ink-faint">{t("export.hint")}</p>
+      <SegmentedControl
+        label={t("export.format")}
+        value={format}
+        options={FORMATS.map((value) => ({ value, label: t(`export.format.${value}`) }))}
+        onChange={setFormat}
+      />
+      <Button busy={taking.busy} onClick={take}>
+        {t("export.now")}
+      </Button>
+      {taking.error !== null && <ErrorNotice>{taking.error}</ErrorNotice>}
+      {run !== undefined && (
+        <p role="status" className="mt-3 text-sm">
+          {t(`export.${run.state}`, {
+            rooms: run.rooms.toLocaleString(),
+            all: run.allRooms.toLocaleString(),
+            messages: run.messages.toLocaleString(),
+          })}
+        </p>
+      )}
+    </div>
   );
 }

@@ -5,14 +5,13 @@ import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { SettingGroup } from "../../ui/Setting";
 
 const POLL_INTERVAL_MS = 1000;
 const KINDS = ["people", "guests", "rooms", "messages", "files", "emoji"] as const;
 const OUTCOMES = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
 
 /** Imports messages from another chat system, starting with a dry run. */
-export function ImportChat() {
+export default function ImportChat() {
   const t = useT();
   const { api } = useChat().client;
   const [file, setFile] = useState<File>();
@@ -33,35 +32,33 @@ export function ImportChat() {
       setRun(now);
     });
   return (
-    <SettingGroup title={t("import.title")}>
-      <div className="py-3">
-        <p className="phrases text-fine text-ink-faint">{t("import.hint")}</p>
-        <input
-          ref={field}
-          type="file"
-          hidden
-          onChange={(event) => {
-            const [chosen] = event.target.files ?? [];
-            if (chosen !== undefined) {
-              bring(chosen, true);
-            }
-            event.target.value = "";
-          }}
-        />
-        <div className="mt-3 flex flex-wrap gap-2">
-          <Button busy={bringing.busy} onClick={() => field.current?.click()}>
-            {t("import.choose")}
+    <div className="py-3">
+      <p className="phrases text-fine text-ink-faint">{t("import.hint")}</p>
+      <input
+        ref={field}
+        type="file"
+        hidden
+        onChange={(event) => {
+          const [chosen] = event.target.files ?? [];
+          if (chosen !== undefined) {
+            bring(chosen, true);
+          }
+          event.target.value = "";
+        }}
+      />
+      <div className="mt-3 flex flex-wrap gap-2">
+        <Button busy={bringing.busy} onClick={() => field.current?.click()}>
+          {t("import.choose")}
+        </Button>
+        {file !== undefined && preview && run?.state === "done" && (
+          <Button kind="primary" busy={bringing.busy} onClick={() => bring(file, false)}>
+            {t("import.now")}
           </Button>
-          {file !== undefined && preview && run?.state === "done" && (
-            <Button kind="primary" busy={bringing.busy} onClick={() => bring(file, false)}>
-              {t("import.now")}
-            </Button>
-          )}
-        </div>
-        {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
-        {run !== undefined && <Report run={run} preview={preview} />}
+        )}
       </div>
-    </SettingGroup>
+      {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
+      {run !== undefined && <Report run={run} preview={preview} />}
+    </div>
   );
 }
 

@@ -1,9 +1,9 @@
 import { ChevronRight, ExternalLink } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { BASE } from "../../browser/base";
+import { useWidth } from "../../browser/page";
 import { setPreferences, usePreferences } from "../../browser/preferences";
-import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
+import { useCanAdminister, useChat, useChatState } from "../../chat/context";
 import { usePlainText } from "../../content/useSummary";
 import { type Language, useLanguage, useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
@@ -11,6 +11,7 @@ import { type Theme, useTheme } from "../../theme/theme";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { hasKeyboard } from "../../ui/focus";
+import { Link } from "../../ui/Link";
 import { Page } from "../../ui/Page";
 import { SegmentedControl } from "../../ui/SegmentedControl";
 import { SettingGroup } from "../../ui/Setting";
@@ -41,6 +42,8 @@ export default function SettingsPage({
   const [dialog, setDialog] = useState<
     "profile" | "status" | "security" | "qr" | "assistants" | "keys" | "blocked" | null
   >(null);
+  const canAdminister = useCanAdminister();
+  const hasSidebar = useWidth() !== "narrow";
   const close = () => setDialog(null);
   const statusText = usePlainText(
     [self.status?.emoji, self.status?.text].filter(Boolean).join(" "),
@@ -61,6 +64,12 @@ export default function SettingsPage({
         </Button>
         <Button onClick={() => setDialog("profile")}>{t("profile.edit")}</Button>
       </div>
+      {canAdminister && !hasSidebar && (
+        <Link to={{ page: "manage" }} className={`${ROW} mt-5 border-y border-line`}>
+          <span>{t("admin.title")}</span>
+          <ChevronRight size={18} aria-hidden="true" className="text-ink-faint" />
+        </Link>
+      )}
       <SettingGroup title={t("notify.title")}>{notificationsSlot}</SettingGroup>
       <SettingGroup title={t("settings.display")}>
         {hasKeyboard() && <EnterChoice />}
@@ -85,9 +94,6 @@ export default function SettingsPage({
         <LinkRow onPress={() => setDialog("blocked")}>{t("blocks.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("assistants")}>{t("mcp.title")}</LinkRow>
 
-        {self.admin === true && (
-          <LinkRow onPress={() => navigate({ page: "ops" })}>{t("sidebar.ops")}</LinkRow>
-        )}
         <StorageUsage />
         <CustomEmojiSetting />
         <AccountArchiveButton />

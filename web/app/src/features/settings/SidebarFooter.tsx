@@ -1,11 +1,12 @@
-import { SlidersHorizontal, UsersRound } from "lucide-react";
+import { Shield, SlidersHorizontal, UsersRound } from "lucide-react";
 import type { ReactNode } from "react";
 import { type Route, useRoute } from "../../browser/router";
+import { useCanAdminister } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
 
-/** The sidebar footer, with links to the user directory and settings. */
+/** The sidebar footer, with links to the Administration area, the user directory and settings. */
 export function SidebarFooter({
   rail,
   children,
@@ -14,8 +15,14 @@ export function SidebarFooter({
   readonly children?: ReactNode;
 }) {
   const t = useT();
+  const canAdminister = useCanAdminister();
   return (
     <div className="flex flex-col py-1.5">
+      {canAdminister && (
+        <FooterLink to={{ page: "manage" }} label={t("admin.title")} rail={rail}>
+          <Shield size={17} strokeWidth={1.75} aria-hidden="true" />
+        </FooterLink>
+      )}
       <div className={cx("flex gap-0.5", rail && "flex-col")}>
         <FooterLink to={{ page: "people" }} label={t("footer.people")} rail={rail}>
           <UsersRound size={17} strokeWidth={1.75} aria-hidden="true" />

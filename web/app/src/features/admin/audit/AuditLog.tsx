@@ -17,7 +17,7 @@ const PAGE_SIZE = 200;
 const MAX_EXPORTED = 20_000;
 
 /** The audit log, newest first. */
-export function AuditLog() {
+export default function AuditLog() {
   const t = useT();
   const { api } = useChat().client;
   const users = useChatState((state) => state.users);

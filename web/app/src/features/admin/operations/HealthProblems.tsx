@@ -1,25 +1,13 @@
 import type { HealthProblem } from "@kodama/client";
 import { CircleAlert, TriangleAlert } from "lucide-react";
-import { createContext, type ReactNode } from "react";
-import { useChat } from "../../../chat/context";
+import { createContext } from "react";
+
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
-import { useHealthProblems } from "./useHealthProblems";
 
-/** The problems that the enclosing `CurrentHealthProblems` polls. Null until they are loaded. */
+/** The problems that the Administration area polls. Null until they are loaded. */
 export const HealthProblemsContext = createContext<readonly HealthProblem[] | null>(null);
-
-/** Polls the server's current problems, shows them, and shares them with its children. */
-export function CurrentHealthProblems({ children }: { readonly children: ReactNode }) {
-  const problems = useHealthProblems(useChat().client);
-  return (
-    <HealthProblemsContext value={problems}>
-      <HealthProblems problems={problems} />
-      {children}
-    </HealthProblemsContext>
-  );
-}
 
 /** The problems that health checks found, each with its remedy. Empty if there are none. */
 export function HealthProblems({

@@ -1,20 +1,20 @@
-import type { Session } from "@kodama/client";
-import { ArrowLeft, ChartNoAxesCombined, ShieldX } from "lucide-react";
-import { type ReactNode, useEffect, useState } from "react";
+import { ChartNoAxesCombined, ShieldX } from "lucide-react";
+import { type ReactNode, use, useState } from "react";
+import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { cx } from "../../../ui/classes";
-import { Link } from "../../../ui/Link";
+
 import { Empty } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Spinner } from "../../../ui/Spinner";
-import { HealthProblems } from "./HealthProblems";
+import { HealthProblemsContext } from "./HealthProblems";
 import { LineChart, type Series } from "./LineChart";
 import { MaintenanceCards } from "./MaintenanceCards";
 import { currentSample, HOPS, type Sample } from "./metrics";
 import { Pipeline } from "./Pipeline";
 import { ProcessTable } from "./ProcessTable";
 import { formatMilliseconds, formatNumber } from "./scale";
-import { useHealthProblems } from "./useHealthProblems";
+
 import { type MetricsState, useMetrics, useNow } from "./useMetrics";
 
 /** After this long without a response, the page shows the age of its data. */
@@ -27,35 +27,13 @@ type Minutes = keyof typeof MINUTES;
 const LEFT_MARGIN_MS = 5_000;
 
 /** The administrators' operations dashboard: the live message pipeline and its last 15 minutes. */
-export default function OperationsPage({ session }: { readonly session: Session }) {
-  const t = useT();
-  const watched = useMetrics(session);
+export default function OperationsPage() {
+  const watched = useMetrics(useChat().client);
   const now = useNow();
-  useEffect(() => {
-    document.title = `${t("ops.title")} – Kodama`;
-    return () => {
-      document.title = "Kodama";
-    };
-  }, [t]);
   return (
-    <div className="quiet-scroll h-full overflow-y-auto">
-      <header className="sticky top-0 z-10 flex h-14 items-center gap-2 bg-ground px-2 md:px-4">
-        <Link
-          to={{ page: "home" }}
-          aria-label={t("ops.back")}
-          title={t("ops.back")}
-          className="inline-flex size-10 shrink-0 items-center justify-center rounded-lg text-ink-soft hover:bg-hover"
-        >
-          <ArrowLeft size={20} aria-hidden="true" />
-        </Link>
-        <div className="min-w-0 flex-1">
-          <h1 className="truncate leading-tight font-bold">{t("ops.title")}</h1>
-        </div>
-        <Freshness watched={watched} now={now} />
-      </header>
-      <main className="mx-auto max-w-[100rem] px-3 pb-6 md:px-6">
-        <Content session={session} watched={watched} nowMs={now + watched.skewMs} />
-      </main>
+    <div className="relative">
+      <Freshness watched={watched} now={now} />
+      <Content watched={watched} nowMs={now + watched.skewMs} />
     </div>
   );
 }
@@ -70,7 +48,7 @@ function Freshness({ watched, now }: { readonly watched: MetricsState; readonly 
   return (
     <p
       className={cx(
-        "inline-flex shrink-0 items-center gap-2 rounded-full px-3 py-1 text-xs",
+        "absolute top-0 right-0 inline-flex items-center gap-2 rounded-full px-3 py-1 text-xs",
         stale ? "bg-warn-soft text-warn-ink" : "text-ink-soft",
       )}
     >
@@ -83,12 +61,11 @@ function Freshness({ watched, now }: { readonly watched: MetricsState; readonly 
 }
 
 interface ContentProps {
-  readonly session: Session;
   readonly watched: MetricsState;
   readonly nowMs: number;
 }
 
-function Content({ session, watched, nowMs }: ContentProps) {
+function Content({ watched, nowMs }: ContentProps) {
   const t = useT();
   switch (watched.status) {
     case "forbidden":
@@ -107,14 +84,14 @@ function Content({ session, watched, nowMs }: ContentProps) {
         </div>
       );
     case "watching":
-      return <Numbers session={session} watched={watched} nowMs={nowMs} />;
+      return <Numbers watched={watched} nowMs={nowMs} />;
   }
 }
 
-function Numbers({ session, watched, nowMs }: ContentProps) {
+function Numbers({ watched, nowMs }: ContentProps) {
   const t = useT();
   const { processes } = watched;
-  const problems = useHealthProblems(session);
+  const problems = use(HealthProblemsContext);
   const [chosen, choose] = useState<Minutes>("15");
   const minutes = MINUTES[chosen];
   const from = nowMs - minutes * 60_000 - LEFT_MARGIN_MS;
@@ -133,7 +110,6 @@ function Numbers({ session, watched, nowMs }: ContentProps) {
   return (
     <div className="space-y-7">
       <Section title={t("ops.upkeep")}>
-        <HealthProblems problems={problems} />
         <MaintenanceCards
           processes={processes}
           problems={problems}

@@ -27,7 +27,7 @@ export function Pipeline({
       : `${all.filter((process) => process.ready).length}/${all.length}`;
   };
   return (
-    <ol className="grid gap-0 lg:grid-cols-[1fr_6.5rem_1fr_2rem_1fr_6.5rem_1fr_6.5rem_1fr] lg:items-stretch">
+    <ol className="grid gap-0 wide:grid-cols-[1fr_6.5rem_1fr_2rem_1fr_6.5rem_1fr_6.5rem_1fr] wide:items-stretch">
       <Stage
         icon={<RadioTower size={18} />}
         name={t("ops.stage.gateways")}
@@ -103,7 +103,7 @@ function Stage({
           <span className="tabular text-xs font-normal text-ink-faint">{ready}</span>
         )}
       </h3>
-      <dl className="mt-3 grid grid-cols-2 gap-2 lg:grid-cols-1">{children}</dl>
+      <dl className="mt-3 grid grid-cols-2 gap-2 wide:grid-cols-1">{children}</dl>
     </li>
   );
 }
@@ -157,24 +157,24 @@ function Flow({
     style: running ? { animation: `flow ${seconds.toFixed(2)}s linear infinite` } : undefined,
   };
   return (
-    <li className="flex items-center gap-3 px-6 py-1 lg:flex-col lg:justify-center lg:gap-2 lg:px-1.5">
-      <svg viewBox="0 0 8 48" aria-hidden="true" className="h-12 w-2 shrink-0 lg:hidden">
+    <li className="flex items-center gap-3 px-6 py-1 wide:flex-col wide:justify-center wide:gap-2 wide:px-1.5">
+      <svg viewBox="0 0 8 48" aria-hidden="true" className="h-12 w-2 shrink-0 wide:hidden">
         <line x1={4} x2={4} y1={0} y2={48} {...strokes} />
       </svg>
       <svg
         viewBox="0 0 96 8"
         preserveAspectRatio="none"
         aria-hidden="true"
-        className="hidden h-2 w-full lg:block"
+        className="hidden h-2 w-full wide:block"
       >
         <line x1={0} x2={96} y1={4} y2={4} {...strokes} />
       </svg>
       {hop && (
-        <div className="lg:text-center">
+        <div className="wide:text-center">
           <p className="text-xs text-ink-soft">{t(`ops.hop.${hop}`)}</p>
           <p className="tabular text-xs leading-snug text-ink-faint">
             {(["p50", "p95", "p99"] as const).map((name) => (
-              <span key={name} className="mr-2 inline-block lg:mr-0 lg:block">
+              <span key={name} className="mr-2 inline-block wide:mr-0 wide:block">
                 <span>{`${name} `}</span>
                 <span className="font-semibold text-ink">
                   {times ? formatMilliseconds(times[name]) : "–"}

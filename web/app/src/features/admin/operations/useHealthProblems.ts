@@ -1,4 +1,5 @@
-import type { HealthProblem, Session } from "@kodama/client";
+import type { HealthProblem } from "@kodama/client";
+import { useChat } from "../../../chat/context";
 import { useCurrentLanguage } from "../../../i18n/i18n";
 import { useLoad } from "../../../requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
@@ -6,11 +7,16 @@ import { usePolling } from "../../../requests/usePolling";
 const POLL_INTERVAL_MS = 15_000;
 
 /** Polls the server's health checks while the page is visible. Null until they are loaded. */
-export function useHealthProblems({ api }: Pick<Session, "api">): readonly HealthProblem[] | null {
+export function useHealthProblems(isAdmin: boolean): readonly HealthProblem[] | null {
+  const { api } = useChat().client;
   const language = useCurrentLanguage();
-  const health = useLoad((signal) => api.admin.health(language, { signal }), [api, language], {
-    keepPrevious: true,
-  });
+  const health = useLoad(
+    async (signal) => (isAdmin ? api.admin.health(language, { signal }) : null),
+    [api, language, isAdmin],
+    {
+      keepPrevious: true,
+    },
+  );
   usePolling(health, POLL_INTERVAL_MS);
   return health.value?.problems ?? null;
 }

@@ -14,7 +14,7 @@ type State = (typeof STATES)[number];
 type Sort = "newest" | "largest";
 
 /** Lists all channels and groups, searchable by name. It does not expose their messages. */
-export function AdminRoomList() {
+export default function AdminRoomList() {
   const t = useT();
   const { api } = useChat().client;
   const [typed, setTyped] = useState("");

@@ -35,7 +35,7 @@ const QUOTAS = [0, 50, 100, 500, 1000, 5000].map((size) => size * GIGABYTE);
  * The server-wide settings. Each change applies immediately, unless the setting is fixed by the
  * server's configuration.
  */
-export function TeamSettings() {
+export default function TeamSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const fileSize = useFormatSize();

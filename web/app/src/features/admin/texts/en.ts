@@ -1,3 +1,3 @@
 export const texts = {
-  "admin.open": "Manage",
+  "admin.title": "Administration",
 } as const;

@@ -1,5 +1,4 @@
 export const texts = {
-  "adminCalls.title": "Calls",
   "adminCalls.insecure":
     "This page uses plain HTTP, so browsers block the microphone and camera. Set up HTTPS, for example with the setting http.acme-domain.",
   "relay.title": "TURN relay",

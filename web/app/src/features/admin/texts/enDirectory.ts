@@ -21,7 +21,6 @@ export const texts = {
   "groups.members.add": "Add members",
   "groups.members.submit": "Add to group",
   "groups.members.remove": "Remove",
-  "directory.title": "Directory",
   "ldap.title": "LDAP and Active Directory",
   "ldap.off":
     "LDAP is not set up. Set ldap.url and the related settings in the server configuration, and restart the server.",

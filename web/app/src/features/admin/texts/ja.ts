@@ -2,5 +2,5 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./en";
 
 export const texts: Translated<typeof english> = {
-  "admin.open": "管理",
+  "admin.title": "管理",
 };

@@ -2,7 +2,6 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enCalls";
 
 export const texts: Translated<typeof english> = {
-  "adminCalls.title": "通話",
   "adminCalls.insecure":
     "このページはHTTP接続のため、ブラウザーでマイクとカメラを使えません。http.acme-domain などでHTTPSを設定してください。",
   "relay.title": "TURN中継サーバー",

@@ -26,7 +26,6 @@ export const texts: Translated<typeof english> = {
   "groups.members.add": "メンバーを追加",
   "groups.members.submit": "グループに追加",
   "groups.members.remove": "外す",
-  "directory.title": "ディレクトリ",
   "ldap.title": "LDAP・Active Directory連携",
   "ldap.off":
     "LDAPは設定されていません。サーバーの設定で ldap.url などを指定し、再起動してください。",

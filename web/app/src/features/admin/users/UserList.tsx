@@ -7,11 +7,13 @@ import { useDebounced } from "../../../requests/useDebounced";
 import { useLoad } from "../../../requests/useLoad";
 import { isEmptyList, usePages } from "../../../requests/usePages";
 import { Empty } from "../../../ui/Notice";
+import { BulkInviteButton } from "../../invitations/BulkInviteButton";
+import { InviteButton } from "../../invitations/InviteButton";
 import { ExportUsersButton } from "./ExportUsersButton";
 import { UserRow } from "./UserRow";
 
 /** Lists all users, searchable by any part of a name or email address. */
-export function UserList() {
+export default function UserList() {
   const t = useT();
   const { api } = useChat().client;
   const [typed, setTyped] = useState("");
@@ -41,6 +43,8 @@ export function UserList() {
         className="h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
       <ExportUsersButton query={query} />
+      <BulkInviteButton />
+      <InviteButton />
       <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
         {pages.items.map((user) => (
           <li key={user.userId}>

@@ -1,5 +1,6 @@
 export const texts = {
-  "hold.title": "Legal holds",
+  "hold.none": "No legal holds",
+  "hold.none.hint": "To place one, open the menu of a user or channel and select Legal hold.",
   "hold.make": "Legal hold",
   "hold.make.title": "Place a legal hold on {name}?",
   "hold.make.hint":

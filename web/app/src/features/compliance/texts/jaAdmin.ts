@@ -2,7 +2,8 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enAdmin";
 
 export const texts: Translated<typeof english> = {
-  "hold.title": "訴訟ホールド",
+  "hold.none": "訴訟ホールドはありません",
+  "hold.none.hint": "ユーザーまたはチャンネルのメニューから設定できます。",
   "hold.make": "訴訟ホールド",
   "hold.make.title": "{name}のメッセージを保全しますか？",
   "hold.make.hint":

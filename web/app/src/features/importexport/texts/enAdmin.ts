@@ -1,5 +1,4 @@
 export const texts = {
-  "import.title": "Import",
   "import.hint":
     "Choose a Slack, Mattermost or Kodama export, a LINE chat history, or a CSV file of users. You see a preview first. Users are not notified.",
   "import.choose": "Choose a file",
@@ -19,7 +18,6 @@ export const texts = {
   "import.leftOut": "Skipped",
   "import.failed": "Failed",
   "import.named": "Skipped items",
-  "export.title": "Export",
   "export.hint":
     "Download all messages and files as one archive, including private groups and direct messages. Anyone with the archive can read them. The export is recorded in the audit log.",
   "export.format": "Format",

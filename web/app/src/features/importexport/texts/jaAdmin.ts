@@ -2,7 +2,6 @@ import type { Translated } from "../../../i18n/dictionary";
 import type { texts as english } from "./enAdmin";
 
 export const texts: Translated<typeof english> = {
-  "import.title": "インポート",
   "import.hint":
     "Slack、Mattermost、Kodamaのエクスポート、LINEのトーク履歴、またはユーザーのCSVファイルを選択してください。実行前にプレビューを表示します。通知は送られません。",
   "import.choose": "ファイルを選択",
@@ -22,7 +21,6 @@ export const texts: Translated<typeof english> = {
   "import.leftOut": "スキップ",
   "import.failed": "失敗",
   "import.named": "スキップした項目",
-  "export.title": "エクスポート",
   "export.hint":
     "すべてのメッセージとファイルを1つのアーカイブでダウンロードします。非公開グループやダイレクトメッセージも含まれ、アーカイブを持つ人は誰でも読めます。エクスポートは監査ログに記録されます。",
   "export.format": "形式",

@@ -5,7 +5,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
 import { useLanguage } from "../../../i18n/i18n";
-import { Bots } from "./Bots";
+import Bots from "./Bots";
 
 const BUILDS: Bot = {
   userId: "u-bot",

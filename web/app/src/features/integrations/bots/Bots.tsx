@@ -9,14 +9,14 @@ import { LoadStatus } from "../../../requests/LoadStatus";
 import { Button, IconButton } from "../../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
-import { SettingGroup } from "../../../ui/Setting";
+
 import { IntegrationDialog } from "../IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";
 import { BotDialog } from "./BotDialog";
 import { useBotSecrets } from "./botSecrets";
 
-/** The settings section for bot accounts. */
-export function Bots() {
+/** The administration section for bot accounts. */
+export default function Bots() {
   const t = useT();
   const { bots: api } = useChat().client.api.admin;
   const bots = useIntegrations<Bot>(useCallback(() => api.list(), [api]));
@@ -28,7 +28,7 @@ export function Bots() {
   // The previous server version does not support bots.
   return (
     (bots.items || bots.failure != null) && (
-      <SettingGroup title={t("bots.title")}>
+      <>
         <div className="py-2">
           <LoadStatus of={bots} quiet />
           {bots.error !== null && <ErrorNotice>{bots.error}</ErrorNotice>}
@@ -60,7 +60,7 @@ export function Bots() {
         {dialog?.to === "remove" && dialog.bot && (
           <RemoveDialog bot={dialog.bot} onRemoved={bots.reload} onClose={close} />
         )}
-      </SettingGroup>
+      </>
     )
   );
 }

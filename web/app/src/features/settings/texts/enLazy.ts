@@ -14,5 +14,4 @@ export const texts = {
   "profile.theme.dark": "Dark",
   "keys.title": "Keyboard shortcuts",
   "keys.onMessage": "On a focused message (Shift+Tab from the message box)",
-  "sidebar.ops": "Operations",
 } as const;

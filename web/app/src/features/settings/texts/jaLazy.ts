@@ -17,5 +17,4 @@ export const texts: Translated<typeof english> = {
   "profile.theme.dark": "ダーク",
   "keys.title": "キーボードショートカット",
   "keys.onMessage": "メッセージの選択中（入力欄からShift+Tab）",
-  "sidebar.ops": "運用状況",
 };

@@ -1,0 +1,66 @@
+import type { ComponentType } from "react";
+import { lazyComponent } from "../../ui/lazy";
+import type { texts } from "./texts/enSections";
+
+type IdOf<Key> = Key extends `section.${infer Id}` ? Id : never;
+
+interface Options {
+  /** Whether user managers may open it. By default, only administrators may. */
+  readonly managers?: boolean;
+  /** Whether it uses the full width of the window, for tables and charts. */
+  readonly wide?: boolean;
+}
+
+/** The page at `/manage/ID`. Its title is the text `section.ID`. */
+export interface Section extends Options {
+  readonly id: IdOf<keyof typeof texts>;
+  readonly Content: ComponentType;
+}
+
+function section(
+  id: Section["id"],
+  load: () => Promise<{ readonly default: ComponentType }>,
+  options?: Options,
+): Section {
+  return { id, Content: lazyComponent(load), ...options };
+}
+
+/** The sections of the Administration area, in the order of its navigation. */
+export const SECTION_GROUPS = [
+  {
+    title: "sections.team",
+    sections: [
+      section("users", () => import("./users/UserList"), { managers: true, wide: true }),
+      section("groups", () => import("./groups/GroupList")),
+      section("channels", () => import("./rooms/AdminRoomList")),
+      section("reports", () => import("./reports/ReportQueue")),
+      section("settings", () => import("./settings/TeamSettings")),
+    ],
+  },
+  {
+    title: "sections.security",
+    sections: [
+      section("directory", () => import("./directory/DirectoryPage")),
+      section("audit", () => import("./audit/AuditLog")),
+    ],
+  },
+  {
+    title: "sections.integrations",
+    sections: [
+      section("bots", () => import("../integrations/bots/Bots")),
+      section("calls", () => import("./calls/CallsPage")),
+    ],
+  },
+  {
+    title: "sections.data",
+    sections: [
+      section("import", () => import("../importexport/ImportChat")),
+      section("export", () => import("../importexport/ExportChat")),
+      section("legal-holds", () => import("../compliance/LegalHolds")),
+    ],
+  },
+  {
+    title: "sections.server",
+    sections: [section("operations", () => import("./operations/OperationsPage"), { wide: true })],
+  },
+] as const;

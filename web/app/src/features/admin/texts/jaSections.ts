@@ -1,0 +1,32 @@
+import type { Translated } from "../../../i18n/dictionary";
+import type { texts as english } from "./enSections";
+
+export const texts: Translated<typeof english> = {
+  "sections.back": "管理メニューに戻る",
+  "sections.unknown": "このページは存在しません。",
+  "sections.team": "チーム",
+  "sections.security": "セキュリティ",
+  "sections.integrations": "連携",
+  "sections.data": "データ",
+  "sections.server": "サーバー",
+  "section.users": "ユーザー",
+  "section.groups": "ユーザーグループ",
+  "section.channels": "チャンネル",
+  "section.reports": "報告",
+  "section.settings": "設定",
+  "section.sign-in": "ログインポリシー",
+  "section.sso": "シングルサインオン",
+  "section.directory": "ディレクトリ",
+  "section.permissions": "権限",
+  "section.uploads": "アップロード",
+  "section.audit": "監査ログ",
+  "section.bots": "ボット",
+  "section.api-keys": "APIキー",
+  "section.calls": "通話",
+  "section.import": "インポート",
+  "section.export": "エクスポート",
+  "section.legal-holds": "訴訟ホールド",
+  "section.email": "メール",
+  "section.usage": "利用状況",
+  "section.operations": "運用状況",
+};
