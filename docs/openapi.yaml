@@ -109,6 +109,7 @@ info:
     | `user_read`, `user_write` | Users, and API keys that act for a user | `read` or `write`, respectively |
     | `user_read_write` | As above. The operation creates something that can read messages later. | `read` and `write` |
     | `admin_read`, `admin_manage` | Server administrators and API keys | `read` or `manage`, respectively |
+    | `accounts_read`, `accounts_manage` | The same, and user managers unless the account in the path is an administrator, a user manager or a bot | `read` or `manage`, respectively |
 
     `manage` includes issuing tokens and exporting all rooms, so it gives access to everything. MCP tokens work only at `POST /mcp`.
 
@@ -6083,7 +6084,7 @@ paths:
   /admin/users:
     get:
       operationId: listPeople
-      x-permission: admin_read
+      x-permission: accounts_read
       tags: [administration]
       summary: List all users
       description: |
@@ -6527,7 +6528,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     patch:
       operationId: changePerson
-      x-permission: admin_manage
+      x-permission: accounts_manage
       tags: [administration]
       summary: Update a user
       description: |
@@ -6538,6 +6539,8 @@ paths:
         reset links are deleted permanently, but their messages are kept. Set `deactivated: false` to let them sign in again.
 
         Deactivating or demoting the last administrator returns 409 `last_admin`.
+
+        A user manager can change only `display_name`, `deactivated` and `expires_at`. Any other field returns 403.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -6744,7 +6747,7 @@ paths:
       - $ref: "#/components/parameters/UserId"
     get:
       operationId: listSignInsOfUser
-      x-permission: admin_read
+      x-permission: accounts_read
       tags: [administration]
       summary: List a user's sessions
       security: [{access_token: []}, {api_key: []}]
@@ -6762,7 +6765,7 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
     delete:
       operationId: endSignInsOfUser
-      x-permission: admin_manage
+      x-permission: accounts_manage
       tags: [administration]
       summary: Revoke all of a user's sessions
       description: |
@@ -6786,7 +6789,7 @@ paths:
         schema: {type: string, example: "18236051738800"}
     delete:
       operationId: endSignInOfUser
-      x-permission: admin_manage
+      x-permission: accounts_manage
       tags: [administration]
       summary: Revoke a user's session
       security: [{access_token: []}, {api_key: []}]
@@ -7002,7 +7005,7 @@ paths:
   /admin/people/preview:
     post:
       operationId: previewPeople
-      x-permission: admin_manage
+      x-permission: accounts_manage
       tags: [administration]
       summary: Preview a user list
       description: |
@@ -9128,6 +9131,7 @@ components:
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
         server_retention_days: {type: integer, minimum: 1, description: The retention period of rooms that have none of their own. Absent if it is unlimited.}
+        user_manager: {const: true, description: True for a user manager. Otherwise absent.}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
@@ -11301,6 +11305,7 @@ components:
         email: {type: string, maxLength: 254}
         admin: {type: boolean, description: Whether the user is a server administrator.}
         deactivated: {type: boolean, description: Whether the user is deactivated.}
+        user_manager: {const: true, description: True for a user manager. Otherwise absent.}
         last_seen:
           $ref: "#/components/schemas/Timestamp"
           description: When the user was last online, if known.
@@ -11328,6 +11333,7 @@ components:
         admin: {type: [boolean, "null"]}
         deactivated: {type: [boolean, "null"]}
         guest: {type: [boolean, "null"], description: Whether the user is a guest. A guest cannot be an administrator (422).}
+        user_manager: {type: [boolean, "null"], description: Whether the user is a user manager. A user who becomes a guest loses the role.}
         expires_at: {$ref: "#/components/schemas/AccountExpiry"}
     SignInsOfUser:
       type: object

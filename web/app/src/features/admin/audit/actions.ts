@@ -10,6 +10,8 @@ export const ACTIONS = [
   "user_removed",
   "admin_named",
   "admin_ended",
+  "user_manager_granted",
+  "user_manager_revoked",
   "reset_made",
   "password_reset",
   "api_key_made",

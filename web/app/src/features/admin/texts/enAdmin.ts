@@ -107,6 +107,8 @@ export const texts = {
   "audit.user_removed": "User deleted",
   "audit.admin_named": "Administrator role granted",
   "audit.admin_ended": "Administrator role removed",
+  "audit.user_manager_granted": "User manager role granted",
+  "audit.user_manager_revoked": "User manager role revoked",
   "audit.reset_made": "Password reset link created",
   "audit.password_reset": "Password reset",
   "audit.api_key_made": "API key created",

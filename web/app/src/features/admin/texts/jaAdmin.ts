@@ -109,6 +109,8 @@ export const texts: Translated<typeof english> = {
   "audit.user_removed": "完全に削除",
   "audit.admin_named": "管理者権限を付与",
   "audit.admin_ended": "管理者権限を解除",
+  "audit.user_manager_granted": "ユーザー管理者権限を付与",
+  "audit.user_manager_revoked": "ユーザー管理者権限を解除",
   "audit.reset_made": "パスワード再設定のリンクを作成",
   "audit.password_reset": "リンクでパスワードを再設定",
   "audit.api_key_made": "APIキーを作成",

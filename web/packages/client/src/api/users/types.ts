@@ -52,6 +52,8 @@ export interface ProfileChange {
 export interface Self extends User {
   /** Whether the user is a server administrator. */
   readonly admin?: boolean;
+  /** True if the user manages accounts, without access to their messages. */
+  readonly userManager?: boolean;
   /** The retention period of rooms without their own. Absent if messages are kept forever. */
   readonly serverRetentionDays?: number;
   readonly createdAt?: string;
@@ -77,6 +79,8 @@ export interface UserPresence {
 export interface UserAccount extends User {
   readonly email?: string;
   readonly admin: boolean;
+  /** True for a user manager. */
+  readonly userManager?: boolean;
   /** Whether the account is deactivated. */
   readonly deactivated: boolean;
   /** Absent if unknown. */
@@ -100,6 +104,8 @@ export interface UserAccountChange {
   /** An empty string clears the field. */
   readonly email?: string | undefined;
   readonly admin?: boolean | undefined;
+  /** Grants or revokes the user manager role. */
+  readonly userManager?: boolean | undefined;
   readonly deactivated?: boolean | undefined;
   /** A guest cannot be an administrator. */
   readonly guest?: boolean | undefined;

@@ -265,6 +265,12 @@ public final class AccessTokens {
     return status == null ? stored : status.guest();
   }
 
+  /** Returns whether a user is a user manager now. Does not query the database. */
+  public boolean isUserManager(UserId user) {
+    AccountStatus status = revocations.statusOf(user);
+    return status != null && status.userManager();
+  }
+
   /** Why a token is invalid. */
   public enum Reason {
     MALFORMED,

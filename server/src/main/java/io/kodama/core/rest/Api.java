@@ -44,6 +44,7 @@ public final class Api {
   private final Map<String, AuditDeclaration> auditDeclarations = new TreeMap<>();
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
+  private final RequestAuthenticator authentication;
   private final RequestDispatcher front;
   private final PartRegistry parts;
   private final ClusterVersions versions;
@@ -63,6 +64,7 @@ public final class Api {
       BooleanSupplier diskFull,
       ClusterVersions versions) {
     this.versions = versions;
+    this.authentication = authentication;
     this.front =
         new RequestDispatcher(
             authentication,
@@ -148,7 +150,9 @@ public final class Api {
 
   private Stream<Endpoint> declared(String base, Routes routes) {
     routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
-    return routes.endpoints().stream().map(endpoint -> GatedRoutes.guard(base, endpoint, versions));
+    return routes.endpoints().stream()
+        .map(authentication::guardAccount)
+        .map(endpoint -> GatedRoutes.guard(base, endpoint, versions));
   }
 
   /** Returns the audit declarations of all protocols, by operation. */

@@ -20,6 +20,11 @@ public sealed interface Caller {
   /** Whether responses may contain stored content. */
   boolean mayRead();
 
+  /** Whether the caller is an administrator, or an API key that acts for no user. */
+  default boolean isAdministrator() {
+    return this instanceof Application || (this instanceof Person person && person.admin());
+  }
+
   /** A caller without a token. */
   record Anonymous() implements Caller {
     @Override

@@ -20,6 +20,16 @@ public enum Permission {
   /** Creates something through which messages can be read later, such as an outgoing webhook. */
   USER_READ_WRITE(Callers.USERS, Right.READ, Right.WRITE),
 
+  /** Like {@link #ACCOUNTS_MANAGE}, for reading. The response must contain nothing about rooms. */
+  ACCOUNTS_READ(Callers.ADMINISTRATORS, Right.READ),
+
+  /**
+   * Also accepts user managers, unless {@code :user_id} in the path is a privileged account. The
+   * call must neither help the caller to sign in as another user nor extend the rights of any
+   * account.
+   */
+  ACCOUNTS_MANAGE(Callers.ADMINISTRATORS, Right.MANAGE),
+
   ADMIN_READ(Callers.ADMINISTRATORS, Right.READ),
   ADMIN_MANAGE(Callers.ADMINISTRATORS, Right.MANAGE);
 
@@ -46,6 +56,10 @@ public enum Permission {
 
   public Callers callers() {
     return callers;
+  }
+
+  boolean acceptsUserManagers() {
+    return this == ACCOUNTS_READ || this == ACCOUNTS_MANAGE;
   }
 
   /** Returns the rights that are all required. */

@@ -12,6 +12,7 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,6 +45,31 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
       case ADMINISTRATORS ->
           key.isPresent() ? key.get() : authenticateAdministrator(authorization, permission);
     };
+  }
+
+  /**
+   * Rejects a user manager who acts on an administrator, a user manager or a bot. The {@code
+   * :user_id} of a path is already checked.
+   */
+  public void requireManageable(Caller caller, Collection<UserId> accounts) {
+    if (!caller.isAdministrator()
+        && users.findStatuses(accounts).stream()
+            .anyMatch(account -> account.admin() || account.userManager() || account.bot())) {
+      throw ApiException.notAllowed(
+          "Only an administrator can manage administrators, user managers and bots.");
+    }
+  }
+
+  /** Applies {@link #requireManageable} to the user in the endpoint's path. */
+  Endpoint guardAccount(Endpoint endpoint) {
+    if (!endpoint.permission().acceptsUserManagers() || !endpoint.path().contains(":user_id")) {
+      return endpoint;
+    }
+    return endpoint.withHandler(
+        request -> {
+          requireManageable(request.caller(), List.of(request.userInPath()));
+          return endpoint.handler().handle(request);
+        });
   }
 
   /** Whether the credential in a signed link is still valid and may read. */
@@ -112,7 +138,8 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
 
   private Caller authenticateAdministrator(@Nullable String authorization, Permission permission) {
     Caller.Person person = authenticateUser(authorization, permission);
-    if (!person.admin()) {
+    if (!person.admin()
+        && !(permission.acceptsUserManagers() && tokens.isUserManager(person.userId()))) {
       throw ApiException.notAllowed("This operation requires an administrator.");
     }
     return person;

@@ -23,7 +23,8 @@ public record AccountStatus(
     boolean bot,
     long epoch,
     long keptCredential,
-    boolean guest) {
+    boolean guest,
+    boolean userManager) {
 
   /** Whether a credential that this user owns is still valid, unless it was revoked by its id. */
   public boolean acceptsOwner(Credential.Holder owner) {

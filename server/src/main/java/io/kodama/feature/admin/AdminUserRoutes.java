@@ -1,9 +1,11 @@
 package io.kodama.feature.admin;
 
+import static io.kodama.core.rest.Permission.ACCOUNTS_MANAGE;
+import static io.kodama.core.rest.Permission.ACCOUNTS_READ;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
-import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.presence.Presence;
@@ -36,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, update and delete users and reset their passwords. */
@@ -49,19 +52,25 @@ public record AdminUserRoutes(
     InstantSource clock)
     implements Routes {
 
+  /** An address or a username leads into the account, and the other fields extend its rights. */
+  private static final Set<String> USER_MANAGER_FIELDS =
+      Set.of("display_name", "deactivated", "expires_at");
+
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/admin/users", ADMIN_READ, this::list),
-        Endpoint.of("PATCH", "/admin/users/:user_id", ADMIN_MANAGE, this::update)
+        Endpoint.of("GET", "/admin/users", ACCOUNTS_READ, this::list),
+        Endpoint.of("PATCH", "/admin/users/:user_id", ACCOUNTS_MANAGE, this::update)
             .audited(
                 Action.USER_CHANGED,
                 Action.USER_DEACTIVATED,
                 Action.USER_REACTIVATED,
                 Action.ADMIN_NAMED,
                 Action.ADMIN_ENDED,
+                Action.USER_MANAGER_GRANTED,
+                Action.USER_MANAGER_REVOKED,
                 Action.MEMBER_ROLE_CHANGED),
         Endpoint.of("DELETE", "/admin/users/:user_id", ADMIN_MANAGE, this::delete)
             .audited(Action.USER_REMOVED, Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
@@ -75,7 +84,8 @@ public record AdminUserRoutes(
       @Nullable Boolean admin,
       @Nullable Boolean deactivated,
       @Nullable Boolean guest,
-      @Nullable String expiresAt) {
+      @Nullable String expiresAt,
+      @Nullable Boolean userManager) {
 
     Update toChange() {
       return new Update(
@@ -87,7 +97,8 @@ public record AdminUserRoutes(
           Optional.ofNullable(expiresAt)
               .map(
                   text ->
-                      new UserAdminStore.Expiry(RequestFields.optionalTime(text, "expires_at"))));
+                      new UserAdminStore.Expiry(RequestFields.optionalTime(text, "expires_at"))),
+          Optional.ofNullable(userManager));
     }
   }
 
@@ -103,7 +114,8 @@ public record AdminUserRoutes(
       Instant createdAt,
       @Nullable Boolean bot,
       @Nullable Boolean guest,
-      @Nullable Instant expiresAt) {}
+      @Nullable Instant expiresAt,
+      @Nullable Boolean userManager) {}
 
   record Page(
       List<AdminUserView> users,
@@ -130,15 +142,27 @@ public record AdminUserRoutes(
 
   private ApiResponse update(ApiRequest request) {
     Update change = request.body(UpdateUserRequest.class).toChange();
+    requirePermittedFields(request);
     return switch (userService.update(request.userInPath(), change, request.actor())) {
       case UpdateResult.Done(UserDetails person, _) ->
           ApiResponse.ok(views(List.of(person)).getFirst());
       case UpdateResult.LastAdmin() -> throw lastAdmin();
       case UpdateResult.IsBot() ->
-          throw ApiException.notAllowed("A bot cannot be an administrator.");
+          throw ApiException.notAllowed("A bot cannot be an administrator or a user manager.");
       case UpdateResult.IsGuest() -> throw guestAsAdmin();
       case UpdateResult.Unknown() -> throw ApiException.notFound("user");
     };
+  }
+
+  private static void requirePermittedFields(ApiRequest request) {
+    if (!request.caller().isAdministrator()
+        && request.body(JsonNode.class).properties().stream()
+            .anyMatch(
+                field ->
+                    !field.getValue().isNull() && !USER_MANAGER_FIELDS.contains(field.getKey()))) {
+      throw ApiException.notAllowed(
+          "A user manager can change only display_name, deactivated and expires_at.");
+    }
   }
 
   private ApiResponse delete(ApiRequest request) {
@@ -195,7 +219,8 @@ public record AdminUserRoutes(
   }
 
   static ApiException guestAsAdmin() {
-    return ApiException.invalid("A guest cannot be an administrator. Remove one of the two roles.");
+    return ApiException.invalid(
+        "A guest cannot be an administrator or a user manager. Remove one of the two roles.");
   }
 
   private static ApiException lastAdmin() {
@@ -234,6 +259,7 @@ public record AdminUserRoutes(
         person.user().createdAt(),
         person.bot() ? true : null,
         person.access().guest() ? true : null,
-        person.access().expiresAt());
+        person.access().expiresAt(),
+        person.userManager() ? true : null);
   }
 }

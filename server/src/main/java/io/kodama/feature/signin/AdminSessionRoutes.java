@@ -1,7 +1,7 @@
 package io.kodama.feature.signin;
 
-import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
-import static io.kodama.core.rest.Permission.ADMIN_READ;
+import static io.kodama.core.rest.Permission.ACCOUNTS_MANAGE;
+import static io.kodama.core.rest.Permission.ACCOUNTS_READ;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
@@ -16,7 +16,7 @@ import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.model.UserId;
 import java.util.List;
 
-/** Lets administrators list and revoke a user's sessions. */
+/** Lets administrators and user managers list and revoke a user's sessions. */
 record AdminSessionRoutes(AccountService accounts, CredentialRegistry credentials)
     implements Routes {
 
@@ -26,11 +26,14 @@ record AdminSessionRoutes(AccountService accounts, CredentialRegistry credential
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ADMIN_READ, this::list),
-        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ADMIN_MANAGE, this::revokeAll)
+        Endpoint.of("GET", "/admin/users/:user_id/sign-ins", ACCOUNTS_READ, this::list),
+        Endpoint.of("DELETE", "/admin/users/:user_id/sign-ins", ACCOUNTS_MANAGE, this::revokeAll)
             .audited(Action.SIGN_IN_ENDED),
         Endpoint.of(
-                "DELETE", "/admin/users/:user_id/sign-ins/:sign_in_id", ADMIN_MANAGE, this::revoke)
+                "DELETE",
+                "/admin/users/:user_id/sign-ins/:sign_in_id",
+                ACCOUNTS_MANAGE,
+                this::revoke)
             .audited(Action.SIGN_IN_ENDED));
   }
 

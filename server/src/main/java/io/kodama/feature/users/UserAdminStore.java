@@ -71,7 +71,8 @@ public record UserAdminStore(ChatDatabase database) {
         row.getBoolean(7),
         SqlValues.instantOrNull(row, 8),
         row.getBoolean(9),
-        AccountAccess.read(row, 10));
+        AccountAccess.read(row, 10),
+        row.getBoolean(12));
   }
 
   /** Returns the status of each of these lowercase email addresses that is in use. */
@@ -110,11 +111,12 @@ public record UserAdminStore(ChatDatabase database) {
     UserDetails before = found.get();
     boolean admin = change.admin().orElse(before.user().admin());
     boolean deactivated = change.deactivated().orElse(before.deactivated());
-    if (before.bot() && admin) {
+    boolean userManager = change.userManager().orElse(before.userManager());
+    if (before.bot() && (admin || userManager)) {
       return new UpdateResult.IsBot();
     }
     AccountAccess access = change.accessAfter(before, now);
-    if (access.guest() && admin) {
+    if (access.guest() && (admin || change.userManager().orElse(false))) {
       return new UpdateResult.IsGuest();
     }
     if (admins.equals(List.of(user)) && (!admin || deactivated)) {
@@ -124,7 +126,7 @@ public record UserAdminStore(ChatDatabase database) {
         change.email().isEmpty()
             ? before.email()
             : change.email().filter(text -> !text.isEmpty()).orElse(null);
-    write(connection, user, email, admin, deactivated, access);
+    write(connection, user, email, admin, userManager, deactivated, access);
     if (change.displayName().isPresent()) {
       UserStore.rename(connection, user, change.displayName().get());
     }
@@ -208,6 +210,7 @@ public record UserAdminStore(ChatDatabase database) {
       UserId user,
       @Nullable String email,
       boolean admin,
+      boolean userManager,
       boolean deactivated,
       AccountAccess access)
       throws SQLException {
@@ -215,6 +218,7 @@ public record UserAdminStore(ChatDatabase database) {
         .on(connection)
         .set("email", email)
         .set("is_admin", admin)
+        .set("is_user_manager", userManager)
         .set("deactivated", deactivated)
         .set("is_guest", access.guest())
         .set("expires_at", access.expiresAt())
@@ -231,6 +235,10 @@ public record UserAdminStore(ChatDatabase database) {
     }
     if (before.user().admin() != after.user().admin()) {
       log.add(after.user().admin() ? Action.ADMIN_NAMED : Action.ADMIN_ENDED, user);
+    }
+    if (before.userManager() != after.userManager()) {
+      log.add(
+          after.userManager() ? Action.USER_MANAGER_GRANTED : Action.USER_MANAGER_REVOKED, user);
     }
     if (!before.user().displayName().equals(after.user().displayName())) {
       log.add(
@@ -275,7 +283,8 @@ public record UserAdminStore(ChatDatabase database) {
       boolean deactivated,
       @Nullable Instant lastUsedAt,
       boolean bot,
-      AccountAccess access) {}
+      AccountAccess access,
+      boolean userManager) {}
 
   /**
    * The fields to update.
@@ -288,7 +297,20 @@ public record UserAdminStore(ChatDatabase database) {
       Optional<Boolean> admin,
       Optional<Boolean> deactivated,
       Optional<Boolean> guest,
-      Optional<Expiry> expiry) {
+      Optional<Expiry> expiry,
+      Optional<Boolean> userManager) {
+
+    /** An update that keeps the user manager role. */
+    public Update(
+        Optional<String> displayName,
+        Optional<String> email,
+        Optional<Boolean> admin,
+        Optional<Boolean> deactivated,
+        Optional<Boolean> guest,
+        Optional<Expiry> expiry) {
+      this(displayName, email, admin, deactivated, guest, expiry, Optional.empty());
+    }
+
     /** An update that keeps the account's restrictions. */
     public Update(
         Optional<String> displayName,
@@ -324,10 +346,10 @@ public record UserAdminStore(ChatDatabase database) {
     /** The server would have no administrator left; nothing was changed. */
     record LastAdmin() implements UpdateResult {}
 
-    /** A bot cannot be an administrator; nothing was changed. */
+    /** A bot cannot be an administrator or a user manager; nothing was changed. */
     record IsBot() implements UpdateResult {}
 
-    /** A guest cannot be an administrator; nothing was changed. */
+    /** A guest cannot be an administrator or a user manager; nothing was changed. */
     record IsGuest() implements UpdateResult {}
 
     record Unknown() implements UpdateResult {}

@@ -3,7 +3,7 @@
 -- the previous page, or the maximum value. Bots are returned only by a search.
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
   (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at
+   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager
 FROM users u
 WHERE u.user_id < :before AND NOT u.former AND (NOT u.is_bot OR :part <> '')
   AND (strpos(u.username_key, :part) > 0 OR strpos(u.display_key, :part) > 0 OR strpos(lower(u.email), :part) > 0
@@ -22,13 +22,13 @@ ORDER BY 2
 -- name: lock_user_details
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
   (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at
+   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager
 FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
 -- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.
 UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated,
-  is_guest = :is_guest, expires_at = :expires_at,
+  is_guest = :is_guest, expires_at = :expires_at, is_user_manager = :is_user_manager,
   standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
   shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END
 WHERE user_id = :user_id

@@ -1,6 +1,6 @@
 package io.kodama.feature.users;
 
-import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
+import static io.kodama.core.rest.Permission.ACCOUNTS_MANAGE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Exemption;
@@ -28,7 +28,7 @@ record UserListRoutes(UserAdminService users) implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/admin/people/preview", ADMIN_MANAGE, this::preview)
+        Endpoint.of("POST", "/admin/people/preview", ACCOUNTS_MANAGE, this::preview)
             .notAudited(Exemption.READ_ONLY));
   }
 

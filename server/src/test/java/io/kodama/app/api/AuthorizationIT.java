@@ -182,9 +182,9 @@ public class AuthorizationIT {
     String fullKey = api.createApiKey("key-" + api.newUsername(), Right.READ, Right.WRITE);
     List<RestrictedCaller> callers =
         List.of(
-            key(Set.of("read", "user_read", "admin_read"), Right.READ),
+            key(Set.of("read", "user_read", "admin_read", "accounts_read"), Right.READ),
             key(Set.of("write", "user_write"), Right.WRITE),
-            key(Set.of("admin_manage"), Right.MANAGE),
+            key(Set.of("admin_manage", "accounts_manage"), Right.MANAGE),
             bot("reading bot", reader, "read"),
             bot("writing bot", api.createBot("write"), "write"),
             bot("bot", api.createBot("read", "write"), "read", "write"),
@@ -196,7 +196,7 @@ public class AuthorizationIT {
                 "key that acts for a reading bot",
                 reader,
                 _ -> ValidatingApiClient.onBehalfOf(fullKey, reader),
-                Set.of("read", "admin_read")));
+                Set.of("read", "admin_read", "accounts_read")));
     api.updateUser(person(TestCaller.MEMBER), "email", PRIVATE_EMAIL);
     return Stream.of(operations(false), operations(true))
         .flatMap(List::stream)
@@ -212,7 +212,7 @@ public class AuthorizationIT {
     boolean granted = caller.granted().contains(permission);
     ApiUser user = granted ? api.createUser() : person(TestCaller.OWNER);
     RoomId room = granted ? roomWithAMessage(user, caller.bot()) : new RoomId(1);
-    boolean administrative = permission.startsWith("admin_");
+    boolean administrative = permission.matches("(admin|accounts)_.*");
 
     // A denied call uses no message. A granted administrative call must not change the server.
     TestResponse reply =

@@ -116,7 +116,8 @@ public final class Rows {
         row.getBoolean(6),
         row.getLong(7),
         row.getLong(8),
-        row.getBoolean(9));
+        row.getBoolean(9),
+        row.getBoolean(10));
   }
 
   public static Role role(String value) {
