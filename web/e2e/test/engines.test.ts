@@ -88,8 +88,8 @@ test.for([
     await fill(found, "t");
     await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
-    await browser.find(found, "1 reply");
-    await fill("main button[aria-label='Message options']", KEYS.enter);
+    await browser.focus(found);
+    await fill("main button[aria-label=More]", KEYS.enter);
     await browser.type("[role=menu]", KEYS.escape);
 
     await expect.poll(async () => (await ann.api.search("spade")).messages).toHaveLength(1);

@@ -13,7 +13,7 @@ const MARGIN = 8;
 
 /**
  * A floating layer anchored to the control that opens it. It closes when the user clicks elsewhere,
- * moves focus away, or scrolls the control.
+ * moves focus away, or scrolls the control out of view.
  */
 export function Floating({
   control,
@@ -43,21 +43,29 @@ export function Floating({
     stand();
     // A phone's keyboard resizes the window, also when focus moves inside the layer.
     addEventListener("resize", stand);
-    return () => removeEventListener("resize", stand);
+    // A list also scrolls by itself, when a message arrives or grows.
+    const onScroll = ({ target }: Event) => {
+      if (control.current && (target as Node).contains(control.current)) {
+        const view = (target instanceof Element ? target : document.body).getBoundingClientRect();
+        const { top, bottom } = control.current.getBoundingClientRect();
+        (bottom > view.top && top < view.bottom ? stand : leave.current)();
+      }
+    };
+    addEventListener("scroll", onScroll, true);
+    return () => {
+      removeEventListener("resize", stand);
+      removeEventListener("scroll", onScroll, true);
+    };
   }, [control, side, align]);
   useEffect(() => {
     const isWithin = (target: EventTarget | null) =>
       [layer, control].some(({ current }) => current?.contains(target as Node | null));
     const onElsewhere = ({ target }: Event) => !isWithin(target) && leave.current();
-    const onScroll = ({ target }: Event) =>
-      (target as Node).contains(control.current) && leave.current();
     addEventListener("pointerdown", onElsewhere, true);
     addEventListener("focusin", onElsewhere, true);
-    addEventListener("scroll", onScroll, true);
     return () => {
       removeEventListener("pointerdown", onElsewhere, true);
       removeEventListener("focusin", onElsewhere, true);
-      removeEventListener("scroll", onScroll, true);
     };
   }, [control]);
   return createPortal(
