@@ -15,13 +15,13 @@ import { JumpButton } from "./JumpButton";
 import { useDateJump } from "./jump/useDateJump";
 import { LoadFailure } from "./LoadFailure";
 import { useRowLayout } from "./rowLayout";
-import { type Row, RowBuilder, type TimelineEvent } from "./rows";
+import { type Row, RowBuilder, type TimelineEvent, UNREAD_KEY } from "./rows";
 import { useAnchorOnResize, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
 import { useInitialScroll, useScrollToUnread, useSkipReplies } from "./scroll/useInitialScroll";
 import { useInView } from "./scroll/useInView";
 import { useSavePosition } from "./scroll/useSavePosition";
 import { useScrollListener } from "./scroll/useScrollListener";
-import { type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessage";
+import { keyOf, type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessage";
 import { useVirtualRows } from "./scroll/useVirtualRows";
 import type { NewMessages } from "./unreadDivider";
 import { useRoomEvents } from "./useRoomEvents";
@@ -85,6 +85,7 @@ function List(props: MessageListProps) {
     !view.hasAfter,
     attended,
     ready && line === null && props.scrollTarget === null,
+    keyOf(props.scrollTarget, rows) ?? UNREAD_KEY,
   );
   const opened = useInitialScroll(ready ? rows : null, props.scrollTarget, scrollState);
   const { inView, scheduleCheck } = useInView({ ...props, scrollState, opened, attended });

@@ -50,6 +50,8 @@ export function useVirtualRows(
   isWhole: boolean,
   attended: boolean,
   opensAtEnd: boolean,
+  /** The row at which the list opens otherwise. */
+  initialKey: string,
 ): { readonly virtualizer: VirtualRows; readonly scrollState: ScrollState } {
   const [anchor] = useState(() => new ScrollAnchor());
   const isPhone = useMediaQuery("(width < 44rem)");
@@ -78,7 +80,19 @@ export function useVirtualRows(
     paddingStart: TOP_PADDING,
     paddingEnd: BOTTOM_PADDING,
     anchorTo: "end",
-    initialOffset: opensAtEnd ? END_OFFSET : 0,
+    // Starting at the top would render a screen of rows that nobody sees.
+    initialOffset: () =>
+      opensAtEnd
+        ? END_OFFSET
+        : rows
+            .slice(
+              0,
+              Math.max(
+                0,
+                rows.findIndex(({ key }) => key === initialKey),
+              ),
+            )
+            .reduce((sum, row) => sum + estimateRowHeight(row, layout, 0), 0),
     scrollEndThreshold: END_THRESHOLD,
     directDomUpdates: true,
     // A transform would give each row a compositor layer, which costs more than it saves.
