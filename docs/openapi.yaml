@@ -7037,6 +7037,58 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/config:
+    get:
+      operationId: getConfig
+      x-permission: admin_read
+      tags: [administration]
+      summary: List runtime settings
+      description: Lists the settings that `docs/reference/settings.md` marks as runtime settings. Secrets are never returned.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: All runtime settings.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Config"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    patch:
+      operationId: updateConfig
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Update runtime settings
+      description: |
+        Stores all values or none. They take effect on all nodes within seconds. The audit log records `settings_changed`.
+        A request that changes the host, port, URL or encryption for a stored secret must also set or remove the secret.
+        For invalid or locked values, `detail` has one line for each problem, which starts with a key and a colon.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfigChange"}
+            examples:
+              delay:
+                value: {values: {mail.missed-delay: 30m, mail.ehlo-name: null}}
+      responses:
+        "200":
+          description: All runtime settings.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Config"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /admin/settings:
     get:
       operationId: getSettings
@@ -11178,6 +11230,32 @@ components:
         user_id:
           $ref: "#/components/schemas/Id"
           description: The user who added the emoji. The user may have been deleted.
+    Config:
+      type: object
+      required: [settings]
+      properties:
+        settings:
+          type: array
+          items: {$ref: "#/components/schemas/ConfigSetting"}
+    ConfigSetting:
+      type: object
+      required: [key, value, default, locked, secret, is_set]
+      properties:
+        key: {type: string}
+        value: {type: string, description: "The configured, stored or default value. Empty for a secret."}
+        default: {type: string}
+        locked: {type: boolean, description: "Whether only the configuration file, the environment or a flag can change it."}
+        secret: {type: boolean}
+        is_set: {type: boolean, description: Whether a value is configured or stored.}
+        problem: {type: string, description: Why the stored value is not in effect.}
+    ConfigChange:
+      type: object
+      required: [values]
+      properties:
+        values:
+          type: object
+          description: The new values by key, in the syntax of environment variables. `null` removes a stored value.
+          additionalProperties: {type: [string, "null"], maxLength: 32768}
     Settings:
       type: object
       required: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]

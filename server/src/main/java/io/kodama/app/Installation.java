@@ -4,6 +4,7 @@ import io.kodama.app.backup.PreUpgradeBackup;
 import io.kodama.app.demo.DemoSettings;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.AuditEvent;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
@@ -43,6 +44,7 @@ public final class Installation implements AutoCloseable {
   private final Lifecycle lifecycle;
   private final CoreStores stores;
   private final DbConfig database;
+  private final RuntimeSettings settings;
   private final boolean isServerRunning;
   private final LongSupplier ids =
       new IdGenerator(
@@ -50,7 +52,12 @@ public final class Installation implements AutoCloseable {
           InstantSource.system());
 
   private Installation(
-      Lifecycle lifecycle, CoreStores stores, DbConfig database, boolean isServerRunning) {
+      Lifecycle lifecycle,
+      Config config,
+      CoreStores stores,
+      DbConfig database,
+      boolean isServerRunning) {
+    this.settings = new RuntimeSettings(config, stores.database(), InstantSource.system());
     this.lifecycle = lifecycle;
     this.stores = stores;
     this.database = database;
@@ -91,7 +98,7 @@ public final class Installation implements AutoCloseable {
             .setOldest(OldProcess.oldest(OldProcess.fromSessions(stores.database())));
       }
       RemoteStoreConnector.open(config, stores, Duration.ZERO, new Metrics());
-      return new Installation(lifecycle, stores, database, isServerRunning.get());
+      return new Installation(lifecycle, config, stores, database, isServerRunning.get());
     } catch (StartupException e) {
       lifecycle.close();
       throw e;
@@ -130,6 +137,11 @@ public final class Installation implements AutoCloseable {
 
   DbConfig database() {
     return database;
+  }
+
+  /** Returns the configuration with the stored values. */
+  public RuntimeSettings settings() {
+    return settings;
   }
 
   public CoreStores stores() {

@@ -13,6 +13,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.rest.Api;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
@@ -106,6 +107,8 @@ public final class Server implements AutoCloseable {
       StartupTasks startupTasks = new StartupTasks(config, clock, lifecycle);
       ServerPorts ports = openPorts();
       lifecycle.onStop("the adapters", ports::close);
+      RuntimeSettings settings = new RuntimeSettings(config, ports.stores().database(), clock);
+      settings.start(jobs);
       if (config.composition() == Composition.CLUSTER) {
         VersionMonitor.start(ports.stores().database(), ports.sampleBoard(), jobs, metrics);
       }
@@ -130,7 +133,7 @@ public final class Server implements AutoCloseable {
       }
       CoreServices core =
           new CoreServices(
-              config,
+              settings,
               ports.stores(),
               ports,
               tokens,

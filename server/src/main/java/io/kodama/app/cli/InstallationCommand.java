@@ -19,7 +19,7 @@ abstract class InstallationCommand implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
-  /** Returns the exit code. */
+  /** Returns the exit code. The configuration includes the stored runtime settings. */
   abstract int execute(Installation installation, Config config, PrintWriter out)
       throws StartupException;
 
@@ -28,7 +28,7 @@ abstract class InstallationCommand implements Callable<Integer> {
     var line = Objects.requireNonNull(spec).commandLine();
     Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
     try (Installation installation = Installation.open(config)) {
-      return execute(installation, config, line.getOut());
+      return execute(installation, installation.settings().current().config(), line.getOut());
     } finally {
       line.getOut().flush();
     }

@@ -4,6 +4,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
@@ -21,7 +22,7 @@ import java.util.function.LongSupplier;
  * @param teamSettings the current server settings
  */
 public record CoreServices(
-    Config config,
+    RuntimeSettings settings,
     CoreStores stores,
     Adapters adapters,
     AccessTokens accessTokens,
@@ -34,11 +35,16 @@ public record CoreServices(
     JobRunner jobs,
     Lifecycle lifecycle) {
 
+  /** Returns the current configuration. Do not keep the value of a runtime group. */
+  public Config config() {
+    return settings.current().config();
+  }
+
   public ChatDatabase database() {
     return stores.database();
   }
 
   public boolean hasRole(ServerRole role) {
-    return config.roles().contains(role);
+    return config().roles().contains(role);
   }
 }

@@ -85,6 +85,7 @@ public record AdminFeature(
             core.clock(),
             email.outbox().isPresent(),
             core.config().get(TeamSettings.LINK_PREVIEWS).isPresent()));
+    api.add(new ConfigRoutes(core.settings()));
     api.add(new AuditRoutes(stores.audit()));
     api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
     api.add(

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param rabbitUrls empty in embedded mode
  * @param team the server-wide settings that administrators cannot change
  * @param groups the values of the settings that other packages declare; see {@link #get}
+ * @param fixed the values from the file, the environment and flags, for {@link RuntimeConfig}
  */
 public record Config(
     Composition composition,
@@ -44,12 +45,37 @@ public record Config(
     AuthConfig auth,
     TeamOverrides team,
     TracingConfig tracing,
-    Map<SettingsGroup<?>, Object> groups) {
+    Map<SettingsGroup<?>, Object> groups,
+    SettingValues fixed) {
 
   /** Returns the value of a group of settings. */
   @SuppressWarnings("unchecked") // a group's value has the type that its reader returns
   public <T> T get(SettingsGroup<T> group) {
     return (T) Objects.requireNonNull(groups.get(group), "the group is not in SettingsCatalog");
+  }
+
+  Config withGroups(Map<SettingsGroup<?>, Object> replaced) {
+    return new Config(
+        composition,
+        roles,
+        serverName,
+        dataDir,
+        filesDir,
+        logFormat,
+        http,
+        db,
+        standby,
+        dbTimeout,
+        redisUrl,
+        redisSentinel,
+        rabbitUrls,
+        presence,
+        gateway,
+        auth,
+        team,
+        tracing,
+        Collections.unmodifiableMap(replaced),
+        fixed);
   }
 
   private void validate() {
@@ -133,7 +159,8 @@ public record Config(
             TeamSettings.read(v),
             new TracingConfig(
                 v.get(ProcessSettings.TRACING_ENDPOINT), v.get(ProcessSettings.TRACING_ONE_IN)),
-            Collections.unmodifiableMap(groups));
+            Collections.unmodifiableMap(groups),
+            v);
     config.validate();
     return config;
   }

@@ -283,7 +283,11 @@ public final class ConfigSources {
   }
 
   private SettingValues values() {
-    SettingValues values = new SettingValues(problems, rawValues.keySet());
+    SettingValues values =
+        new SettingValues(
+            problems,
+            rawValues.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().text())));
     for (Setting<?> setting : known.values()) {
       RawValue value = rawValues.get(setting.key());
       if (value == null) {

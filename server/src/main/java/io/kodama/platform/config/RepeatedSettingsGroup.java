@@ -3,6 +3,7 @@ package io.kodama.platform.config;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,22 @@ public final class RepeatedSettingsGroup<V> extends SettingsGroup<List<V>> {
     this.keys = keys;
     this.variables = variables;
     this.factory = factory;
+  }
+
+  @Override
+  public RepeatedSettingsGroup<V> runtime() {
+    super.runtime();
+    return this;
+  }
+
+  @Override
+  List<SettingsGroup<?>> instances(Set<String> given) {
+    return given.stream()
+        .flatMap(key -> id(keys, key).stream())
+        .distinct()
+        .sorted()
+        .<SettingsGroup<?>>map(factory::apply)
+        .toList();
   }
 
   public List<Setting<?>> settingsOf(String id) {

@@ -2,6 +2,8 @@ package io.kodama.platform.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,17 +17,33 @@ public final class SettingValues {
 
   private final Map<String, Object> values = new HashMap<>();
   private final Map<SettingsGroup<?>, Object> groups = new HashMap<>();
-  private final Set<String> givenKeys;
+  private final Map<String, String> given;
   private final Set<String> invalidKeys = new HashSet<>();
   private final List<String> problems;
 
   /**
    * @param problems the problems found so far
-   * @param givenKeys the keys that a file, a variable or a flag has set
+   * @param given the texts, by key, that a file, a variable or a flag has set
    */
-  SettingValues(List<String> problems, Set<String> givenKeys) {
-    this.givenKeys = Set.copyOf(givenKeys);
+  SettingValues(List<String> problems, Map<String, String> given) {
+    this.given = new HashMap<>(given);
     this.problems = new ArrayList<>(problems);
+  }
+
+  /** Returns a copy in which these settings have their text from {@code texts}, if it is valid. */
+  SettingValues with(Collection<Setting<?>> settings, Map<String, String> texts) {
+    SettingValues copy = new SettingValues(List.of(), given);
+    copy.values.putAll(values);
+    copy.given.putAll(texts);
+    for (Setting<?> setting : settings) {
+      copy.put(setting, copy.given.getOrDefault(setting.key(), setting.defaultText()), "stored");
+    }
+    copy.problems.clear();
+    return copy;
+  }
+
+  Map<String, String> given() {
+    return Collections.unmodifiableMap(given);
   }
 
   /**
@@ -69,7 +87,7 @@ public final class SettingValues {
 
   /** Returns whether the operator has set a value, even one that equals the default. */
   public boolean isSet(Setting<?> setting) {
-    return givenKeys.contains(setting.key());
+    return given.containsKey(setting.key());
   }
 
   public Path dataDir() {

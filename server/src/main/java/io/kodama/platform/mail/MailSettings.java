@@ -26,7 +26,7 @@ public final class MailSettings {
 
   /** Empty if no mail server is configured. */
   public static final SettingsGroup<Optional<MailConfig>> GROUP =
-      new SettingsGroup<>(MailSettings::read, MailSettings::validate);
+      new SettingsGroup<>(MailSettings::read, MailSettings::validate).runtime();
 
   private static final Setting<String> HOST =
       GROUP.add(

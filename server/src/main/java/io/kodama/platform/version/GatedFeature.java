@@ -43,6 +43,7 @@ public enum GatedFeature {
   PRIVATE_CHANNELS(V0_4_0, "Making a channel private", "Keeps sending live events to non-members."),
   NOTES_TO_SELF(V0_4_0, "Opening notes to self", "Expects two members in a direct room."),
   DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
+  RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),
   IMPORTS(
       V0_4_0, "Importing data", "Mishandles the features of this table that an import contains.");

@@ -40,6 +40,7 @@ import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
@@ -119,12 +120,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -176,6 +179,7 @@ public final class ApiFixture {
           "unused.json");
 
   private final PasswordHasher hasher = TestPasswords.fastHasher();
+  private final List<RuntimeSettings> runtimeSettings = new CopyOnWriteArrayList<>();
   private final AtomicInteger names = new AtomicInteger();
   private final OpenApiValidator description = new OpenApiValidator();
   public final Metrics metrics = new Metrics();
@@ -236,6 +240,7 @@ public final class ApiFixture {
    */
   public static ApiFixture shared() {
     TestPostgres.resetSettings(Shared.FIXTURE.database);
+    Shared.FIXTURE.resetConfig();
     return Shared.FIXTURE;
   }
 
@@ -297,6 +302,10 @@ public final class ApiFixture {
   /** The parts in which servers differ. Each field starts with the value of the shared server. */
   public final class Options {
     ApiSettings settings = settings(UNLIMITED, UNLIMITED, UNLIMITED, 256);
+
+    /** The configuration file. Its values are locked. */
+    public final Map<String, String> config = new HashMap<>(SETTINGS);
+
     IngestLog log = ingest;
     Duration maxQueueDelay = TIMEOUT;
     TeamOverrides fixed = TeamOverrides.NONE;
@@ -348,6 +357,24 @@ public final class ApiFixture {
           options.fixed = fixed;
           options.providers = List.of(providers);
         });
+  }
+
+  /** Stores a runtime setting on all servers, without guards, until the next {@link #shared}. */
+  public void configure(String key, String value) {
+    runtimeSettings().updateAsOperator(Map.of(key, value));
+  }
+
+  public RuntimeSettings runtimeSettings() {
+    return runtimeSettings.getFirst();
+  }
+
+  /** Removes all stored runtime settings. */
+  public void resetConfig() {
+    Map<String, @Nullable String> removals = new HashMap<>();
+    runtimeSettings().current().stored().keySet().forEach(key -> removals.put(key, null));
+    if (!removals.isEmpty()) {
+      runtimeSettings().updateAsOperator(removals);
+    }
   }
 
   /** Serves the backend with another blob store. */
@@ -415,8 +442,13 @@ public final class ApiFixture {
   private CoreServices core(Options options) {
 
     CoreStores stores = CoreStores.on(database, ids);
+    RuntimeSettings settings =
+        new RuntimeSettings(
+            SettingsCatalog.sources().flags(options.config).load(), database, CLOCK);
+    settings.onUpdate(() -> runtimeSettings.forEach(RuntimeSettings::refresh));
+    runtimeSettings.add(settings);
     return new CoreServices(
-        SettingsCatalog.sources().flags(SETTINGS).load(),
+        settings,
         stores,
         new MemoryAdapters(
             options.log,

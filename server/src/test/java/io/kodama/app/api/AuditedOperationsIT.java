@@ -262,6 +262,7 @@ class AuditedOperationsIT {
     admin.post("/admin/admins", Map.of("usernames", List.of(user.username())));
     admin.delete("/admin/users/" + user.id());
     admin.patch("/admin/settings", Map.of("name", "Audited"));
+    admin.patch("/admin/config", Map.of("values", Map.of("mail.missed-delay", "20m")));
   }
 
   private void manageGroups() {

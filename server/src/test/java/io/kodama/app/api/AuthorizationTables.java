@@ -127,6 +127,8 @@ final class AuthorizationTables {
       GET     /admin/files                   | 403 403 200 200
       GET     /admin/settings                | 403 403 200 200
       PATCH   /admin/settings                | 403 403 200 200
+      GET     /admin/config                  | 403 403 200 200
+      PATCH   /admin/config                  | 403 403 200 200
       GET     /admin/audit                   | 403 403 200 200
       GET     /admin/users/{user_id}/deliveries | 403 403 200 200
       GET     /users/me/archive              | 200 200 200 403

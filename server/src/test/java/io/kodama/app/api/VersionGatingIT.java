@@ -34,6 +34,7 @@ class VersionGatingIT {
   /** New writing routes whose effects the previous release handles correctly. */
   private static final Set<String> SAFE_NEW_ROUTES =
       Set.of(
+          "PATCH /admin/config", // gated by key
           "POST /rooms/:room_id/messages/:seq/thread/unread",
           "POST /inbox/read",
           "POST /inbox/unread");
@@ -118,6 +119,11 @@ class VersionGatingIT {
                       "/rooms",
                       Map.of(
                           "room_type", "direct", "member_ids", List.of(ann.id()), "unique", true)));
+      case RUNTIME_SETTINGS ->
+          List.of(
+              () ->
+                  admin.patch(
+                      "/admin/config", Map.of("values", Map.of("mail.missed-delay", "20m"))));
       case OFFLINE_STORAGE ->
           List.of(() -> admin.patch("/admin/settings", Map.of("offline_storage", false)));
       default -> {

@@ -31,6 +31,8 @@ enum OmittedData {
       "The audit log with its retention period, past memberships, and join, leave and rename events",
       "audit_log room_members room_events"),
   DEFAULT_CHANNELS("The choice of default channels", "default_channels"),
+  RUNTIME_SETTINGS(
+      "Policies, and the settings of email, single sign-on and LDAP", "runtime_settings"),
   REPORTS("Reports of messages", "reports"),
   HOLDS(
       "Legal holds and the data that only they preserve",
