@@ -54,6 +54,7 @@ public final class SettingsCatalog {
           CallSettings.GROUP,
           PushSettings.GROUP,
           OutboundSettings.ALLOWED_NETWORKS,
+          OutboundSettings.PROXY,
           AuthSettings.SECTION,
           LimitSettings.SECTION,
           MailSettings.GROUP,

@@ -31,6 +31,7 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
@@ -360,6 +361,22 @@ class ArchitectureTest {
         .should()
         .beFinal()
         .check(CLASSES);
+  }
+
+  @Test
+  void shouldCreateHttpClientsOnlyWithTheFactory() {
+    class Direct {
+      @Override
+      public String toString() {
+        return HttpClient.newHttpClient().toString();
+      }
+    }
+
+    assertThat(HttpClientRule.findViolations(CLASSES))
+        .as("Use platform.outbound.HttpClients, which applies outbound.proxy")
+        .isEmpty();
+    assertThat(HttpClientRule.findViolations(new ClassFileImporter().importClasses(Direct.class)))
+        .hasSize(1);
   }
 
   @Test

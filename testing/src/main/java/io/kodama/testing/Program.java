@@ -8,6 +8,8 @@ public enum Program {
   ALERTMANAGER,
   CADDY,
   COTURN,
+  SQUID,
+  CLAMD,
   JAVA17,
   /**
    * The test cluster of {@code deploy/check/kubernetes}. It needs root, cgroup v1 and micromamba.

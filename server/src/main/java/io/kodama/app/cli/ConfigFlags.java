@@ -5,6 +5,8 @@ import io.kodama.app.demo.DemoSettings;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.Setting;
+import io.kodama.platform.outbound.OutboundProxy;
+import io.kodama.platform.outbound.OutboundSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -88,7 +90,7 @@ final class ConfigFlags {
         .build();
   }
 
-  /** Loads the configuration and logs any warnings. */
+  /** Loads the configuration, applies the log format and the proxy, and logs any warnings. */
   static Config load(ParseResult parsed, Map<String, String> environment) {
     return load(parsed, environment, Map.of(), Map.of());
   }
@@ -107,6 +109,7 @@ final class ConfigFlags {
     ConfigSources sources = SettingsCatalog.sources().flags(defaults);
     Config config = add(sources, parsed, environment).flags(overrides).load();
     Logging.configure(config.logFormat());
+    config.get(OutboundSettings.PROXY).ifPresent(OutboundProxy::install);
     sources
         .warnings()
         .forEach(warning -> LoggerFactory.getLogger("io.kodama.platform.config").warn(warning));

@@ -1,6 +1,7 @@
 package io.kodama.feature.linkpreviews;
 
 import io.kodama.platform.outbound.EgressPolicy;
+import io.kodama.platform.outbound.HttpClients;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,11 +171,7 @@ final class WebFetcher implements AutoCloseable {
   /** Builds the client on first use, because loading the trust store would delay startup. */
   private synchronized HttpClient client() {
     if (client == null) {
-      client =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(timeout)
-              .build();
+      client = HttpClients.create(timeout);
     }
     return client;
   }

@@ -51,7 +51,7 @@ public final class BoundedHttpClient implements AutoCloseable {
    */
   private static final String BODY_WITH_204 = "unexpected content length header with 204 response";
 
-  private final HttpClient.Builder builder;
+  private final @Nullable SSLContext tls;
   private final Duration timeout;
   private final Waiter waiter;
   private @Nullable HttpClient client;
@@ -86,13 +86,14 @@ public final class BoundedHttpClient implements AutoCloseable {
   public BoundedHttpClient(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
     this.waiter = waiter;
     this.timeout = timeout;
-    builder =
-        HttpClient.newBuilder()
-            .connectTimeout(Duration.ofSeconds(5))
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .executor(
-                Executors.newThreadPerTaskExecutor(
-                    Thread.ofVirtual().name("push-http-", 0).factory()));
+    this.tls = tls;
+  }
+
+  private void configure(HttpClient.Builder builder) {
+    builder
+        .version(HttpClient.Version.HTTP_2)
+        .executor(
+            Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("push-http-", 0).factory()));
     if (tls != null) {
       builder.sslContext(tls);
     }
@@ -104,7 +105,7 @@ public final class BoundedHttpClient implements AutoCloseable {
       throw new IOException("the HTTP client is closed");
     }
     if (client == null) {
-      client = builder.build();
+      client = HttpClients.create(Duration.ofSeconds(5), this::configure);
     }
     return client;
   }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
-import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Restricts the destinations of user-supplied URLs to public addresses over TLS, which prevents
@@ -17,6 +17,9 @@ import java.util.List;
  * connecting; Java caches the result for 30 seconds in between. A name that is rebound just as the
  * cache expires passes this check but fails at TLS: the target has no certificate for the name and
  * receives no data.
+ *
+ * <p>With {@code outbound.proxy}, the proxy resolves the name and must block private addresses too.
+ * A name that this machine cannot resolve then counts as public.
  *
  * @param networks non-public addresses that may be called, even without TLS
  */
@@ -44,6 +47,13 @@ public record EgressPolicy(List<IpNetwork> networks) {
           IpNetwork.parse("2002::/16"), // 6to4
           IpNetwork.parse("3fff::/20"));
 
+  /**
+   * The last label of a name starts with a letter. Anything else is some notation of an address.
+   */
+  private static final Pattern HOST_NAME = Pattern.compile("([\\w.-]*\\.)?[A-Za-z][\\w-]*\\.?");
+
+  private static final OptionalDns DNS = new OptionalDns();
+
   public EgressPolicy {
     networks = List.copyOf(networks);
   }
@@ -52,9 +62,39 @@ public record EgressPolicy(List<IpNetwork> networks) {
    * @throws IOException if the host name cannot be resolved
    */
   public boolean allows(URI url) throws IOException {
-    InetAddress[] addresses = InetAddress.getAllByName(url.getHost().replaceAll("[\\[\\]]", ""));
+    String host = url.getHost().replaceAll("[\\[\\]]", "");
     boolean secure = "https".equals(url.getScheme());
-    return Arrays.stream(addresses)
+    return OutboundProxy.installed().filter(proxy -> proxy.appliesTo(url)).isPresent()
+        ? allowsThroughProxy(host, secure)
+        : allowsAll(List.of(InetAddress.getAllByName(host)), secure);
+  }
+
+  boolean allowsThroughProxy(String host, boolean secure) throws IOException {
+    if (!HOST_NAME.matcher(host).matches()) {
+      return allowsLiteral(host, secure);
+    }
+    List<InetAddress> addresses = DNS.resolve(host);
+    if (!addresses.isEmpty()) {
+      return allowsAll(addresses, secure);
+    }
+    boolean hasDomain = host.substring(0, host.length() - 1).contains(".");
+    return (secure && hasDomain)
+        || networks.stream().anyMatch(network -> network.prefixBits() == 0);
+  }
+
+  /** Java reads 012.0.0.1 as 12.0.0.1 and a proxy may read 10.0.0.1, so IPv4 must be canonical. */
+  private boolean allowsLiteral(String host, boolean secure) {
+    try {
+      InetAddress address = InetAddress.ofLiteral(host);
+      return (address instanceof Inet6Address || address.getHostAddress().equals(host))
+          && allowsAll(List.of(address), secure);
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private boolean allowsAll(List<InetAddress> addresses, boolean secure) {
+    return addresses.stream()
         .allMatch(address -> isAllowlisted(address) || (secure && isPublic(address)));
   }
 

@@ -111,6 +111,7 @@ public final class WebhookClient implements AutoCloseable {
             Objects.requireNonNullElse(failure.getMessage(), failure.toString()),
             MAX_DETAIL_LENGTH);
     return switch (failure) {
+      case ProxyException _ -> detail;
       case UnknownHostException _ ->
           "the host name %s was not found: check the URL and DNS".formatted(target.getHost());
       case HttpConnectTimeoutException _ ->

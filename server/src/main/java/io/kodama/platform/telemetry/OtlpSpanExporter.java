@@ -1,5 +1,6 @@
 package io.kodama.platform.telemetry;
 
+import io.kodama.platform.outbound.HttpClients;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,7 +34,7 @@ final class OtlpSpanExporter implements SpanExporter {
   private static final HexFormat HEX = HexFormat.of();
 
   private final BlockingQueue<TraceSpan> queue = new ArrayBlockingQueue<>(CAPACITY);
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+  private final HttpClient http = HttpClients.create(TIMEOUT);
   private final URI address;
   private final String instanceId;
   private final Thread thread;
@@ -71,8 +72,6 @@ final class OtlpSpanExporter implements SpanExporter {
   private void send(List<TraceSpan> spans) throws InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(address)
-            // Avoids "Upgrade: h2c", on which some servers drop the body. OTLP allows HTTP/1.1.
-            .version(HttpClient.Version.HTTP_1_1)
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(toJson(spans)))

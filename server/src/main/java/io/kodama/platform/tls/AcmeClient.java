@@ -1,8 +1,10 @@
 package io.kodama.platform.tls;
 
 import io.kodama.platform.config.AcmeConfig;
+import io.kodama.platform.outbound.HttpClients;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.cert.X509Certificate;
@@ -63,7 +65,7 @@ final class AcmeClient {
   /** Returns empty if the authority does not offer renewal information. */
   Optional<RenewalWindow> renewalWindow(X509Certificate certificate)
       throws AcmeException, IOException {
-    Session session = new Session(config.directory());
+    Session session = newSession();
     if (session.resourceUrlOptional(Resource.RENEWAL_INFO).isEmpty()) {
       return Optional.empty();
     }
@@ -96,7 +98,7 @@ final class AcmeClient {
       builder.addEmail(config.email());
     }
     try {
-      Order order = newOrder(builder.create(new Session(config.directory())), replaced);
+      Order order = newOrder(builder.create(newSession()), replaced);
       for (Authorization authorization : order.getAuthorizations()) {
         validate(authorization);
       }
@@ -115,6 +117,20 @@ final class AcmeClient {
       }
       throw e;
     }
+  }
+
+  private Session newSession() {
+    return new Session(config.directory()) {
+      private final HttpClient http =
+          HttpClients.create(
+              networkSettings().getTimeout(),
+              builder -> builder.followRedirects(HttpClient.Redirect.NORMAL));
+
+      @Override
+      public HttpClient getHttpClient() {
+        return http;
+      }
+    };
   }
 
   private Order newOrder(Account account, @Nullable X509Certificate replaced) throws AcmeException {

@@ -1,14 +1,20 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.platform.outbound.HttpClients;
+import io.kodama.platform.outbound.ResponseStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
+import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +37,7 @@ public final class ImportFileFetcher {
 
   private final @Nullable String host;
   private final String token;
+  private @Nullable HttpClient client;
 
   /**
    * @param host the host to download from, including its subdomains; null for none
@@ -76,23 +83,24 @@ public final class ImportFileFetcher {
     }
     URI address = URI.create(String.valueOf(file.url()));
     for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
-      HttpURLConnection connection = connect(address);
-      int status = connection.getResponseCode();
-      String next = connection.getHeaderField("Location");
-      if (status / 100 == 3 && next != null) {
-        address = redirect(address, next);
-        connection.disconnect();
-        if (!isTokenHost(address) && !"https".equals(address.getScheme())) {
-          throw new IOException(host + " redirects to " + address.getHost() + " without HTTPS");
-        }
-      } else if (status != HttpURLConnection.HTTP_OK) {
-        throw new IOException("%s returned HTTP %d".formatted(address.getHost(), status));
-      } else if (isHtml(connection)
-          && !file.name().toLowerCase(Locale.ROOT).matches(".*\\.html?")) {
+      HttpResponse<InputStream> response = get(address);
+      int status = response.statusCode();
+      if (status == 200
+          && (!isHtml(response) || file.name().toLowerCase(Locale.ROOT).matches(".*\\.html?"))) {
+        return response.body();
+      }
+      response.body().close();
+      if (status == 200) {
         throw new IOException(
             address.getHost() + " returned a web page instead of the file; check the token");
-      } else {
-        return connection.getInputStream();
+      }
+      Optional<String> next = response.headers().firstValue("Location");
+      if (status / 100 != 3 || next.isEmpty()) {
+        throw new IOException("%s returned HTTP %d".formatted(address.getHost(), status));
+      }
+      address = redirect(address, next.get());
+      if (!isTokenHost(address) && !"https".equals(address.getScheme())) {
+        throw new IOException(host + " redirects to " + address.getHost() + " without HTTPS");
       }
     }
     throw new IOException(host + " redirects too many times");
@@ -108,18 +116,27 @@ public final class ImportFileFetcher {
   }
 
   /** An unauthorized request receives an HTML sign-in page. */
-  private static boolean isHtml(HttpURLConnection connection) {
-    return String.valueOf(connection.getContentType()).startsWith("text/html");
+  private static boolean isHtml(HttpResponse<?> response) {
+    return response.headers().firstValue("Content-Type").orElse("").startsWith("text/html");
   }
 
-  private HttpURLConnection connect(URI address) throws IOException {
-    HttpURLConnection connection = (HttpURLConnection) address.toURL().openConnection();
-    connection.setInstanceFollowRedirects(false);
-    connection.setConnectTimeout((int) TIMEOUT.toMillis());
-    connection.setReadTimeout((int) TIMEOUT.toMillis());
-    if (isTokenHost(address)) {
-      connection.setRequestProperty("Authorization", "Bearer " + token);
+  private HttpResponse<InputStream> get(URI address) throws IOException {
+    if (client == null) {
+      client = HttpClients.create(TIMEOUT);
     }
-    return connection;
+    try {
+      HttpRequest.Builder request = HttpRequest.newBuilder(address).timeout(TIMEOUT);
+      if (isTokenHost(address)) {
+        request.header("Authorization", "Bearer " + token);
+      }
+      return client.send(request.build(), _ -> new ResponseStream(TIMEOUT));
+    } catch (ConnectException e) {
+      throw new IOException("cannot connect to " + address.getHost(), e);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the URL or the token is not valid", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
   }
 }

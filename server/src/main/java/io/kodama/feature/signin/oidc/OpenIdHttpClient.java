@@ -8,6 +8,7 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPRequest;
 import com.nimbusds.oauth2.sdk.http.ReadOnlyHTTPResponse;
+import io.kodama.platform.outbound.HttpClients;
 import io.kodama.platform.runtime.Json;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.UntrustedCertificate;
@@ -42,15 +43,12 @@ final class OpenIdHttpClient implements HTTPRequestSender, ResourceRetriever {
   private synchronized HttpClient client() {
     if (client == null) {
       client =
-          HttpClient.newBuilder()
-              // Without TLS, HTTP/2 adds "Upgrade: h2c", and some servers then ignore the body.
-              .version(HttpClient.Version.HTTP_1_1)
-              .connectTimeout(Duration.ofSeconds(4))
-              .followRedirects(HttpClient.Redirect.NEVER)
-              .executor(
-                  Executors.newThreadPerTaskExecutor(
-                      Thread.ofVirtual().name("openid-", 0).factory()))
-              .build();
+          HttpClients.create(
+              Duration.ofSeconds(4),
+              builder ->
+                  builder.executor(
+                      Executors.newThreadPerTaskExecutor(
+                          Thread.ofVirtual().name("openid-", 0).factory())));
     }
     return client;
   }

@@ -1,10 +1,12 @@
 package io.kodama.platform.blob.s3;
 
 import io.kodama.platform.blob.s3.S3Config.Checksums;
+import io.kodama.platform.outbound.OutboundProxy;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.client.config.ClientOverrideConfiguration;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
@@ -59,7 +61,10 @@ final class S3ClientFactory {
         .build();
   }
 
-  static UrlConnectionHttpClient.Builder httpClient(S3Config config) {
+  static SdkHttpClient.Builder<?> httpClient(S3Config config) {
+    if (OutboundProxy.installed().isPresent()) {
+      return new S3ProxyTransport.Factory(config.timeout());
+    }
     return UrlConnectionHttpClient.builder()
         .connectionTimeout(config.timeout())
         .socketTimeout(config.timeout());

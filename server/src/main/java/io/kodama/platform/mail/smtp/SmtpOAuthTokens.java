@@ -13,7 +13,10 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.token.AccessToken;
 import io.kodama.platform.mail.MailConfig;
+import io.kodama.platform.outbound.BoundedHttpClient;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -25,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * section 4.4). Thread-safe; callers block while a token is fetched.
  */
 final class SmtpOAuthTokens {
-
-  private static final int TIMEOUT_MILLIS = 10_000;
 
   /** Assumed when the response has no {@code expires_in}. */
   private static final Duration DEFAULT_LIFETIME = Duration.ofMinutes(10);
@@ -117,12 +118,24 @@ final class SmtpOAuthTokens {
                 new ClientCredentialsGrant(),
                 Scope.parse(config.scope()))
             .toHTTPRequest();
-    request.setConnectTimeout(TIMEOUT_MILLIS);
-    request.setReadTimeout(TIMEOUT_MILLIS);
-    request.setFollowRedirects(false);
-    request.setAccept("application/json");
-    try {
-      return request.send();
+    try (BoundedHttpClient http = new BoundedHttpClient()) {
+      HttpResponse<String> response =
+          http.call(
+              HttpRequest.newBuilder(config.tokenUrl())
+                  .header("Content-Type", request.getEntityContentType().toString())
+                  .header("Accept", "application/json")
+                  .POST(HttpRequest.BodyPublishers.ofString(request.getBody()))
+                  .build());
+      HTTPResponse converted = new HTTPResponse(response.statusCode());
+      response
+          .headers()
+          .firstValue("Content-Type")
+          .ifPresent(type -> converted.setHeader("Content-Type", type));
+      converted.setBody(response.body());
+      return converted;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(": interrupted", e);
     } catch (IOException e) {
       throw new IOException(" (check mail.oauth.token-url and the network): " + e, e);
     }
