@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/enAdmin";
 import { texts as calls } from "../features/admin/texts/enCalls";
+import { texts as config } from "../features/admin/texts/enConfig";
 import { texts as directory } from "../features/admin/texts/enDirectory";
 import { texts as sections } from "../features/admin/texts/enSections";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
@@ -12,6 +13,7 @@ export const enAdmin = {
   ...calls,
   ...integrations,
   ...compliance,
+  ...config,
   ...directory,
   ...importexport,
   ...sections,

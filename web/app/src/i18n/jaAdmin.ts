@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/jaAdmin";
 import { texts as calls } from "../features/admin/texts/jaCalls";
+import { texts as config } from "../features/admin/texts/jaConfig";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
 import { texts as sections } from "../features/admin/texts/jaSections";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
@@ -12,6 +13,7 @@ export const jaAdmin = {
   ...calls,
   ...integrations,
   ...compliance,
+  ...config,
   ...directory,
   ...importexport,
   ...sections,

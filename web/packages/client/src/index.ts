@@ -13,6 +13,8 @@ export type * from "./api/attachments/types.js";
 export { CallsApi } from "./api/calls/calls-api.js";
 export type * from "./api/calls/types.js";
 export type * from "./api/compliance/types.js";
+export { AdminConfigApi } from "./api/config/admin-config-api.js";
+export type * from "./api/config/types.js";
 export { DraftsApi } from "./api/drafts/drafts-api.js";
 export type * from "./api/drafts/types.js";
 export { EmojiApi } from "./api/emoji/emoji-api.js";

@@ -219,6 +219,9 @@ export const CALLS = {
   banUser: (api, { until }: { until?: string }) => api.moderation.ban("5", "1", until),
   listReports: (api) => api.admin.reports.list(),
   updateReport: (api, { state }: { state: "closed" }) => api.admin.reports.setState("9", state),
+  getConfig: (api) => api.admin.config.get(),
+  updateConfig: (api, { values }: { values: Record<string, string> }) =>
+    api.admin.config.update(values),
   getLdapStatus: (api) => api.admin.ldap.status(),
   testLdapConnection: (api) => api.admin.ldap.test(),
   startLdapSync: (api, body: Parameters<Api["admin"]["ldap"]["sync"]>[0]) =>

@@ -6,6 +6,7 @@ import { ApiBase, applyMixins } from "../api-base.js";
 import type { StoredFiles } from "../attachments/types.js";
 import type { IceServer } from "../calls/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
+import { AdminConfigApi } from "../config/admin-config-api.js";
 import { AdminGroupsApi } from "../groups/admin-groups-api.js";
 import { AdminImportExportMethods } from "../importexport/admin-methods.js";
 import { AdminBotsApi } from "../integrations/admin-bots-api.js";
@@ -46,6 +47,8 @@ export class AdminApi extends ApiBase {
   readonly reports: AdminReportsApi;
   /** LDAP and Active Directory sync. */
   readonly ldap: AdminLdapApi;
+  /** Runtime settings. */
+  readonly config: AdminConfigApi;
 
   /** @internal */
   constructor(http: HttpClient) {
@@ -55,6 +58,7 @@ export class AdminApi extends ApiBase {
     this.groups = new AdminGroupsApi(http);
     this.reports = new AdminReportsApi(http);
     this.ldap = new AdminLdapApi(http);
+    this.config = new AdminConfigApi(http);
   }
 
   /** Returns the storage used by all files on the server. */

@@ -1,0 +1,164 @@
+import {
+  type ConfigSetting,
+  type ConfigValues,
+  ProblemError,
+  type ServerConfig,
+} from "@kodama/client";
+import { createContext, type ReactNode, use, useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { LoadStatus } from "../../../requests/LoadStatus";
+import { useAction } from "../../../requests/useAction";
+import { useLoad } from "../../../requests/useLoad";
+import { Button } from "../../../ui/Button";
+import { ErrorNotice } from "../../../ui/Notice";
+
+interface FormState {
+  readonly settings: readonly ConfigSetting[];
+  /** The unsaved values. */
+  readonly changes: ConfigValues;
+  /** Why the server rejected the last request, as lines of `key: reason`. */
+  readonly rejections: readonly string[];
+  readonly busy: boolean;
+  /** `undefined` discards the unsaved value. */
+  readonly change: (key: string, value: string | null | undefined) => void;
+  /** Runs a request, and shows its errors in the form. */
+  readonly run: (task: () => Promise<unknown>) => Promise<boolean>;
+  readonly save: (values: ConfigValues) => Promise<boolean>;
+}
+
+const FormContext = createContext<FormState | null>(null);
+
+/** Returns the state of the enclosing `ConfigForm`. */
+export function useConfigForm(): FormState {
+  const form = use(FormContext);
+  if (form === null) {
+    throw new Error("A setting must be inside a ConfigForm");
+  }
+  return form;
+}
+
+/** Connects a control to a setting. `fallback` is the default of a setting that does not exist yet. */
+export function useConfigValue(key: string, fallback = "") {
+  const { settings, changes, rejections, change } = useConfigForm();
+  const setting = settings.find((one) => one.key === key);
+  const saved = setting?.value ?? fallback;
+  const defaultText = setting?.default ?? fallback;
+  const unsaved = changes[key];
+  const problems = (unsaved === undefined && setting?.problem?.split("\n")) || [];
+  return {
+    setting,
+    value: unsaved === null ? defaultText : (unsaved ?? saved),
+    locked: setting?.locked === true,
+    error: [...rejections, ...problems]
+      .find((line) => line.startsWith(`${key}: `))
+      ?.slice(key.length + 2),
+    set: (value: string) => change(key, value === saved ? undefined : value),
+  };
+}
+
+/** A form for runtime settings. It saves the changed fields in one atomic request. */
+export function ConfigForm({
+  label,
+  actions,
+  onSaved,
+  children,
+}: {
+  readonly label: string;
+  /** Shown after the Save button. */
+  readonly actions?: ReactNode;
+  readonly onSaved?: (config: ServerConfig) => void;
+  readonly children: ReactNode;
+}) {
+  const t = useT();
+  const { config } = useChat().client.api.admin;
+  const loaded = useLoad((signal) => config.get({ signal }), [config]);
+  const [changes, setChanges] = useState<ConfigValues>({});
+  const [rejections, setRejections] = useState<readonly string[]>([]);
+  const [isSaved, setSaved] = useState(false);
+  const action = useAction();
+  if (loaded.value === undefined) {
+    return <LoadStatus of={loaded} />;
+  }
+
+  const { settings } = loaded.value;
+  const change: FormState["change"] = (key, value) => {
+    setSaved(false);
+    setChanges(({ [key]: _, ...others }) =>
+      value === undefined ? others : { ...others, [key]: value },
+    );
+  };
+  const run: FormState["run"] = (task) =>
+    action.run(async () => {
+      setSaved(false);
+      setRejections([]);
+      try {
+        await task();
+      } catch (error) {
+        if (error instanceof ProblemError && [403, 409, 422].includes(error.status)) {
+          setRejections(error.detail.split("\n"));
+        }
+        throw error;
+      }
+    });
+  const save: FormState["save"] = (values) =>
+    run(async () => {
+      const result = await config.update(values);
+      loaded.set(result);
+      // Keeps what was typed during the request.
+      setChanges((now) =>
+        Object.fromEntries(Object.entries(now).filter(([key, value]) => value !== changes[key])),
+      );
+      setSaved(true);
+      onSaved?.(result);
+    });
+  const problems = [...new Set(settings.flatMap(({ problem }) => problem?.split("\n") ?? []))];
+
+  return (
+    <FormContext value={{ settings, changes, rejections, busy: action.busy, change, run, save }}>
+      <form
+        aria-label={label}
+        className="space-y-4 py-3"
+        onSubmit={(event) => {
+          event.preventDefault();
+          void save(changes);
+        }}
+      >
+        {problems.length > 0 && <Problems title={t("config.problems")} lines={problems} />}
+        {children}
+        {rejections.length > 0 ? (
+          <Problems title={t("config.rejected")} lines={rejections} />
+        ) : (
+          action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>
+        )}
+        <div className="flex flex-wrap items-center gap-2">
+          <Button
+            type="submit"
+            kind="primary"
+            busy={action.busy}
+            disabled={Object.keys(changes).length === 0}
+          >
+            {t("config.save")}
+          </Button>
+          {actions}
+          <p role="status" className="text-fine text-ink-soft">
+            {isSaved ? t("config.saved") : ""}
+          </p>
+        </div>
+      </form>
+    </FormContext>
+  );
+}
+
+function Problems({ title, lines }: { readonly title: string; readonly lines: readonly string[] }) {
+  return (
+    <ErrorNotice>
+      <span className="font-semibold">{title}</span>
+      {lines.map((line) => (
+        <span key={line} lang="en" className="block wrap-anywhere">
+          {line}
+        </span>
+      ))}
+    </ErrorNotice>
+  );
+}
