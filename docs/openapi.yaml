@@ -9183,6 +9183,12 @@ components:
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
         server_retention_days: {type: integer, minimum: 1, description: The retention period of rooms that have none of their own. Absent if it is unlimited.}
+        permissions:
+          type: array
+          items: {type: string}
+          description: |
+            The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks` and
+            `connect_assistants`. An operation returns 403 `not_allowed` without its permission. Servers up to 0.3.0 omit the field.
         user_manager: {const: true, description: True for a user manager. Otherwise absent.}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
@@ -11264,7 +11270,9 @@ components:
         registration: {$ref: "#/components/schemas/Registration"}
         invites:
           $ref: "#/components/schemas/Circle"
-          description: Who can create invitations. Defaults to `members`.
+          description: |
+            `members`, the default, if everyone can invite members. Otherwise `admins`. Setting it removes the values of
+            `permissions.invite-members` and `permissions.invite-guests` that contradict it.
         emoji:
           $ref: "#/components/schemas/Circle"
           description: Who can add custom emoji. Defaults to `members`.

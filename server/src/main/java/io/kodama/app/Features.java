@@ -22,6 +22,7 @@ import io.kodama.feature.mcp.McpFeature;
 import io.kodama.feature.mentions.MentionsFeature;
 import io.kodama.feature.moderation.ModerationFeature;
 import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.feature.permissions.PermissionsFeature;
 import io.kodama.feature.pins.PinsFeature;
 import io.kodama.feature.polls.PollsFeature;
 import io.kodama.feature.reactions.ReactionsFeature;
@@ -70,6 +71,7 @@ public final class Features {
     add(new InboxFeature(core));
     add(new ReadReceiptsFeature(core));
     add(new GuestsFeature(core));
+    add(new PermissionsFeature(core));
     add(new ModerationFeature(core));
     add(new LdapFeature(core, signIn, groups));
     add(new ScimFeature(core, groups));

@@ -138,7 +138,11 @@ public final class Server implements AutoCloseable {
               ports,
               tokens,
               startupTasks.revocations(),
-              new TeamSettingsService(ports.stores().settings(), config.team(), clock),
+              new TeamSettingsService(
+                  ports.stores().settings(),
+                  config.team(),
+                  () -> settings.current().config(),
+                  clock),
               ports.ids(),
               clock,
               metrics,

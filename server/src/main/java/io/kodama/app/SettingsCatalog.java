@@ -4,6 +4,7 @@ import io.kodama.app.backup.BackupSettings;
 import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.live.LiveSettings;
+import io.kodama.core.permissions.PermissionSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.attachments.AttachmentSettings;
@@ -60,6 +61,7 @@ public final class SettingsCatalog {
           MailSettings.GROUP,
           TeamSettings.SECTION,
           TeamSettings.LINK_PREVIEWS,
+          PermissionSettings.GROUP,
           LdapSettings.GROUP,
           OpenIdProviderSettings.GROUP);
 

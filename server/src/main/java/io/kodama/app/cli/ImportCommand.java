@@ -42,6 +42,7 @@ import picocli.CommandLine.Parameters;
   Action.USER_DEACTIVATED,
   Action.USER_REACTIVATED,
   Action.ADMIN_NAMED,
+  Action.USER_MANAGER_GRANTED,
   Action.BOT_ADDED,
   Action.ROOM_CREATED,
   Action.ROOM_CHANGED,

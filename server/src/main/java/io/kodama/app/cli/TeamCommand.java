@@ -70,7 +70,10 @@ final class TeamCommand implements Runnable {
 
   private static TeamSettingsService settingsService(Installation installation, Config config) {
     return new TeamSettingsService(
-        installation.stores().settings(), config.team(), InstantSource.system());
+        installation.stores().settings(),
+        config.team(),
+        () -> installation.settings().current().config(),
+        InstantSource.system());
   }
 
   /** Prints one setting per line, for use in scripts. */
@@ -180,6 +183,13 @@ final class TeamCommand implements Runnable {
             "email-domains requires a mail server (mail.host), because addresses are verified by"
                 + " email.");
       }
+      TeamSettingsService teamSettings = settingsService(installation, config);
+      if (config.team().invites().isEmpty()) {
+        requested
+            .invites()
+            .map(teamSettings.permissions()::removalsFor)
+            .ifPresent(installation.settings()::updateAsOperator);
+      }
       if (template != null) {
         installation
             .stores()
@@ -187,7 +197,7 @@ final class TeamCommand implements Runnable {
             .setMeetingUrlTemplate(
                 parseTemplate(template), Actor.OPERATOR, InstantSource.system().instant());
       }
-      TeamSettingsService teamSettings = settingsService(installation, config);
+
       teamSettings.update(requested, Actor.OPERATOR);
       if (linkPreviews != null) {
         installation

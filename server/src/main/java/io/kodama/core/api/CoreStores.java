@@ -15,6 +15,7 @@ import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserVisibility;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -62,6 +63,6 @@ public record CoreStores(
   }
 
   public RoomGuard guard() {
-    return new RoomGuard(sendingRules);
+    return new RoomGuard(sendingRules, Set.of());
   }
 }

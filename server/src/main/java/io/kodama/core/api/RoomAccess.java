@@ -1,7 +1,9 @@
 package io.kodama.core.api;
 
+import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.Rule;
 import io.kodama.core.store.RoomStore;
@@ -18,7 +20,8 @@ import java.util.function.Supplier;
  * except a guest can find, preview and join a channel, but all other operations on it also return
  * 404 to non-members.
  */
-public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard guard) {
+public record RoomAccess(
+    RoomStore rooms, UserVisibility visibility, RoomGuard guard, TeamPermissions permissions) {
 
   private static final ScopedValue<Membership> CHECKED = ScopedValue.newInstance();
 
@@ -61,6 +64,17 @@ public record RoomAccess(RoomStore rooms, UserVisibility visibility, RoomGuard g
     Membership member = requireMember(room, user);
     guard.require(member, action);
     return member;
+  }
+
+  /** Checks an action in the room of the path, with the caller's {@link TeamPermission}s. */
+  public void require(ApiRequest request, RoomAction action) {
+    guardFor(request.requireUser())
+        .require(requireMember(request.roomInPath(), request.userId()), action);
+  }
+
+  /** Returns a guard for actions that need a {@link TeamPermission}. */
+  public RoomGuard guardFor(Caller.Person caller) {
+    return new RoomGuard(guard.rules(), permissions.exceptInvitations(caller.grantee()));
   }
 
   /** Returns a channel of which the user is not a member. It is hidden from guests. */

@@ -1,6 +1,7 @@
 package io.kodama.core.api;
 
 import io.kodama.core.intake.SubmissionOutcome;
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
@@ -16,14 +17,17 @@ import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies {@link RoomPolicy} outside the message path. The {@code require} methods throw the broken
  * rule as an {@link ApiException}. Thread-safe and blocking.
+ *
+ * @param permissions those of the actor; empty unless the guard is from {@link RoomAccess#guardFor}
  */
-public record RoomGuard(SendingRules rules) {
+public record RoomGuard(SendingRules rules, Set<TeamPermission> permissions) {
 
   public void require(Membership member, RoomAction action) {
     require(member.room(), member.userId(), ActingAs.of(member.role()), action);
@@ -34,7 +38,7 @@ public record RoomGuard(SendingRules rules) {
    * it.
    */
   public void require(@Nullable Room room, UserId user, ActingAs actor, RoomAction action) {
-    enforce(action, rules.loadFacts(room, user, actor, action));
+    enforce(action, rules.loadFacts(room, user, actor, action).withPermissions(permissions));
   }
 
   public boolean allows(Membership member, RoomAction action) {
@@ -42,7 +46,8 @@ public record RoomGuard(SendingRules rules) {
   }
 
   public boolean allows(@Nullable Room room, UserId user, ActingAs actor, RoomAction action) {
-    return RoomPolicy.allows(action, rules.loadFacts(room, user, actor, action));
+    return RoomPolicy.allows(
+        action, rules.loadFacts(room, user, actor, action).withPermissions(permissions));
   }
 
   /** Checks only the texts of an action, whose other rules are checked at another step. */
@@ -95,7 +100,8 @@ public record RoomGuard(SendingRules rules) {
   private static void enforce(RoomAction action, RoomFacts facts) {
     Rule broken = RoomPolicy.decide(action, facts);
     if (broken != null) {
-      throw toProblem(broken);
+      TeamPermission missing = broken == Rule.TEAM_PERMISSION ? action.permission() : null;
+      throw missing == null ? toProblem(broken) : ApiException.notAllowed(missing.denial());
     }
   }
 

@@ -17,7 +17,7 @@ recent AS (
     SELECT * FROM audit_log
     WHERE user_id = :user_id AND action = e.action AND at > :now::timestamptz - interval '1 day' AND operation IS NOT NULL
     ORDER BY at DESC LIMIT 1000) a
-  WHERE (SELECT count(*) = 1 FROM event) AND EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT is_admin)),
+  WHERE (SELECT count(*) = 1 FROM event) AND EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT is_admin AND NOT is_user_manager)),
 counted AS (
   UPDATE audit_log SET repeats = repeats + 1, last_repeated_at = :now
   WHERE number = (

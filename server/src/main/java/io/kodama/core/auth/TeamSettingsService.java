@@ -1,14 +1,17 @@
 package io.kodama.core.auth;
 
+import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.TeamSettingsStore;
+import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * Resolves the server-wide settings. Configuration files and the environment take precedence over
@@ -18,20 +21,28 @@ public final class TeamSettingsService {
 
   private final TeamSettingsStore store;
   private final TeamOverrides fixed;
+  private final TeamPermissions permissions;
   private final InstantSource clock;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   /**
    * @param fixed the values from configuration files and the environment
    */
-  public TeamSettingsService(TeamSettingsStore store, TeamOverrides fixed, InstantSource clock) {
+  public TeamSettingsService(
+      TeamSettingsStore store, TeamOverrides fixed, Supplier<Config> config, InstantSource clock) {
     this.store = store;
     this.fixed = fixed;
+    this.permissions = new TeamPermissions(config, fixed, store.database());
     this.clock = clock;
   }
 
   public TeamConfig current() {
-    return TeamConfig.DEFAULT.with(fixed.or(store.read()));
+    TeamConfig chosen = TeamConfig.DEFAULT.with(fixed.or(store.read()));
+    return chosen.withInvites(permissions.effectiveInvites(chosen.invites()));
+  }
+
+  public TeamPermissions permissions() {
+    return permissions;
   }
 
   /** Returns the template for links to external meetings, if an administrator has set one. */

@@ -107,7 +107,7 @@ public record ApiContext(
         authentication,
         limits,
         new PublicUrls(settings.publicUrl(), settings.basePath()),
-        new RoomAccess(rooms, stores.visibility(), stores.guard()),
+        new RoomAccess(rooms, stores.visibility(), stores.guard(), core.permissions()),
         new RoomViews(stores),
         roomChanges,
         membershipNotifier,

@@ -4,6 +4,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.Config;
@@ -38,6 +39,10 @@ public record CoreServices(
   /** Returns the current configuration. Do not keep the value of a runtime group. */
   public Config config() {
     return settings.current().config();
+  }
+
+  public TeamPermissions permissions() {
+    return teamSettings.permissions();
   }
 
   public ChatDatabase database() {

@@ -1,5 +1,6 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.permissions.Grantee;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.Viewer;
@@ -50,6 +51,7 @@ public sealed interface Caller {
       UserId userId,
       @Nullable DeviceId deviceId,
       boolean admin,
+      boolean userManager,
       boolean mayRead,
       Credential credential,
       @Nullable Instant expiresAt,
@@ -59,6 +61,15 @@ public sealed interface Caller {
     /** The id of the caller's session; 0 for any other credential. */
     public long sessionId() {
       return credential.sessionId();
+    }
+
+    public Grantee grantee() {
+      return new Grantee(userId, admin, userManager);
+    }
+
+    /** Whether the caller is an administrator or a user manager. */
+    public boolean managesUsers() {
+      return admin || userManager;
     }
 
     public Viewer viewer() {

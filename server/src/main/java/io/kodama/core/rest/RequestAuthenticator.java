@@ -130,6 +130,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
         userId,
         null,
         false,
+        false,
         key.mayRead() && user.rights().contains(Right.READ),
         credential,
         null,
@@ -138,8 +139,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
 
   private Caller authenticateAdministrator(@Nullable String authorization, Permission permission) {
     Caller.Person person = authenticateUser(authorization, permission);
-    if (!person.admin()
-        && !(permission.acceptsUserManagers() && tokens.isUserManager(person.userId()))) {
+    if (!(permission.acceptsUserManagers() ? person.managesUsers() : person.admin())) {
       throw ApiException.notAllowed("This operation requires an administrator.");
     }
     return person;
@@ -161,6 +161,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
             valid.userId(),
             valid.deviceId(),
             valid.admin(),
+            tokens.isUserManager(valid.userId()),
             valid.hasRight(Right.READ),
             credential,
             expiresAt,

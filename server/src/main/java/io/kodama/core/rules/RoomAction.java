@@ -1,11 +1,13 @@
 package io.kodama.core.rules;
 
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.Poll;
 import io.kodama.model.Role;
+import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.SlackTexts;
 import java.util.List;
@@ -27,6 +29,11 @@ public sealed interface RoomAction {
   /** Returns the other users whom the action puts into a room. */
   default List<UserId> addedUsers() {
     return List.of();
+  }
+
+  /** Returns the entry of the permission table that the actor needs, or null. */
+  default @Nullable TeamPermission permission() {
+    return null;
   }
 
   /**
@@ -145,7 +152,13 @@ public sealed interface RoomAction {
   }
 
   /** Creates a group or a channel. */
-  record CreateRoom(@Nullable String name, List<UserId> addedUsers) implements RoomAction {
+  record CreateRoom(RoomType type, @Nullable String name, List<UserId> addedUsers)
+      implements RoomAction {
+    @Override
+    public @Nullable TeamPermission permission() {
+      return type == RoomType.CHANNEL ? TeamPermission.CREATE_CHANNELS : null;
+    }
+
     @Override
     public Stream<String> texts() {
       return Stream.ofNullable(name);
@@ -190,6 +203,11 @@ public sealed interface RoomAction {
   /** Adds an incoming webhook, or adds or confirms an outgoing one, which has no name. */
   record AddWebhook(@Nullable String name) implements RoomAction {
     @Override
+    public TeamPermission permission() {
+      return TeamPermission.ADD_WEBHOOKS;
+    }
+
+    @Override
     public Stream<String> texts() {
       return Stream.ofNullable(name);
     }
@@ -197,6 +215,14 @@ public sealed interface RoomAction {
 
   /** Any other task of a room admin, such as lifting a ban or deleting a webhook. */
   record Administer() implements RoomAction {}
+
+  /** Downloads all messages and files of the room. */
+  record Export() implements RoomAction {
+    @Override
+    public TeamPermission permission() {
+      return TeamPermission.EXPORT_ROOMS;
+    }
+  }
 
   record SetRetention() implements RoomAction {}
 

@@ -1,5 +1,6 @@
 package io.kodama.core.rules;
 
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.store.RoomStore.LiveEventAccess;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomType;
@@ -18,7 +19,19 @@ public record RoomFacts(
     RoomRules rules,
     ActingAs actor,
     UserFacts users,
-    BlockedWords words) {
+    BlockedWords words,
+    Set<TeamPermission> permissions) {
+
+  /** Creates the facts of an actor who has no permission of the permission table. */
+  RoomFacts(
+      @Nullable RoomType type,
+      boolean archived,
+      RoomRules rules,
+      ActingAs actor,
+      UserFacts users,
+      BlockedWords words) {
+    this(type, archived, rules, actor, users, words, Set.of());
+  }
 
   /**
    * The facts that need a query. No rule of a message depends on them.
@@ -42,6 +55,10 @@ public record RoomFacts(
         ActingAs.of(access.role()),
         new UserFacts(false, false, false, !isMember && access.denied()),
         BlockedWords.NONE);
+  }
+
+  public RoomFacts withPermissions(Set<TeamPermission> granted) {
+    return new RoomFacts(type, archived, rules, actor, users, words, granted);
   }
 
   boolean isAdmin() {

@@ -14,6 +14,7 @@ import static io.kodama.core.rules.Rule.GUEST;
 import static io.kodama.core.rules.Rule.OWNER_ONLY;
 import static io.kodama.core.rules.Rule.OWNER_PROTECTED;
 import static io.kodama.core.rules.Rule.SLOW_MODE;
+import static io.kodama.core.rules.Rule.TEAM_PERMISSION;
 
 import io.kodama.model.Role;
 import io.kodama.model.RoomType;
@@ -87,7 +88,7 @@ public final class RoomPolicy {
       case RoomAction.PublishEvent _ -> List.of(EVENT_PUBLISHERS, ARCHIVED, BLOCKED_ROOM);
       case RoomAction.Watch() -> List.of(BANNED);
       case RoomAction.OpenDirect _ -> List.of(BLOCKED_USER);
-      case RoomAction.CreateRoom _ -> List.of(GUEST, BLOCKED_USER, BLOCKED_WORD);
+      case RoomAction.CreateRoom _ -> List.of(GUEST, TEAM_PERMISSION, BLOCKED_USER, BLOCKED_WORD);
       case RoomAction.Join(boolean asBot) ->
           asBot ? List.of(DIRECT_ROOM, ARCHIVED, BANNED) : List.of(BANNED);
       case RoomAction.Leave() -> List.of(DIRECT_ROOM);
@@ -106,7 +107,8 @@ public final class RoomPolicy {
       case RoomAction.Configure(), RoomAction.Moderate() ->
           List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED);
       case RoomAction.AddWebhook _ ->
-          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_WORD);
+          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, TEAM_PERMISSION, ARCHIVED, BLOCKED_WORD);
+      case RoomAction.Export() -> List.of(TEAM_PERMISSION);
       case RoomAction.Administer() -> List.of(DIRECT_ROOM, ADMINS_ONLY);
       case RoomAction.ChangeRole(),
           RoomAction.SetRetention(),
@@ -126,6 +128,8 @@ public final class RoomPolicy {
       case EVENT_PUBLISHERS ->
           !(action instanceof RoomAction.PublishEvent event && publishes(event, facts));
       case GUEST -> facts.users().guest();
+      case TEAM_PERMISSION ->
+          action.permission() != null && !facts.permissions().contains(action.permission());
       case ARCHIVED -> facts.archived();
       case CHANNEL_PINS ->
           facts.actor() == ActingAs.MANAGING_BOT

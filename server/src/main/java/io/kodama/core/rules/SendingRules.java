@@ -1,6 +1,7 @@
 package io.kodama.core.rules;
 
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.rules.RoomFacts.UserFacts;
 import io.kodama.core.rules.SendingRuleStore.Version;
 import io.kodama.model.Mentions;
@@ -35,6 +36,8 @@ public final class SendingRules {
 
   /** Covers the time between writing a slow mode post and committing it. */
   private static final Duration POST_OVERLAP = Duration.ofSeconds(3);
+
+  private static final Set<TeamPermission> ALL_PERMISSIONS = Set.of(TeamPermission.values());
 
   private final SendingRuleStore store;
   private final Map<RoomId, RoomRules> rooms = new ConcurrentHashMap<>();
@@ -73,7 +76,8 @@ public final class SendingRules {
 
   /** Returns facts with which only the texts of an action can break a rule. */
   public RoomFacts factsForTexts() {
-    return new RoomFacts(null, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words);
+    return new RoomFacts(
+        null, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
   }
 
   /**

@@ -80,6 +80,7 @@ public record AdminFeature(
     api.add(
         new ServerSettingsRoutes(
             core.teamSettings(),
+            core.settings(),
             core.stores().settings(),
             core.stores().sendingRules(),
             core.clock(),

@@ -15,19 +15,23 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.TeamSettingsStore;
+import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamOverrides;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators read and change the server-wide settings. */
 public record ServerSettingsRoutes(
     TeamSettingsService teamSettings,
+    RuntimeSettings runtimeSettings,
     TeamSettingsStore store,
     SendingRules rules,
     InstantSource clock,
@@ -145,6 +149,7 @@ public record ServerSettingsRoutes(
     if (words != null) {
       rules.store().requireEnforceable(words);
     }
+    choices.invites().ifPresent(invites -> alignPermissions(invites, request));
     if (template != null) {
       store.setMeetingUrlTemplate(parseTemplate(template), request.actor(), clock.instant());
     }
@@ -161,6 +166,19 @@ public record ServerSettingsRoutes(
       rules.refresh();
     }
     return get(request);
+  }
+
+  /** Makes the permission table follow a new value of {@code invites}. */
+  private void alignPermissions(TeamConfig.PermittedUsers invites, ApiRequest request) {
+    runtimeSettings.refresh();
+    Map<String, @Nullable String> removals = teamSettings.permissions().removalsFor(invites);
+    if (!removals.isEmpty() && teamSettings.fixed().invites().isEmpty()) {
+      try {
+        runtimeSettings.update(removals, request);
+      } catch (ConfigException e) {
+        throw ApiException.invalid("invites conflicts with " + String.join("\n", e.problems()));
+      }
+    }
   }
 
   private static Optional<MeetingUrlTemplate> parseTemplate(String text) {

@@ -147,10 +147,10 @@ public record EmailRoutes(
     Set<String> addresses = parseAddresses(RequestFields.required(body.emails(), "emails"));
     String language = RequestFields.language(body.language());
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
-    List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), request);
+    List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), body.guest(), request);
     GuestTerms guestTerms = InviteValidator.guestTerms(body.guest(), body.guestExpiresIn(), rooms);
     EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
-    boolean limited = !request.requireUser().admin();
+    boolean limited = !request.requireUser().managesUsers();
     if (limited && addresses.size() > EmailOutbox.MAX_INVITATIONS_PER_DAY) {
       throw ApiException.invalid(DAILY_LIMIT + " Use fewer addresses.");
     }

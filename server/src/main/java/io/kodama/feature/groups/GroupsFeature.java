@@ -23,6 +23,7 @@ public final class GroupsFeature implements Feature {
         core.database(),
         () -> {
           wakeRoomSync.run();
+          core.permissions().refresh();
           core.stores().sendingRules().refresh(); // they list the large groups
         });
   }

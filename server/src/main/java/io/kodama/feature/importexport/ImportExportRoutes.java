@@ -17,6 +17,7 @@ import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestAuthenticator;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.attachments.FileLinkSigner;
@@ -137,7 +138,7 @@ record ImportExportRoutes(
 
   private ApiResponse exportRoom(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.requireMember(room, request.userId());
+    access.require(request, new RoomAction.Export());
     ExportFormat format =
         parseFormat(Objects.requireNonNullElse(request.queryText("format"), "html"));
     audit.add(Action.ROOM_EXPORTED.on(room).in(room).with("format", format), clock.instant());

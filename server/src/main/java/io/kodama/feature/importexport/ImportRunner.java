@@ -84,7 +84,7 @@ public final class ImportRunner {
       Consumer<String> skipped)
       throws StartupException {
     TeamSettingsService teamSettings =
-        new TeamSettingsService(stores.settings(), config.team(), clock);
+        new TeamSettingsService(stores.settings(), config.team(), () -> config, clock);
     try (ImportSource source = openSource(file, zone);
         Lifecycle lifecycle = new Lifecycle()) {
       Importer.Dependencies ports =

@@ -21,7 +21,6 @@ import io.kodama.feature.invitations.InviteStore.InvitedRoom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,7 +91,7 @@ public final class InvitationRoutes implements Routes {
             ? null
             : Math.toIntExact(
                 InviteValidator.requireInRange(body.uses(), "uses", MAX_USES, MAX_USES));
-    List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), request);
+    List<RoomId> rooms = validator.authorizedRooms(body.roomIds(), body.guest(), request);
     GuestTerms guestTerms = InviteValidator.guestTerms(body.guest(), body.guestExpiresIn(), rooms);
     return invitations
         .create(request.userId(), rooms, uses, lifetime, guestTerms, request.actor())
@@ -119,17 +118,18 @@ public final class InvitationRoutes implements Routes {
   }
 
   /**
-   * Returns the inviter to filter by, or null for an administrator, who manages all invitations.
+   * Returns the inviter to filter by, or null for administrators and user managers, who manage all
+   * invitations.
    */
   private static @Nullable UserId inviterFilter(ApiRequest request) {
-    return request.requireUser().admin() ? null : request.userId();
+    return request.requireUser().managesUsers() ? null : request.userId();
   }
 
   private ApiResponse preview(ApiRequest request) {
     TeamConfig settings = teamSettings.current();
     Invitation invitation =
         invitations
-            .find(codeInPath(request), settings.invites() == PermittedUsers.ADMINS)
+            .find(codeInPath(request), InvitationPolicy.of(teamSettings.permissions(), settings))
             .orElseThrow(InvitationRoutes::notFound);
     String team = settings.name();
     String inviter = invitation.invitedBy();

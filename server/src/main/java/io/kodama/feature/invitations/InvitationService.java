@@ -86,8 +86,8 @@ public final class InvitationService {
     return store.list(inviter, clock.instant());
   }
 
-  public Optional<Invitation> find(String code, boolean adminsOnly) {
-    return store.find(Secrets.hash(code), adminsOnly, clock.instant());
+  public Optional<Invitation> find(String code, InvitationPolicy policy) {
+    return store.find(Secrets.hash(code), policy, clock.instant());
   }
 
   public AcceptResult accept(String code, UserId user) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.invitations;
 
+import io.kodama.core.permissions.Grantee;
 import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.RoomStore.PutMemberResult;
@@ -44,6 +45,7 @@ public final class InviteRedemption {
       @Nullable String email,
       @Nullable String issuer,
       boolean byAdmin,
+      boolean byUserManager,
       GuestTerms guestTerms) {
 
     static Row of(ResultSet row) throws SQLException {
@@ -56,6 +58,7 @@ public final class InviteRedemption {
           row.getString(6),
           row.getString(7),
           row.getBoolean(8),
+          row.getBoolean(11),
           new GuestTerms(row.getBoolean(9), SqlValues.longOrNull(row, 10)));
     }
   }
@@ -111,13 +114,26 @@ public final class InviteRedemption {
   }
 
   /**
-   * Returns whether the invitation allows another registration.
-   *
-   * @param adminsOnly whether only administrators may currently invite; this does not apply to the
-   *     operator's invitations and those of earlier releases, which have no issuer
+   * Returns whether the invitation allows another registration. The policy does not apply to those
+   * without an issuer, such as the operator's.
    */
-  public boolean allowsRegistration(boolean adminsOnly) {
-    return !isExhausted() && (!adminsOnly || row.byAdmin() || row.issuer() == null);
+  public boolean allowsRegistration(InvitationPolicy policy) {
+    Grantee inviter = inviter();
+    return !isExhausted()
+        && (inviter == null
+            || row.issuer() == null
+            || policy.allows(inviter, guestTerms().guest()));
+  }
+
+  /** Returns whether the policy forbids a username with this invitation. */
+  public boolean forbidsUsername(InvitationPolicy policy, String username) {
+    Grantee inviter = inviter();
+    return inviter != null && policy.reserves(inviter, username);
+  }
+
+  private @Nullable Grantee inviter() {
+    Long id = row.inviter();
+    return id == null ? null : new Grantee(new UserId(id), row.byAdmin(), row.byUserManager());
   }
 
   boolean isExhausted() {

@@ -114,18 +114,14 @@ public record InviteStore(ChatDatabase database) {
         .one(row -> new Addressee(row.getString(1), row.getString(2), SqlValues.instant(row, 3)));
   }
 
-  /**
-   * Describes a valid invitation to the holder of its code.
-   *
-   * @param adminsOnly whether only invitations from administrators are valid
-   */
-  public Optional<Invitation> find(TokenHash code, boolean adminsOnly, Instant now) {
+  /** Describes a valid invitation to the holder of its code. */
+  public Optional<Invitation> find(TokenHash code, InvitationPolicy policy, Instant now) {
     return database.transact(
         "find invitation",
         connection -> {
           Optional<InviteRedemption> found =
               InviteRedemption.find(connection, code, now)
-                  .filter(invite -> invite.allowsRegistration(adminsOnly));
+                  .filter(invite -> invite.allowsRegistration(policy));
           return found.isEmpty()
               ? Optional.empty()
               : Optional.of(

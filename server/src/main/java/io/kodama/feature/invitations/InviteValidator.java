@@ -6,7 +6,6 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,12 +36,15 @@ public record InviteValidator(TeamSettingsService teamSettings, RoomAccess acces
   /**
    * Parses room ids and checks that the caller may invite users, both in general and to each room.
    */
-  public List<RoomId> authorizedRooms(@Nullable List<@Nullable String> ids, ApiRequest request) {
+  public List<RoomId> authorizedRooms(
+      @Nullable List<@Nullable String> ids, @Nullable Boolean guest, ApiRequest request) {
     access.requireNonGuest(request.userId());
     List<RoomId> rooms = parseRoomIds(ids);
-    if (teamSettings.current().invites() == PermittedUsers.ADMINS
-        && !request.requireUser().admin()) {
-      throw ApiException.notAllowed("Only administrators can invite users on this server.");
+    boolean forGuests = Boolean.TRUE.equals(guest);
+    InvitationPolicy policy =
+        InvitationPolicy.of(teamSettings.permissions(), teamSettings.current());
+    if (!policy.allows(request.requireUser().grantee(), forGuests)) {
+      throw ApiException.notAllowed(InvitationPolicy.permissionFor(forGuests).denial());
     }
     rooms.forEach(room -> access.require(room, request.userId(), new RoomAction.Invite()));
     return rooms;

@@ -5,6 +5,7 @@ import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.OAuth2Error;
 import io.kodama.core.audit.Action;
+import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -24,7 +25,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The API of the consent page, on which a user approves an OAuth client. */
 public record ConsentRoutes(
-    OAuthClients clients, OAuthGrants grants, ApiRateLimits limits, PublicUrls urls)
+    OAuthClients clients,
+    OAuthGrants grants,
+    TeamPermissions permissions,
+    ApiRateLimits limits,
+    PublicUrls urls)
     implements Routes {
 
   private static final String PATH = "/auth/consents/:request";
@@ -99,6 +104,7 @@ public record ConsentRoutes(
   }
 
   private ConsentRequest decode(ApiRequest request) {
+    McpRoutes.requirePermission(permissions, request);
     try {
       return ConsentRequest.decode(
           request.keyInPath("request"),

@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +26,20 @@ public final class McpClientService {
 
   private final McpTokenStore store;
   private final RevocationCache revocations;
+  private final Predicate<UserId> permitted;
   private final LongSupplier ids;
   private final InstantSource clock;
   private final Secrets secrets = new Secrets();
 
   public McpClientService(
-      McpTokenStore store, RevocationCache revocations, LongSupplier ids, InstantSource clock) {
+      McpTokenStore store,
+      RevocationCache revocations,
+      Predicate<UserId> permitted,
+      LongSupplier ids,
+      InstantSource clock) {
     this.store = store;
     this.revocations = revocations;
+    this.permitted = permitted;
     this.ids = ids;
     this.clock = clock;
   }
@@ -88,6 +95,11 @@ public final class McpClientService {
     Instant expiresAt = client.expiresAt();
     return (expiresAt == null || clock.instant().isBefore(expiresAt))
         && !revocations.isRevoked(client.issuer());
+  }
+
+  /** Whether a valid token is unusable for as long as its user may not connect assistants. */
+  boolean isSuspended(McpToken client) {
+    return !permitted.test(client.userId());
   }
 
   public boolean revoke(long id, UserId user, Actor actor) {

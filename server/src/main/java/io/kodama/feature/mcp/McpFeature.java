@@ -22,14 +22,24 @@ public record McpFeature(CoreServices core) implements Feature {
   public void registerRoutes(ApiContext api) {
     McpClientService tokens =
         new McpClientService(
-            new McpTokenStore(core.database()), core.revocations(), core.ids(), core.clock());
+            new McpTokenStore(core.database()),
+            core.revocations(),
+            core.permissions()::allowsAssistantsOf,
+            core.ids(),
+            core.clock());
     OAuthGrants grants =
         new OAuthGrants(
             new OAuthGrantStore(core.database()), tokens, api.settings().accessTtl(), core.clock());
     OAuthClients clients = createClients();
     api.api().requireAllowedOrigin(McpRoutes.PATH);
-    api.add(new McpRoutes(tokens, grants, new McpTools(api.api().endpoints()).all(), api.urls()));
-    api.add(new ConsentRoutes(clients, grants, api.limits(), api.urls()));
+    api.add(
+        new McpRoutes(
+            tokens,
+            grants,
+            core.permissions(),
+            new McpTools(api.api().endpoints()).all(),
+            api.urls()));
+    api.add(new ConsentRoutes(clients, grants, core.permissions(), api.limits(), api.urls()));
     Routes oauth = new OAuthRoutes(clients, grants, api.limits(), api.urls());
     Routes discovery = new OAuthDiscoveryRoutes(api.urls(), api.settings().basePath());
     api.api().mount(OAuthUrls.OAUTH, OAuthRoutes::format, oauth);

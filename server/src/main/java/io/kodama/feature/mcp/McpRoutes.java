@@ -7,6 +7,8 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.permissions.TeamPermission;
+import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -39,6 +41,7 @@ public final class McpRoutes implements Routes {
 
   private final McpClientService assistants;
   private final OAuthGrants grants;
+  private final TeamPermissions permissions;
   private final PublicUrls links;
   private final List<McpTool> tools;
 
@@ -48,9 +51,14 @@ public final class McpRoutes implements Routes {
   private final Map<McpScope, McpEndpoint> mcpEndpoints = new EnumMap<>(McpScope.class);
 
   McpRoutes(
-      McpClientService assistants, OAuthGrants grants, List<McpTool> tools, PublicUrls links) {
+      McpClientService assistants,
+      OAuthGrants grants,
+      TeamPermissions permissions,
+      List<McpTool> tools,
+      PublicUrls links) {
     this.assistants = assistants;
     this.grants = grants;
+    this.permissions = permissions;
     this.links = links;
     this.tools = tools;
   }
@@ -110,7 +118,16 @@ public final class McpRoutes implements Routes {
                 .toList()));
   }
 
+  static void requirePermission(TeamPermissions permissions, ApiRequest request) {
+    if (!permissions
+        .exceptInvitations(request.requireUser().grantee())
+        .contains(TeamPermission.CONNECT_ASSISTANTS)) {
+      throw ApiException.notAllowed(TeamPermission.CONNECT_ASSISTANTS.denial());
+    }
+  }
+
   private ApiResponse create(ApiRequest request) {
+    requirePermission(permissions, request);
     String name =
         RequestFields.displayName(
             RequestFields.required(request.body(CreateMcpClientRequest.class).name(), "name"));
@@ -156,6 +173,9 @@ public final class McpRoutes implements Routes {
                   + " Authorization header.");
       return challenge(request, problem, bearer == null ? null : "invalid_token");
     }
+    if (assistants.isSuspended(token)) {
+      throw ApiException.notAllowed(TeamPermission.CONNECT_ASSISTANTS.denial());
+    }
     String message = request.body().toString(StandardCharsets.UTF_8);
     if (token.scope() == McpScope.READ && callsWritingTool(JsonRpcEnvelope.parse(message))) {
       ApiException problem =
@@ -179,7 +199,8 @@ public final class McpRoutes implements Routes {
   private ApiResponse respond(ApiRequest request, McpToken token, String message) {
     ApiRequest userRequest =
         new ApiRequest(
-            new Caller.Person(token.userId(), null, false, true, Credential.NONE, null, null),
+            new Caller.Person(
+                token.userId(), null, false, false, true, Credential.NONE, null, null),
             request.address(),
             request.client(),
             request.server(),

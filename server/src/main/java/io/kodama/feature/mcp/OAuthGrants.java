@@ -11,6 +11,7 @@ import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.oauth2.sdk.token.Tokens;
 import io.kodama.core.auth.Secrets;
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.feature.mcp.McpTokenStore.McpToken;
@@ -127,6 +128,9 @@ record OAuthGrants(
   /** Creates tokens, and returns them if {@code save} accepts their hashes. */
   private Optional<Tokens> issue(
       Grant grant, String family, McpScope scope, Predicate<TokenPair> save) {
+    if (assistants.isSuspended(grant.token())) {
+      throw invalid(TeamPermission.CONNECT_ASSISTANTS.denial());
+    }
     Instant now = clock.instant();
     String access = ACCESS_PREFIX + SECRETS.randomToken();
     String refresh = family + "." + SECRETS.randomToken();

@@ -1,8 +1,10 @@
 package io.kodama.feature.rooms;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.rest.ApiRateLimits;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.room.UniqueRooms;
 import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
@@ -22,14 +24,18 @@ import org.jspecify.annotations.Nullable;
 /** Creates rooms and notifies their members. Thread-safe and blocking. */
 public record RoomCreator(
     CoreStores stores,
+    RoomAccess access,
     RoomChangePublisher publisher,
     ApiRateLimits limits,
     LongSupplier ids,
     InstantSource clock) {
   /** Creates a group or a channel. The creator owns it. A room that a bot creates has no owner. */
   public CreateResult create(
-      UserId creator, RoomType type, @Nullable String name, List<UserId> members) {
-    stores.guard().require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(name, members));
+      Caller.Person caller, RoomType type, @Nullable String name, List<UserId> members) {
+    UserId creator = caller.userId();
+    access
+        .guardFor(caller)
+        .require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(type, name, members));
     limits.checkRoomCreation(creator);
     return publish(
         stores.rooms().create(new NewRoom(newId(), type, name, creator, members, clock.instant())));
@@ -39,8 +45,11 @@ public record RoomCreator(
    * Like {@link #create}, but returns an equivalent room if there is one. See {@link UniqueRooms}.
    */
   CreateResult getOrCreate(
-      UserId creator, RoomType type, @Nullable String name, List<UserId> members) {
-    stores.guard().require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(name, members));
+      Caller.Person caller, RoomType type, @Nullable String name, List<UserId> members) {
+    UserId creator = caller.userId();
+    access
+        .guardFor(caller)
+        .require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(type, name, members));
     UniqueRooms unique = new UniqueRooms(stores.database());
     NewRoom room = new NewRoom(newId(), type, name, creator, members, clock.instant());
     Optional<Room> existing = unique.findEquivalent(room);

@@ -68,8 +68,8 @@ public record RoomRoutes(
     if (type != RoomType.DIRECT) {
       created =
           unique && (type == RoomType.CHANNEL || name == null)
-              ? creator.getOrCreate(caller, type, name, others)
-              : creator.create(caller, type, name, others);
+              ? creator.getOrCreate(request.requireUser(), type, name, others)
+              : creator.create(request.requireUser(), type, name, others);
     } else if (others.size() == 1) {
       created = creator.openDirect(caller, others.getFirst());
     } else if (unique && namesCaller && others.isEmpty()) {

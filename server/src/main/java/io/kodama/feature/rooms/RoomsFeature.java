@@ -44,7 +44,7 @@ public final class RoomsFeature implements Feature {
 
   public RoomCreator creator(ApiContext api) {
     return new RoomCreator(
-        core.stores(), api.roomChanges(), api.limits(), core.ids(), core.clock());
+        core.stores(), api.access(), api.roomChanges(), api.limits(), core.ids(), core.clock());
   }
 
   public MembershipService memberships(ApiContext api) {

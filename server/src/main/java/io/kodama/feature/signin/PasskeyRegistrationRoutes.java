@@ -63,8 +63,7 @@ public record PasskeyRegistrationRoutes(
     String displayName =
         body.displayName() == null ? username : RequestFields.displayName(body.displayName());
     limits.checkNetwork(request);
-    RegistrationGrant registrationGrant =
-        RegistrationGrant.of(teamSettings.current(), body.invite());
+    RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
     if (!accounts.admits(registrationGrant)) {
       throw RegistrationRoutes.registrationDenied(registrationGrant);
     }
@@ -85,8 +84,7 @@ public record PasskeyRegistrationRoutes(
     String credential = RequestFields.required(body.credential(), "credential");
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     limits.checkNetwork(request);
-    RegistrationGrant registrationGrant =
-        RegistrationGrant.of(teamSettings.current(), body.invite());
+    RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
     PendingAccount newUser =
         passkeys
             .verifyNewAccount(links.origin(request), ticket, credential, request.client())

@@ -1,11 +1,12 @@
 package io.kodama.feature.signin;
 
 import io.kodama.core.auth.Secrets;
+import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.invitations.InvitationPolicy;
 import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,8 @@ public sealed interface RegistrationGrant {
   /** The server has no administrator yet, so the first user becomes one. */
   record FirstUser() implements RegistrationGrant {}
 
-  /**
-   * An invitation. Registering consumes one of its uses and joins its rooms.
-   *
-   * @param adminsOnly whether only invitations from administrators are accepted
-   */
-  record Invited(TokenHash code, boolean adminsOnly) implements RegistrationGrant {}
+  /** An invitation. Registering consumes one of its uses and joins its rooms. */
+  record Invited(TokenHash code, InvitationPolicy policy) implements RegistrationGrant {}
 
   /** The result of a registration. */
   sealed interface Outcome {
@@ -51,8 +48,8 @@ public sealed interface RegistrationGrant {
    *
    * @param invite an invitation code, or null; email verification also uses one
    */
-  static RegistrationGrant of(TeamConfig settings, @Nullable String invite) {
-    return of(settings, invite, null);
+  static RegistrationGrant of(TeamSettingsService team, @Nullable String invite) {
+    return of(team, invite, null);
   }
 
   /**
@@ -61,13 +58,14 @@ public sealed interface RegistrationGrant {
    * @param email the address verified by the identity provider, or null
    */
   static RegistrationGrant of(
-      TeamConfig settings, @Nullable String invite, @Nullable String email) {
+      TeamSettingsService team, @Nullable String invite, @Nullable String email) {
 
+    TeamConfig settings = team.current();
     if (settings.registration() == RegistrationPolicy.CLOSED) {
       return new FirstUser();
     }
     if (invite != null) {
-      return new Invited(Secrets.hash(invite), settings.invites() == PermittedUsers.ADMINS);
+      return new Invited(Secrets.hash(invite), InvitationPolicy.of(team.permissions(), settings));
     }
     boolean open =
         settings.emailDomains().isEmpty() || (email != null && settings.allowsEmail(email));

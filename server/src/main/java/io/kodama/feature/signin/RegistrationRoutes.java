@@ -132,8 +132,7 @@ public record RegistrationRoutes(
   private ApiResponse register(ApiRequest request) {
     limits.checkNetwork(request);
     RegisterRequest body = request.body(RegisterRequest.class);
-    RegistrationGrant registrationGrant =
-        RegistrationGrant.of(teamSettings.current(), body.invite());
+    RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
     return switch (signUp(request, body, registrationGrant)) {
       case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
         membershipPublisher.publishJoined(grant.user().userId(), rooms);

@@ -10,6 +10,7 @@ import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.invitations.InvitationPolicy;
 import io.kodama.feature.invitations.InviteRedemption;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
@@ -67,10 +68,13 @@ public record RegistrationStore(ChatDatabase database) {
                 hasNoAdmin(connection)
                     ? register(connection, user, identity, passkey, by, null)
                     : new RegistrationGrant.Outcome.NotAllowed();
-            case RegistrationGrant.Invited(TokenHash code, boolean adminsOnly) -> {
+            case RegistrationGrant.Invited(TokenHash code, InvitationPolicy policy) -> {
               Optional<InviteRedemption> invite =
                   InviteRedemption.lock(connection, code, user.now())
-                      .filter(found -> found.allowsRegistration(adminsOnly));
+                      .filter(found -> found.allowsRegistration(policy));
+              if (invite.isPresent() && invite.get().forbidsUsername(policy, user.username())) {
+                yield new RegistrationGrant.Outcome.NameTaken();
+              }
               yield invite.isPresent()
                   ? register(connection, user, identity, passkey, by, invite.get())
                   : new RegistrationGrant.Outcome.NotAllowed();
@@ -136,12 +140,12 @@ public record RegistrationStore(ChatDatabase database) {
       case RegistrationGrant.FirstUser() ->
           database.autocommit(
               "check whether an administrator exists", RegistrationStore::hasNoAdmin);
-      case RegistrationGrant.Invited(TokenHash code, boolean adminsOnly) ->
+      case RegistrationGrant.Invited(TokenHash code, InvitationPolicy policy) ->
           database.autocommit(
               "validate invitation",
               connection ->
                   InviteRedemption.find(connection, code, now)
-                      .filter(invite -> invite.allowsRegistration(adminsOnly))
+                      .filter(invite -> invite.allowsRegistration(policy))
                       .isPresent());
     };
   }

@@ -276,7 +276,7 @@ public record SingleSignOnRoutes(
     ExternalIdentity externalIdentity = readIdentityTicket(body.identity());
     limits.checkRegistration(username, request);
     RegistrationGrant registrationGrant =
-        RegistrationGrant.of(teamSettings.current(), body.invite(), externalIdentity.email());
+        RegistrationGrant.of(teamSettings, body.invite(), externalIdentity.email());
     return switch (identities.register(
         new AccountName(username, displayName),
         externalIdentity,

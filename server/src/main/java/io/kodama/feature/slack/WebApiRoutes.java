@@ -133,7 +133,7 @@ final class WebApiRoutes implements Routes {
     Credential credential = Credential.ofSession(bot.userId(), bot.tokenId());
     boolean mayRead = bot.rights().contains(Right.READ);
     return new ApiRequest(
-        new Caller.Person(bot.userId(), null, false, mayRead, credential, null, null),
+        new Caller.Person(bot.userId(), null, false, false, mayRead, credential, null, null),
         http.address(),
         http.client(),
         http.server(),

@@ -76,7 +76,7 @@ public final class AvatarRoutes implements Routes {
     limits.checkProfileChange(request.userId());
     return switch (resize(request.body().getBytes())) {
       case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
-          replace(request.userId(), new Avatar(avatarId(request.userId(), large), small, large));
+          replace(request, new Avatar(avatarId(request.userId(), large), small, large));
       case Outcome.InvalidImage() ->
           throw ApiException.invalid(
               "The request body must be a valid PNG, JPEG, WebP or GIF image.");
@@ -103,14 +103,15 @@ public final class AvatarRoutes implements Routes {
 
   private ApiResponse delete(ApiRequest request) {
     limits.checkProfileChange(request.userId());
-    return replace(request.userId(), null);
+    return replace(request, null);
   }
 
-  private ApiResponse replace(UserId user, @Nullable Avatar avatar) {
+  private ApiResponse replace(ApiRequest request, @Nullable Avatar avatar) {
     return ApiResponse.ok(
         SelfView.of(
-            profiles.setAvatar(user, avatar).orElseThrow(ApiException::userDeleted),
-            teamSettings.current()));
+            profiles.setAvatar(request.userId(), avatar).orElseThrow(ApiException::userDeleted),
+            request.requireUser(),
+            teamSettings));
   }
 
   private ApiResponse get(ApiRequest request) {

@@ -2,16 +2,33 @@ package io.kodama.feature.users;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.core.auth.TeamSettingsService;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.platform.config.TeamConfig;
+import java.util.List;
 
-/** The caller's account, with the team settings that every client must obey. */
+/** The caller's account and permissions, with the team settings that every client must obey. */
 record SelfView(
     @JsonUnwrapped OwnUserView user,
     boolean offlineStorage,
-    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int serverRetentionDays) {
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int serverRetentionDays,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean userManager,
+    List<String> permissions) {
 
-  static SelfView of(UserProfile user, TeamConfig team) {
-    return new SelfView(OwnUserView.of(user), team.offlineStorage(), team.retentionDays());
+  static SelfView of(UserProfile user, Caller.Person caller, TeamSettingsService settings) {
+    TeamConfig team = settings.current();
+    List<String> permissions =
+        settings.permissions().of(caller.grantee(), team).stream()
+            .filter(permission -> !user.profile().guest() || permission.appliesToGuests())
+            .map(ApiJson::wireName)
+            .toList();
+    return new SelfView(
+        OwnUserView.of(user),
+        team.offlineStorage(),
+        team.retentionDays(),
+        caller.userManager(),
+        permissions);
   }
 }

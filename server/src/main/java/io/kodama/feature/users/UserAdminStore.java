@@ -320,6 +320,18 @@ public record UserAdminStore(ChatDatabase database) {
       this(displayName, email, admin, deactivated, Optional.empty(), Optional.empty());
     }
 
+    /** Returns an update that only grants or revokes the user manager role. */
+    public static Update ofUserManager(boolean granted) {
+      return new Update(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(granted));
+    }
+
     /** Reactivation removes a past expiry, which would deactivate the account again. */
     private AccountAccess accessAfter(UserDetails before, Instant now) {
       Instant expiresAt = before.access().expiresAt();

@@ -113,7 +113,8 @@ public final class UserRoutes implements Routes {
     return ApiResponse.ok(
         SelfView.of(
             findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted),
-            teamSettings.current()));
+            request.requireUser(),
+            teamSettings));
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
@@ -122,7 +123,8 @@ public final class UserRoutes implements Routes {
     return ApiResponse.ok(
         SelfView.of(
             profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted),
-            teamSettings.current()));
+            request.requireUser(),
+            teamSettings));
   }
 
   private ApiResponse list(ApiRequest request) {

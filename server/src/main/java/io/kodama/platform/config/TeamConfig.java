@@ -98,6 +98,22 @@ public record TeamConfig(
         overrides.offlineStorage().orElse(offlineStorage));
   }
 
+  public TeamConfig withInvites(PermittedUsers other) {
+    return new TeamConfig(
+        name,
+        registration,
+        other,
+        emoji,
+        editWindow,
+        maxFileSize,
+        retentionDays,
+        roomRetention,
+        emailDomains,
+        fileQuota,
+        fileQuotaPerPerson,
+        offlineStorage);
+  }
+
   /**
    * Normalizes an email domain, accepting the form {@code @example.com}. Returns empty if it is
    * invalid.

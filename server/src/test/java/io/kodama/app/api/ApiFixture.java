@@ -461,7 +461,8 @@ public final class ApiFixture {
             new MemoryRateLimiter(options.rateLimitNanos)),
         tokens,
         revocations,
-        new TeamSettingsService(stores.settings(), options.fixed, CLOCK),
+        new TeamSettingsService(
+            stores.settings(), options.fixed, () -> settings.current().config(), CLOCK),
         ids,
         CLOCK,
         metrics,

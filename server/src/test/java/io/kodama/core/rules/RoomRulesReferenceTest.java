@@ -2,6 +2,7 @@ package io.kodama.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.docs.GeneratedPage;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.MessageExtras;
@@ -52,7 +53,9 @@ class RoomRulesReferenceTest {
           new Row("Start a call or a meeting", new RoomAction.StartCall()),
           new Row("Join a call", new RoomAction.JoinCall()),
           new Row("Open a direct room", new RoomAction.OpenDirect(USER)),
-          new Row("Create a group or a channel", new RoomAction.CreateRoom(WORD, List.of(USER))),
+          new Row("Create a group", new RoomAction.CreateRoom(RoomType.GROUP, WORD, List.of(USER))),
+          new Row(
+              "Create a channel", new RoomAction.CreateRoom(RoomType.CHANNEL, WORD, List.of(USER))),
           new Row("Join a channel", new RoomAction.Join(false)),
           new Row("Join a channel as a bot", new RoomAction.Join(true)),
           new Row("Leave", new RoomAction.Leave()),
@@ -71,6 +74,7 @@ class RoomRulesReferenceTest {
           new Row("Add or confirm a webhook", new RoomAction.AddWebhook(WORD)),
           new Row(
               "List or remove bans and webhooks; retry deliveries", new RoomAction.Administer()),
+          new Row("Export the room", new RoomAction.Export()),
           new Row("Set retention, if the server allows it", new RoomAction.SetRetention()),
           new Row("Archive or unarchive", new RoomAction.Archive()),
           new Row("Make a channel private", new RoomAction.MakePrivate()),
@@ -113,6 +117,7 @@ class RoomRulesReferenceTest {
       case EVENT_PUBLISHERS -> new Cell("Role", "`events_from`");
       case CHANNEL_PINS -> new Cell("Role", "admin in a channel");
       case GUEST -> new Cell("Guest", "no");
+      case TEAM_PERMISSION -> new Cell("[Permission](../admin/permissions.md)", "required");
       case ARCHIVED -> new Cell("Archived", "no");
       case BLOCKED_ROOM, BLOCKED_USER -> new Cell("Block", "no");
       case BANNED -> new Cell("Ban", "no");
@@ -146,6 +151,7 @@ class RoomRulesReferenceTest {
         actor,
         new RoomFacts.UserFacts(
             rule == Rule.GUEST, rule == Rule.BLOCKED_USER, false, rule == Rule.BANNED),
-        rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE);
+        rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE,
+        rule == Rule.TEAM_PERMISSION ? Set.of() : Set.of(TeamPermission.values()));
   }
 }

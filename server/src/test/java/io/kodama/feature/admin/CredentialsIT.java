@@ -304,7 +304,7 @@ class CredentialsIT {
     assertAllWork();
     McpClientService later =
         new McpClientService(
-            new McpTokenStore(api.database), api.revocations, () -> 0, () -> latest);
+            new McpTokenStore(api.database), api.revocations, _ -> true, () -> 0, () -> latest);
     assertThat(later.verify(limited.text("token"))).isEmpty();
     assertThat(later.list(ann.userId())).hasSize(1);
   }

@@ -3,6 +3,7 @@ package io.kodama.feature.invitations;
 import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.StoreFixture;
@@ -16,6 +17,7 @@ import io.kodama.model.UserId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,7 +63,12 @@ class PostgresInviteStoreIT {
         Actor.OPERATOR);
     List<Callable<Outcome>> calls = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
-      calls.add(() -> register(new RegistrationGrant.Invited(CODE, false)));
+      calls.add(
+          () ->
+              register(
+                  new RegistrationGrant.Invited(
+                      CODE,
+                      new InvitationPolicy(_ -> Set.of(TeamPermission.values()), _ -> false))));
     }
     int created = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -53,7 +53,8 @@ class OAuthGrantsIT {
   private OAuthGrants grantsAfter(Duration time) {
     InstantSource clock = InstantSource.fixed(ApiFixture.now().plus(time));
     McpClientService assistants =
-        new McpClientService(new McpTokenStore(api.database), api.revocations, () -> 0, clock);
+        new McpClientService(
+            new McpTokenStore(api.database), api.revocations, _ -> true, () -> 0, clock);
     return new OAuthGrants(new OAuthGrantStore(api.database), assistants, ACCESS_TTL, clock);
   }
 

@@ -57,6 +57,7 @@ public record ExportStore(ChatDatabase database) {
                     row.getString(4),
                     row.getBoolean(5),
                     row.getBoolean(6),
+                    row.getBoolean(10),
                     SqlValues.instant(row, 7),
                     AccountAccess.read(row, 8)));
   }
@@ -72,6 +73,7 @@ public record ExportStore(ChatDatabase database) {
       @Nullable String email,
       boolean active,
       boolean admin,
+      boolean userManager,
       @Nullable Instant createdAt,
       AccountAccess access) {}
 }

@@ -61,7 +61,8 @@ final class ExportedUsers {
   private static Account publicAccount(
       UserId user, String username, String displayName, boolean guest) {
     AccountAccess access = new AccountAccess(guest, null);
-    return new Account(user, username, displayName, null, !username.isEmpty(), false, null, access);
+    return new Account(
+        user, username, displayName, null, !username.isEmpty(), false, false, null, access);
   }
 
   Account get(UserId user) {

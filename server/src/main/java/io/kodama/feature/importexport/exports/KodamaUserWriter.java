@@ -51,6 +51,9 @@ final class KodamaUserWriter {
       if (scope != Scope.MEMBER) {
         line.put("email", account.email());
         line.put("admin", account.admin());
+        if (account.userManager()) {
+          line.put("user_manager", true);
+        }
         line.put("created", KodamaExportWriter.epochMillis(account.createdAt()));
       }
       addProfile(

@@ -9,6 +9,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser.KodamaFields;
+import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.CodePoints;
 import io.kodama.model.UserId;
 import java.io.FileNotFoundException;
@@ -92,6 +93,9 @@ final class ImportAccountCreator {
     if (sourceUser.isAdmin()) {
       report.note("The new account %s is an administrator, as in the export.".formatted(username));
     }
+    if (sourceUser.isUserManager()) {
+      report.note("The new account %s is a user manager, as in the export.".formatted(username));
+    }
     if (sourceUser.own() != null && sourceUser.own().bot() != null) {
       report.note("Bot %s needs a new token, and its URL if it had one.".formatted(username));
     }
@@ -126,6 +130,11 @@ final class ImportAccountCreator {
     }
     if (sourceUser.isAdmin()) {
       ports.users().promoteToAdmin(List.of(user.username()), Actor.OPERATOR, now);
+    }
+    if (sourceUser.isUserManager()) {
+      ports
+          .people()
+          .update(user.userId(), UserAdminStore.Update.ofUserManager(true), Actor.OPERATOR, now);
     }
     if (own.bot() != null) {
       ports.bots().update(user.userId(), own.bot(), Actor.OPERATOR, now);

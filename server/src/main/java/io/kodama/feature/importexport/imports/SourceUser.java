@@ -33,6 +33,7 @@ public record SourceUser(
    */
   public record KodamaFields(
       boolean isAdmin,
+      boolean isUserManager,
       long createdMillis,
       @Nullable Instant expiresAt,
       ProfileStore.@Nullable Update profile,
@@ -73,6 +74,10 @@ public record SourceUser(
 
   boolean isAdmin() {
     return own != null && own.isAdmin() && type == Type.MEMBER && !isDeleted();
+  }
+
+  boolean isUserManager() {
+    return own != null && own.isUserManager() && type == Type.MEMBER && !isDeleted();
   }
 
   /** A Kodama export keeps nothing but the id of a deleted user. */

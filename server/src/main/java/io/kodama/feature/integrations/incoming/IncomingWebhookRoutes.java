@@ -152,7 +152,7 @@ public final class IncomingWebhookRoutes implements Routes {
 
   private ApiResponse create(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
+    access.require(request, new RoomAction.AddWebhook(null));
     CreateWebhookRequest body = request.body(CreateWebhookRequest.class);
     String name = RequestFields.displayName(RequestFields.required(body.name(), "name"));
     access.guard().requireTexts(new RoomAction.AddWebhook(name));

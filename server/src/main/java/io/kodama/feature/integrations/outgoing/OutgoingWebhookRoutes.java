@@ -141,7 +141,7 @@ public record OutgoingWebhookRoutes(
 
   private ApiResponse create(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
+    access.require(request, new RoomAction.AddWebhook(null));
     String url =
         RequestFields.url(
             RequestFields.required(request.body(CreateOutgoingWebhookRequest.class).url(), "url"));
@@ -161,7 +161,7 @@ public record OutgoingWebhookRoutes(
 
   private ApiResponse confirm(ApiRequest request) {
     RoomId room = request.roomInPath();
-    access.require(room, request.userId(), new RoomAction.AddWebhook(null));
+    access.require(request, new RoomAction.AddWebhook(null));
     long id = request.idInPath("listener_id");
     return switch (listeners.confirm(
         id, room, request.userId(), request.actor(), clock.instant())) {

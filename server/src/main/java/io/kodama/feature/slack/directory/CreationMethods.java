@@ -39,16 +39,17 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
   }
 
   private ObjectNode create(SlackRequest request) {
+    RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
     // Before the name is looked up, which would reveal channels to a guest.
     channels
         .access()
-        .guard()
+        .guardFor(request.http().requireUser())
         .require(
             null,
             request.userId(),
             ActingAs.MANAGING_BOT,
-            new RoomAction.CreateRoom(null, List.of()));
-    RoomType type = request.flag("is_private") ? RoomType.GROUP : RoomType.CHANNEL;
+            new RoomAction.CreateRoom(type, null, List.of()));
+
     RoomId room = createRoom(request, type, botRooms.requireFreeName(request, null), List.of());
     return store.require(request.userId(), room).toResponse(request);
   }
@@ -98,7 +99,8 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
 
   private RoomId createRoom(
       SlackRequest request, RoomType type, @Nullable String name, List<UserId> members) {
-    CreateResult result = channels.creator().create(request.userId(), type, name, members);
+    CreateResult result =
+        channels.creator().create(request.http().requireUser(), type, name, members);
     if (!(result instanceof CreateResult.New(Room room, _))) {
       throw ApiException.notFound("user");
     }

@@ -81,6 +81,7 @@ final class KodamaUserParser {
             : person.path("guest").asBoolean() ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER,
         new SourceUser.KodamaFields(
             person.path("admin").asBoolean(),
+            person.path("user_manager").asBoolean(),
             person.path("created").asLong(),
             expiresAt,
             profile,

@@ -1,0 +1,37 @@
+package io.kodama.feature.invitations;
+
+import io.kodama.core.permissions.Grantee;
+import io.kodama.core.permissions.TeamPermission;
+import io.kodama.core.permissions.TeamPermissions;
+import io.kodama.platform.config.TeamConfig;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Who may invite now. It is checked when an invitation is created, and again when it is used to
+ * register.
+ *
+ * @param permissions returns the permissions of an inviter
+ * @param appointedAdmins matches the usernames in {@code auth.admins}
+ */
+public record InvitationPolicy(
+    Function<Grantee, Set<TeamPermission>> permissions, Predicate<String> appointedAdmins) {
+
+  public static InvitationPolicy of(TeamPermissions table, TeamConfig team) {
+    return new InvitationPolicy(user -> table.of(user, team), table::isAppointedAdmin);
+  }
+
+  static TeamPermission permissionFor(boolean guest) {
+    return guest ? TeamPermission.INVITE_GUESTS : TeamPermission.INVITE_MEMBERS;
+  }
+
+  boolean allows(Grantee inviter, boolean guest) {
+    return permissions.apply(inviter).contains(permissionFor(guest));
+  }
+
+  /** Otherwise a user manager could register an account that the next restart promotes. */
+  boolean reserves(Grantee inviter, String username) {
+    return inviter.userManager() && !inviter.admin() && appointedAdmins.test(username);
+  }
+}
