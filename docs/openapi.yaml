@@ -5977,7 +5977,7 @@ paths:
                       type: object
                       required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
                       properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `jobs`, `email`, `directory` or `search`. Later releases may add checks."}
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `jobs`, `email`, `directory` or `search`. Later releases may add checks."}
                         code: {type: string, description: "Identifies the problem, such as `disk_low`."}
                         severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting.}
                         process_id: {type: string, description: The `server.name` of the process that found it.}
@@ -7089,6 +7089,80 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/email/test:
+    post:
+      operationId: testEmail
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test the email settings
+      description: |
+        Connects to the SMTP server, authenticates, and optionally sends an email.
+        `values` are validated and applied as in `PATCH /admin/config`, but not stored. A failed test also returns 200.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [values]
+              properties:
+                to: {type: [string, "null"], description: The recipient of a test email.}
+                values: {$ref: "#/components/schemas/ConfigValues"}
+            examples:
+              unsaved:
+                value: {values: {mail.host: localhost}, to: ann@example.com}
+      responses:
+        "200":
+          description: The result of each step.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ConnectionReport"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/sso/test:
+    post:
+      operationId: testSso
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test an identity provider
+      description: |
+        Fetches the discovery document and the keys, and presents the client's credentials with an invalid authorization code.
+        `values` are validated and applied as in `PATCH /admin/config`, but not stored. A failed test also returns 200.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [provider, values]
+              properties:
+                provider: {type: string, description: "The ID in the keys `openid.ID.*`."}
+                values: {$ref: "#/components/schemas/ConfigValues"}
+            examples:
+              unsaved:
+                value: {provider: company, values: {openid.company.client-id: kodama}}
+      responses:
+        "200":
+          description: The result of each step.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ConnectionReport"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /admin/settings:
     get:
       operationId: getSettings
@@ -7971,7 +8045,19 @@ paths:
       summary: Test the LDAP connection
       description: |
         Connects, binds and searches with the configured settings, and changes nothing. A failed test also returns 200.
+        `values` are validated and applied as in `PATCH /admin/config`, but not stored.
       security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                values: {$ref: "#/components/schemas/ConfigValues"}
+            examples:
+              unsaved:
+                value: {values: {ldap.timeout: 5s}}
       responses:
         "200":
           description: The result of each step.
@@ -11243,6 +11329,7 @@ components:
         settings:
           type: array
           items: {$ref: "#/components/schemas/ConfigSetting"}
+        public_url: {type: string, description: "The value of `http.public-url`, if it is set. Email requires it."}
     ConfigSetting:
       type: object
       required: [key, value, default, locked, secret, is_set]
@@ -11258,10 +11345,26 @@ components:
       type: object
       required: [values]
       properties:
-        values:
-          type: object
-          description: The new values by key, in the syntax of environment variables. `null` removes a stored value.
-          additionalProperties: {type: [string, "null"], maxLength: 32768}
+        values: {$ref: "#/components/schemas/ConfigValues"}
+    ConfigValues:
+      type: object
+      description: The new values by key, in the syntax of environment variables. `null` removes a stored value.
+      additionalProperties: {type: [string, "null"], maxLength: 32768}
+    ConnectionReport:
+      type: object
+      required: [ok, steps]
+      properties:
+        ok: {type: boolean, description: Whether all steps succeeded.}
+        steps:
+          type: array
+          description: Ends with the first step that failed.
+          items:
+            type: object
+            required: [name, ok, detail]
+            properties:
+              name: {enum: [connect, tls, discovery, keys, credentials, send]}
+              ok: {type: boolean}
+              detail: {type: string, description: "The result, or what failed and how to fix it."}
     Settings:
       type: object
       required: [name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains, file_quota, file_quota_per_person]

@@ -223,7 +223,12 @@ export const CALLS = {
   updateConfig: (api, { values }: { values: Record<string, string> }) =>
     api.admin.config.update(values),
   getLdapStatus: (api) => api.admin.ldap.status(),
-  testLdapConnection: (api) => api.admin.ldap.test(),
+  testEmail: (api, { values, to }: { values: Record<string, string>; to: string }) =>
+    api.admin.config.testEmail(values, to),
+  testSso: (api, { values, provider }: { values: Record<string, string>; provider: string }) =>
+    api.admin.config.testSso(provider, values),
+  testLdapConnection: (api, { values }: { values: Record<string, string> }) =>
+    api.admin.config.testLdap(values),
   startLdapSync: (api, body: Parameters<Api["admin"]["ldap"]["sync"]>[0]) =>
     api.admin.ldap.sync(body),
   vote: (api, { options, content }: { options: number[]; content: string }) =>

@@ -1,6 +1,7 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ConfigValues, ServerConfig } from "./types.js";
+import type { LdapTestResult } from "../ldap/types.js";
+import type { ConfigValues, ConnectionReport, ServerConfig } from "./types.js";
 
 /** Runtime settings: policies, email, single sign-on and LDAP. */
 export class AdminConfigApi extends ApiBase {
@@ -11,5 +12,24 @@ export class AdminConfigApi extends ApiBase {
   /** Stores all values, or fails with `invalid` and one line for each problem. */
   update(values: ConfigValues, options?: CallOptions): Promise<ServerConfig> {
     return this.http.patch("/admin/config", { values }, options);
+  }
+
+  /** Tests email with unsaved values. With `to`, it also sends a test email. */
+  testEmail(values: ConfigValues, to?: string, options?: CallOptions): Promise<ConnectionReport> {
+    return this.http.post("/admin/email/test", { values, to }, options);
+  }
+
+  /** Tests an identity provider with unsaved values. */
+  testSso(
+    provider: string,
+    values: ConfigValues,
+    options?: CallOptions,
+  ): Promise<ConnectionReport> {
+    return this.http.post("/admin/sso/test", { provider, values }, options);
+  }
+
+  /** Tests LDAP with unsaved values. */
+  testLdap(values: ConfigValues, options?: CallOptions): Promise<LdapTestResult> {
+    return this.http.post("/admin/ldap/test", { values }, options);
   }
 }

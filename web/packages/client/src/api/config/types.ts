@@ -15,6 +15,19 @@ export interface ConfigSetting {
 
 export interface ServerConfig {
   readonly settings: readonly ConfigSetting[];
+  /** The value of `http.public-url`, which email requires. */
+  readonly publicUrl?: string;
+}
+
+export interface ConnectionReport {
+  readonly ok: boolean;
+  /** Ends with the first step that failed. */
+  readonly steps: readonly {
+    readonly name: "connect" | "tls" | "discovery" | "keys" | "credentials" | "send";
+    readonly ok: boolean;
+    /** The result, or what failed and how to fix it. */
+    readonly detail: string;
+  }[];
 }
 
 /** New values by key. `null` removes a stored value. */

@@ -8,7 +8,6 @@ import io.kodama.feature.health.HealthProbes;
 import io.kodama.feature.health.HealthProblem;
 import io.kodama.feature.health.Symptom;
 import io.kodama.feature.ldap.LdapFeature;
-import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.ldap.SyncReport;
 import io.kodama.feature.search.SearchFeature;
 import io.kodama.platform.config.ServerRole;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,17 +40,20 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
     probes.put(HealthCheck.JOBS, (now, previous) -> HealthProbes.jobs(jobs()).run(now, previous));
     if (core.hasRole(ServerRole.API)) {
       probes.put(HealthCheck.SEARCH, (_, _) -> search());
-      core.config()
-          .get(LdapSettings.GROUP)
-          .ifPresent(_ -> probes.put(HealthCheck.DIRECTORY, (_, _) -> directory()));
-      core.config()
-          .get(MailSettings.GROUP)
-          .map(SmtpMailTransport::new)
-          .ifPresent(
-              smtp ->
-                  probes.put(
-                      HealthCheck.EMAIL,
-                      HealthProbes.email(smtp::testConnection, this::emailQueue)));
+      probes.put(HealthCheck.DIRECTORY, (_, _) -> directory());
+      Supplier<Optional<HealthProbe>> email =
+          core.settings()
+              .derive(
+                  MailSettings.GROUP,
+                  mail ->
+                      mail.map(SmtpMailTransport::new)
+                          .map(smtp -> HealthProbes.email(smtp::testConnection, this::emailQueue)));
+      probes.put(
+          HealthCheck.EMAIL,
+          (now, previous) -> email.get().flatMap(probe -> probe.run(now, previous)));
+      probes.put(
+          HealthCheck.CONFIG,
+          HealthProbes.storedSettings(() -> core.settings().current().problems()));
     }
     features.get(HealthFeature.class).startChecks(probes);
   }

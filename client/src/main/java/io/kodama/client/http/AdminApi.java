@@ -33,6 +33,11 @@ public final class AdminApi {
     return new AdminReportApi(transport);
   }
 
+  /** Returns the API for runtime settings. */
+  public AdminConfigApi config() {
+    return new AdminConfigApi(transport);
+  }
+
   /** Returns the API for LDAP sync. */
   public AdminLdapApi ldap() {
     return new AdminLdapApi(transport);

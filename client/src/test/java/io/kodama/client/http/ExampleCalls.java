@@ -10,6 +10,7 @@ import io.kodama.client.frame.PostPage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -261,7 +262,16 @@ final class ExampleCalls {
                               .markUnread(
                                   List.of(WireJson.read(b.get("rooms"), ReadPositions[].class))))),
           entry("getLdapStatus", (api, b) -> api.admin().ldap().status()),
-          entry("testLdapConnection", (api, b) -> api.admin().ldap().test()),
+          entry("testLdapConnection", (api, b) -> api.admin().config().testLdap(configValues(b))),
+          entry("getConfig", (api, b) -> api.admin().config().get()),
+          entry("updateConfig", (api, b) -> api.admin().config().update(configValues(b))),
+          entry(
+              "testEmail",
+              (api, b) -> api.admin().config().testEmail(configValues(b), b.get("to").asText())),
+          entry(
+              "testSso",
+              (api, b) ->
+                  api.admin().config().testSso(b.get("provider").asText(), configValues(b))),
           entry(
               "startLdapSync",
               (api, b) -> {
@@ -355,6 +365,14 @@ final class ExampleCalls {
               }));
 
   private ExampleCalls() {}
+
+  private static Map<String, @Nullable String> configValues(JsonNode body) {
+    Map<String, @Nullable String> values = new HashMap<>();
+    body.get("values")
+        .properties()
+        .forEach(field -> values.put(field.getKey(), field.getValue().textValue()));
+    return values;
+  }
 
   private static @Nullable Object changeSettings(AdminApi admin, JsonNode body) {
     if (body.has("blocked_words")) {

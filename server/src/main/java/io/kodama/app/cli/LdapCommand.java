@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -55,7 +56,7 @@ final class LdapCommand implements Runnable {
       name = "test",
       description = {
         "Test the connection, TLS, the service account and the searches.",
-        "Changes nothing and needs no database. Exits with 1 if a step fails."
+        "Changes nothing. Exits with 1 if a step fails."
       },
       sortOptions = false)
   @NotAudited(Exemption.READ_ONLY)
@@ -65,9 +66,7 @@ final class LdapCommand implements Runnable {
     @Override
     public Integer call() throws StartupException {
       var line = Objects.requireNonNull(spec).commandLine();
-      var result =
-          ConnectionCheck.run(
-              ldap(ConfigFlags.load(line.getParseResult(), System.getenv())), CLOCK.instant());
+      var result = ConnectionCheck.run(loadSettings(line), CLOCK.instant());
       result
           .steps()
           .forEach(
@@ -78,6 +77,18 @@ final class LdapCommand implements Runnable {
                           step.ok() ? "ok" : "FAILED", step.name(), step.detail()));
       line.getOut().flush();
       return result.ok() ? 0 : 1;
+    }
+
+    /** Includes the stored settings, but also works before the first start of a server. */
+    private static LdapConfig loadSettings(CommandLine line) throws StartupException {
+      Config config = ConfigFlags.load(line.getParseResult(), System.getenv());
+      try (Installation installation = Installation.open(config)) {
+        config = installation.settings().current().config();
+      } catch (StartupException e) {
+        line.getErr().println("warning: Stored settings are not used. " + e.getMessage());
+        line.getErr().flush();
+      }
+      return ldap(config);
     }
   }
 

@@ -49,6 +49,7 @@ public final class Main implements Runnable {
           LdapCommand.class,
           SearchCommand.class,
           TeamCommand.class,
+          ConfigCommand.class,
           ReportCommand.class,
           InviteCommand.class,
           GroupCommand.class,

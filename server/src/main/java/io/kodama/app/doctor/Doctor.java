@@ -46,7 +46,9 @@ import java.util.concurrent.Callable;
  */
 public final class Doctor {
 
-  private final Config config;
+  /** Includes the stored settings once the database is open. */
+  private Config config;
+
   private final InstantSource clock;
   private final Diagnosis diagnosis;
   private final Map<HealthCheck, HealthProbe> probes = new EnumMap<>(HealthCheck.class);
@@ -129,6 +131,10 @@ public final class Doctor {
     try (Installation installation = Installation.open(config)) {
       ChatDatabase database = installation.stores().database();
       serverRunning = installation.isServerRunning();
+      config = installation.settings().current().config();
+      probes.put(
+          HealthCheck.CONFIG,
+          HealthProbes.storedSettings(installation.settings().current()::problems));
       findings = new FindingStore(database).list();
       oldProcesses.addAll(OldProcess.fromSessions(database));
       diagnosis.attach("database.txt", new DatabaseDiagnosis(database).describe());
@@ -218,7 +224,7 @@ public final class Doctor {
           config.http().tls().isEmpty() ? notConfigured : Optional.of("Not checked.");
       case EMAIL -> notConfigured;
       case DIRECTORY -> config.get(LdapSettings.GROUP).isEmpty() ? notConfigured : needsServer;
-      case DISK, JOBS, SEARCH -> needsServer;
+      case CONFIG, DISK, JOBS, SEARCH -> needsServer;
     };
   }
 }

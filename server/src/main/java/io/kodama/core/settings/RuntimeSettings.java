@@ -1,21 +1,27 @@
 package io.kodama.core.settings;
 
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.store.Actor;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.RuntimeConfig;
 import io.kodama.platform.config.SettingsGroup;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +46,7 @@ public final class RuntimeSettings {
   private final RuntimeSettingsStore store;
   private final InstantSource clock;
   private final List<Guard<Config>> guards = new CopyOnWriteArrayList<>();
-  private final List<BiConsumer<Config, Config>> listeners = new CopyOnWriteArrayList<>();
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final List<Runnable> updateListeners = new CopyOnWriteArrayList<>();
   private volatile RuntimeConfig current;
 
@@ -71,14 +77,57 @@ public final class RuntimeSettings {
     return current;
   }
 
-  /** Calls the listener with each new value of a group, in order. It must return quickly. */
-  public <V> void onChange(SettingsGroup<V> group, Consumer<V> listener) {
+  /**
+   * Returns a view of an object that is built on first use, and again after each change of a group.
+   */
+  public <V, T> Supplier<T> derive(SettingsGroup<V> group, Function<V, T> factory) {
+    return new Supplier<>() {
+      private @Nullable V source;
+      private @Nullable T derived;
+
+      @Override
+      public synchronized T get() {
+        V value = RuntimeSettings.this.get(group);
+        if (derived == null || !value.equals(source)) {
+          derived = factory.apply(value);
+          source = value;
+        }
+        return derived;
+      }
+    };
+  }
+
+  /**
+   * Calls the listener with each new value of a group, in order. It must return quickly. If it
+   * throws, it is called again within a minute.
+   */
+  public synchronized <V> void onChange(SettingsGroup<V> group, Consumer<V> listener) {
+    AtomicReference<@Nullable V> applied = new AtomicReference<>(get(group));
     listeners.add(
-        (before, after) -> {
-          if (!before.get(group).equals(after.get(group))) {
-            listener.accept(after.get(group));
+        () -> {
+          V value = get(group);
+          if (!value.equals(applied.getAndSet(null))) {
+            listener.accept(value);
           }
+          applied.set(value);
         });
+  }
+
+  /**
+   * Runs jobs while a group has a value, and replaces them after a change. A run in progress
+   * finishes with the old value.
+   */
+  public synchronized <V> void runJobs(
+      SettingsGroup<Optional<V>> group, Function<V, List<ScheduledJob>> starter) {
+    List<ScheduledJob> running = new ArrayList<>();
+    Consumer<Optional<V>> restart =
+        value -> {
+          running.forEach(ScheduledJob::close);
+          running.clear();
+          value.map(starter).ifPresent(running::addAll);
+        };
+    restart.accept(get(group));
+    onChange(group, restart);
   }
 
   /** Calls the listener at the end of each update that this instance has stored. */
@@ -104,15 +153,13 @@ public final class RuntimeSettings {
   /** Reads the stored values again. Blocking. */
   public synchronized void refresh() {
     Map<String, RuntimeConfig.Stored> stored = store.read();
-    if (stored.equals(current.stored())) {
-      return;
+    if (!stored.equals(current.stored())) {
+      current = new RuntimeConfig(base, stored);
+      logProblems();
     }
-    Config before = current.config();
-    current = new RuntimeConfig(base, stored);
-    logProblems();
-    for (BiConsumer<Config, Config> listener : listeners) {
+    for (Runnable listener : listeners) {
       try {
-        listener.accept(before, current.config());
+        listener.run();
       } catch (RuntimeException e) {
         LOG.error("Could not apply a changed setting", e);
       }
@@ -122,13 +169,17 @@ public final class RuntimeSettings {
   /**
    * Stores values atomically, unless a guard refuses them. Null removes a value. Blocking.
    *
-   * @throws ConfigException if a key is locked or the result is invalid
+   * @throws ApiException if a key is locked or the result is invalid
    */
   public void update(Map<String, ? extends @Nullable String> changes, ApiRequest request) {
-    update(
-        changes,
-        request.actor(),
-        (before, after) -> guards.forEach(guard -> guard.check(before, after, request)));
+    try {
+      update(
+          changes,
+          request.actor(),
+          (before, after) -> guards.forEach(guard -> guard.check(before, after, request)));
+    } catch (ConfigException e) {
+      throw invalid(e);
+    }
   }
 
   private void update(
@@ -154,13 +205,33 @@ public final class RuntimeSettings {
     updateListeners.forEach(Runnable::run);
   }
 
-  /** Like {@link #update(Map, ApiRequest)}, but without guards. */
+  /**
+   * Like {@link #update(Map, ApiRequest)}, but has no guards and throws {@link ConfigException}.
+   */
   public void updateAsOperator(Map<String, ? extends @Nullable String> changes) {
     update(changes, Actor.OPERATOR, (_, _) -> {});
   }
 
+  /**
+   * Returns the configuration that {@link #update} would produce, to test it before saving.
+   * Blocking.
+   */
+  public Config preview(Map<String, ? extends @Nullable String> changes) {
+    refresh();
+    try {
+      return current.with(changes).config();
+    } catch (ConfigException e) {
+      throw invalid(e);
+    }
+  }
+
+  private static ApiException invalid(ConfigException failure) {
+    return ApiException.invalid(String.join("\n", failure.problems()));
+  }
+
   private void logProblems() {
-    new TreeSet<>(current.problems().values())
+    current
+        .problems()
         .forEach(
             problem ->
                 LOG.error(

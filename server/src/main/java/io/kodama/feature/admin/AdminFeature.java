@@ -84,7 +84,7 @@ public record AdminFeature(
             core.stores().settings(),
             core.stores().sendingRules(),
             core.clock(),
-            email.outbox().isPresent(),
+            () -> email.outbox().isPresent(),
             core.config().get(TeamSettings.LINK_PREVIEWS).isPresent()));
     api.add(new ConfigRoutes(core.settings()));
     api.add(new AuditRoutes(stores.audit()));
@@ -104,7 +104,7 @@ public record AdminFeature(
         new AdminUserRoutes(
             users.administration(api),
             signIn.resetCodes(),
-            email.outbox(),
+            email::outbox,
             presence,
             api.membershipPublisher(),
             api.urls(),

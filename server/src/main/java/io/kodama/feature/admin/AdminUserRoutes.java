@@ -39,13 +39,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, update and delete users and reset their passwords. */
 public record AdminUserRoutes(
     UserAdminService userService,
     PasswordResetCodes resets,
-    Optional<EmailOutbox> emailOutbox,
+    Supplier<Optional<EmailOutbox>> emailOutbox,
     Presence presence,
     MembershipPublisher membershipPublisher,
     PublicUrls links,
@@ -209,7 +210,7 @@ public record AdminUserRoutes(
    * email was queued.
    */
   private @Nullable String queueResetEmail(UserId user, String language) {
-    EmailOutbox outbox = emailOutbox.orElse(null);
+    EmailOutbox outbox = emailOutbox.get().orElse(null);
     Recipient recipient = outbox == null ? null : outbox.findRecipient(user).orElse(null);
     return outbox != null
             && recipient != null

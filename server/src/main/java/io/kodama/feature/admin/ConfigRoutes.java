@@ -3,7 +3,6 @@ package io.kodama.feature.admin;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kodama.core.audit.Action;
-import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
@@ -11,7 +10,6 @@ import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.settings.ConfigChange;
 import io.kodama.core.settings.RuntimeSettings;
-import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.RuntimeConfig;
 import io.kodama.platform.config.Setting;
 import java.util.List;
@@ -41,7 +39,9 @@ record ConfigRoutes(RuntimeSettings settings) implements Routes {
     }
   }
 
-  record ConfigView(List<SettingView> settings) {}
+  record ConfigView(
+      List<SettingView> settings,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String publicUrl) {}
 
   @Override
   public List<Endpoint> endpoints() {
@@ -54,15 +54,13 @@ record ConfigRoutes(RuntimeSettings settings) implements Routes {
   private ApiResponse list() {
     settings.refresh(); // The previous request may have changed them on another node.
     return ApiResponse.ok(
-        new ConfigView(settings.current().entries().stream().map(SettingView::of).toList()));
+        new ConfigView(
+            settings.current().entries().stream().map(SettingView::of).toList(),
+            settings.current().config().http().publicUrl().orElse(null)));
   }
 
   private ApiResponse update(ApiRequest request) {
-    try {
-      settings.update(ConfigChange.read(request), request);
-    } catch (ConfigException e) {
-      throw ApiException.invalid(String.join("\n", e.problems()));
-    }
+    settings.update(ConfigChange.read(request), request);
     return list();
   }
 }

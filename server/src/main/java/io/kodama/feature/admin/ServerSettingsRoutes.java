@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators read and change the server-wide settings. */
@@ -35,7 +36,7 @@ public record ServerSettingsRoutes(
     TeamSettingsStore store,
     SendingRules rules,
     InstantSource clock,
-    boolean emailEnabled,
+    BooleanSupplier emailEnabled,
     boolean linkPreviewsFixed)
     implements Routes {
 
@@ -132,7 +133,8 @@ public record ServerSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     TeamOverrides choices = request.body(SettingsUpdate.class).choices();
-    if (!emailEnabled && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
+    if (!emailEnabled.getAsBoolean()
+        && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       throw ApiException.invalid(
           "email_domains requires an SMTP server (mail.host), because addresses are verified by"
               + " email");

@@ -9,7 +9,6 @@ import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.MailTransport;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
@@ -22,7 +21,9 @@ import java.util.Optional;
 public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsFeature invitations)
     implements Feature {
 
-  /** Returns the email queue, or empty if no mail server is configured. */
+  /**
+   * Returns the email queue, or empty while no mail server is configured. Do not keep the result.
+   */
   public Optional<EmailOutbox> outbox() {
     return core.config().get(MailSettings.GROUP).map(_ -> new EmailOutbox(core.database()));
   }
@@ -30,10 +31,17 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
   @Override
   public void start() {
     core.metrics().register(Mailer.EMAILS); // exposed by every process
-    Optional<MailConfig> mail = core.config().get(MailSettings.GROUP);
-    if (core.hasRole(ServerRole.API) && mail.isPresent()) {
-      Mailer mailer = mailer(new SmtpMailTransport(mail.get()), core.clock());
-      core.jobs().process(Mailer.JOB, core.database(), mailer);
+    if (core.hasRole(ServerRole.API)) {
+      core.settings()
+          .runJobs(
+              MailSettings.GROUP,
+              mail ->
+                  List.of(
+                      core.jobs()
+                          .process(
+                              Mailer.JOB,
+                              core.database(),
+                              mailer(new SmtpMailTransport(mail), core.clock()))));
     }
   }
 
@@ -53,9 +61,10 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
 
   @Override
   public void registerRoutes(ApiContext api) {
+    api.add(new EmailTestRoutes(core.settings(), core.teamSettings(), core.clock()));
     api.add(
         new EmailRoutes(
-            outbox(),
+            this::outbox,
             core.teamSettings(),
             invitations.service(),
             new InviteValidator(core.teamSettings(), api.access()),

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * asynchronously, after the response.
  */
 public record EmailRoutes(
-    Optional<EmailOutbox> emailOutbox,
+    Supplier<Optional<EmailOutbox>> emailOutbox,
     TeamSettingsService teamSettings,
     InvitationService invitations,
     InviteValidator invites,
@@ -97,7 +98,7 @@ public record EmailRoutes(
     ForgotPasswordRequest body = request.body(ForgotPasswordRequest.class);
     String input = RequestFields.required(body.name(), "name");
     String language = RequestFields.language(body.language());
-    EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
+    EmailOutbox outbox = emailOutbox.get().orElseThrow(EmailRoutes::emailNotConfigured);
     Optional<String> name = AccountRules.email(input).or(() -> AccountRules.username(input));
     if (name.isPresent()
         && limits.tryAcquire("letter:" + name.get().toLowerCase(Locale.ROOT), PER_RECIPIENT_RATE)
@@ -119,7 +120,7 @@ public record EmailRoutes(
         AccountRules.email(RequestFields.required(body.email(), "email"))
             .orElseThrow(() -> ApiException.invalid("email must be a valid email address"));
     String language = RequestFields.language(body.language());
-    EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
+    EmailOutbox outbox = emailOutbox.get().orElseThrow(EmailRoutes::emailNotConfigured);
     TeamConfig settings = teamSettings.current();
     if (settings.registration() != RegistrationPolicy.OPEN || settings.emailDomains().isEmpty()) {
       throw ApiException.of(
@@ -149,7 +150,7 @@ public record EmailRoutes(
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), body.guest(), request);
     GuestTerms guestTerms = InviteValidator.guestTerms(body.guest(), body.guestExpiresIn(), rooms);
-    EmailOutbox outbox = emailOutbox.orElseThrow(EmailRoutes::emailNotConfigured);
+    EmailOutbox outbox = emailOutbox.get().orElseThrow(EmailRoutes::emailNotConfigured);
     boolean limited = !request.requireUser().managesUsers();
     if (limited && addresses.size() > EmailOutbox.MAX_INVITATIONS_PER_DAY) {
       throw ApiException.invalid(DAILY_LIMIT + " Use fewer addresses.");

@@ -7,6 +7,7 @@ public enum HealthCheck {
   DISK,
   BACKUP,
   CERTIFICATE,
+  CONFIG,
   JOBS,
   EMAIL,
   DIRECTORY,

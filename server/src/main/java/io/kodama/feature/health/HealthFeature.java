@@ -15,6 +15,7 @@ import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Health checks. Every process runs them, and those with the API role notify administrators. */
@@ -36,15 +37,16 @@ public final class HealthFeature implements Feature {
       return;
     }
     FullDiskMarker fullDisk = new FullDiskMarker(config.dataDir(), config.serverName());
-    Optional<HealthMailer> mailer =
-        config
-            .get(MailSettings.GROUP)
-            .map(
+    Supplier<Optional<HealthMailer>> mailer =
+        core.settings()
+            .derive(
+                MailSettings.GROUP,
                 mail ->
-                    new HealthMailer(
-                        new SmtpMailTransport(mail),
-                        config.http().publicUrl().orElseThrow(),
-                        fullDisk));
+                    mail.map(SmtpMailTransport::new)
+                        .map(
+                            smtp ->
+                                new HealthMailer(
+                                    smtp, config.http().publicUrl().orElseThrow(), fullDisk)));
     NoticePoster poster =
         new NoticePoster(
             core.stores(),

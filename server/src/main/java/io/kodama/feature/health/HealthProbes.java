@@ -147,6 +147,19 @@ public final class HealthProbes {
     };
   }
 
+  /**
+   * Fails while a stored setting is not in effect. Names only the keys, because values can be
+   * confidential.
+   */
+  public static HealthProbe storedSettings(Supplier<List<String>> problems) {
+    return (_, _) ->
+        problems.get().stream()
+            .map(problem -> problem.split(":", 2)[0])
+            .distinct()
+            .reduce((a, b) -> a + ", " + b)
+            .map(keys -> new Symptom(HealthProblem.SETTING_INVALID, keys, ""));
+  }
+
   private static boolean isOlder(@Nullable Instant time, Duration age, Instant now) {
     return time != null && time.isBefore(now.minus(age));
   }

@@ -61,6 +61,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
           new HealthTexts("The TLS certificate expires soon", "Valid until", renew);
       case CERTIFICATE_EXPIRED ->
           new HealthTexts("The TLS certificate has expired", "Valid until", renew);
+      case SETTING_INVALID ->
+          new HealthTexts(
+              "A stored setting is not in effect",
+              "Settings:",
+              "Correct it in Administration, or with `kodama config list` and `kodama config set`. Until then, a policy uses its fallback value, and a connection uses only the configuration file.");
       case JOB_STUCK ->
           new HealthTexts(
               "A background job is stuck",
@@ -115,6 +120,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
               "`kodama backup` で今すぐバックアップを作成してください。その後、スケジュール（`backup.at` または独自のスクリプト）と `backup.dir` の読み取り権限を確認してください。");
       case CERTIFICATE_EXPIRING -> new HealthTexts("TLS証明書の有効期限が近づいています", "有効期限:", renew);
       case CERTIFICATE_EXPIRED -> new HealthTexts("TLS証明書の有効期限が切れています", "有効期限:", renew);
+      case SETTING_INVALID ->
+          new HealthTexts(
+              "保存済みの設定が適用されていません",
+              "設定:",
+              "管理画面、または `kodama config list` と `kodama config set` で修正してください。修正するまで、ポリシーには代替値が、接続には設定ファイルの値だけが使われます。");
       case JOB_STUCK ->
           new HealthTexts(
               "バックグラウンドジョブが停滞しています",

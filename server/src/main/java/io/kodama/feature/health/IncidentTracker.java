@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +35,12 @@ final class IncidentTracker {
   private record Administrator(UserId id, @Nullable String address, String language) {}
 
   private final FullDiskMarker fullDisk;
-  private final Optional<HealthMailer> mailer;
+  private final Supplier<Optional<HealthMailer>> mailer;
 
   /** Kept for the time when a full disk has stopped the database. */
   private List<Administrator> administrators = List.of();
 
-  IncidentTracker(FullDiskMarker fullDisk, Optional<HealthMailer> mailer) {
+  IncidentTracker(FullDiskMarker fullDisk, Supplier<Optional<HealthMailer>> mailer) {
     this.fullDisk = fullDisk;
     this.mailer = mailer;
   }
@@ -53,8 +54,12 @@ final class IncidentTracker {
     }
     for (Administrator admin : administrators) {
       String address = admin.address();
-      if (address != null && mailer.isPresent()) {
-        mailer.get().send(admin.id(), address, HealthNotice.began(finding, admin.language()));
+      if (address != null) {
+        mailer
+            .get()
+            .ifPresent(
+                smtp ->
+                    smtp.send(admin.id(), address, HealthNotice.began(finding, admin.language())));
       }
     }
   }
@@ -146,7 +151,7 @@ final class IncidentTracker {
           connection,
           admin.id(),
           notice,
-          mailer.isPresent() && admin.address() != null && !alreadyEmailed,
+          mailer.get().isPresent() && admin.address() != null && !alreadyEmailed,
           now);
     }
   }

@@ -14,10 +14,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Delivers queued notifications. A failed delivery is repeated when its lease has expired. */
-record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer> mailer)
+record NoticeQueue(Database database, NoticePoster poster, Supplier<Optional<HealthMailer>> mailer)
     implements WorkQueue<NoticeQueue.Item> {
 
   static final Job JOB = Job.of("health-notifications", Duration.ofSeconds(5));
@@ -100,8 +101,7 @@ record NoticeQueue(Database database, NoticePoster poster, Optional<HealthMailer
     }
     String address = item.address();
     return address == null
-        || mailer.isEmpty()
-        || mailer.get().send(item.user(), address, item.notice());
+        || mailer.get().map(smtp -> smtp.send(item.user(), address, item.notice())).orElse(true);
   }
 
   @Override

@@ -3,12 +3,11 @@ package io.kodama.feature.ldap;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import io.kodama.feature.ldap.DirectoryException.Step;
 import io.kodama.feature.ldap.GroupTree.ResolvedGroup;
+import io.kodama.platform.outbound.ConnectionReport;
 import java.net.URI;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 
@@ -16,12 +15,6 @@ import java.util.StringJoiner;
  * Tests the settings against every replica, and explains the first step that fails. Writes nothing.
  */
 public final class ConnectionCheck {
-  /**
-   * @param steps ends with the first step that failed
-   */
-  public record Result(boolean ok, List<StepResult> steps) {}
-
-  public record StepResult(String name, boolean ok, String detail) {}
 
   private final LdapConfig config;
   private final Map<Step, String> details = new EnumMap<>(Step.class);
@@ -31,28 +24,15 @@ public final class ConnectionCheck {
   }
 
   /** Reads all users and groups as a sync does, so that it also detects size limits. Blocking. */
-  public static Result run(LdapConfig config, Instant now) {
+  public static ConnectionReport run(LdapConfig config, Instant now) {
     ConnectionCheck check = new ConnectionCheck(config);
     try {
       check.connectAndRead(now);
-      return check.result(Step.GROUPS, true);
+      return ConnectionReport.of(check.details, Step.GROUPS, true);
     } catch (DirectoryException e) {
       check.details.put(e.step(), e.explanation());
-      return check.result(e.step(), false);
+      return ConnectionReport.of(check.details, e.step(), false);
     }
-  }
-
-  private Result result(Step last, boolean ok) {
-    return new Result(
-        ok,
-        EnumSet.range(Step.CONNECT, last).stream()
-            .map(
-                step ->
-                    new StepResult(
-                        step.name().toLowerCase(Locale.ROOT),
-                        ok || step != last,
-                        details.getOrDefault(step, "")))
-            .toList());
   }
 
   private void connectAndRead(Instant now) throws DirectoryException {

@@ -2,6 +2,7 @@ package io.kodama.feature.ldap;
 
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.ResultCode;
+import io.kodama.platform.outbound.ConnectionReport;
 import io.kodama.platform.runtime.RemoteText;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.UntrustedCertificate;
@@ -52,11 +53,12 @@ final class DirectoryException extends Exception {
 
   private static String advice(Step step, LDAPException failure) {
     if (step == Step.CONNECT) {
-      return "Check the host and port in ldap.url, DNS and the firewall.";
+      return ConnectionReport.explainNetwork(failure).map(reason -> reason + " ").orElse("")
+          + "Check the host and port in ldap.url, DNS and the firewall.";
     }
     if (step == Step.TLS && !failure.getResultCode().equals(ResultCode.TIMEOUT)) {
       return UntrustedCertificate.explain(failure).isPresent()
-          ? "The certificate is not trusted or has expired. For a private CA, set ldap.ca-file."
+          ? "The certificate is not trusted or has expired. For a private CA, set ldap.ca-file or ldap.ca-certificate."
           : "Check that TLS is enabled on the server, and that ldap.url uses ldaps:// for the TLS port (636) or ldap:// for the StartTLS port (389).";
     }
     return switch (failure.getResultCode().intValue()) {

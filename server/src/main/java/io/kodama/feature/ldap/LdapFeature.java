@@ -12,6 +12,7 @@ import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Sign-in and directory sync with LDAP and Active Directory. Both run in processes with the API
@@ -22,36 +23,53 @@ public final class LdapFeature implements Feature {
   private final CoreServices core;
   private final SignInFeature signIn;
   private final GroupsFeature groups;
-  private Optional<SyncScheduler> scheduler = Optional.empty();
+  private final Supplier<Optional<SyncScheduler>> scheduler;
 
   public LdapFeature(CoreServices core, SignInFeature signIn, GroupsFeature groups) {
     this.core = core;
     this.signIn = signIn;
     this.groups = groups;
+    this.scheduler =
+        core.settings().derive(LdapSettings.GROUP, ldap -> ldap.map(this::createScheduler));
   }
 
   @Override
   public void start() {
-    LdapConfig config = core.config().get(LdapSettings.GROUP).orElse(null);
-    if (config == null || !core.hasRole(ServerRole.API)) {
-      return;
+    if (core.hasRole(ServerRole.API)) {
+      SyncScheduler.register(core.metrics(), scheduler);
+      core.settings()
+          .runJobs(
+              LdapSettings.GROUP,
+              _ ->
+                  List.of(
+                      core.jobs()
+                          .schedule(
+                              SyncScheduler.JOB,
+                              () -> scheduler.get().ifPresent(SyncScheduler::runOnce))));
     }
-    signIn.useDirectory(new LdapSignIn(core, config, signIn.hasher()));
-    SyncScheduler syncs =
-        new SyncScheduler(
-            new DirectorySync(
-                config, core.database(), groups.store(), core.ids(), core.clock(), core.jobs()),
-            new SyncStateStore(core.database()),
-            config.sync().interval(),
-            core.clock());
-    syncs.register(core.metrics());
-    scheduler = Optional.of(syncs);
-    core.jobs().schedule(SyncScheduler.JOB, syncs::runOnce);
+  }
+
+  private SyncScheduler createScheduler(LdapConfig config) {
+    return new SyncScheduler(
+        new DirectorySync(
+            config, core.database(), groups.store(), core.ids(), core.clock(), core.jobs()),
+        new SyncStateStore(core.database()),
+        config.sync().interval(),
+        core.clock());
   }
 
   @Override
   public void registerRoutes(ApiContext api) {
-    api.add(new LdapRoutes(core.config().get(LdapSettings.GROUP), scheduler, core.clock()));
+    signIn.useDirectory(
+        core.settings()
+            .derive(
+                LdapSettings.GROUP,
+                ldap -> ldap.map(config -> new LdapSignIn(core, config, signIn.hasher()))));
+    core.settings()
+        .guard(
+            LdapSettings.GROUP,
+            new LdapLockoutGuard(new LdapAccountStore(core.database()), core.clock()));
+    api.add(new LdapRoutes(core.settings(), scheduler, core.clock()));
   }
 
   @Override
@@ -72,6 +90,6 @@ public final class LdapFeature implements Feature {
 
   /** Returns the report of the latest sync of any process. Blocks. */
   public Optional<SyncReport> lastSync() {
-    return scheduler.map(syncs -> syncs.refresh().lastSync());
+    return scheduler.get().map(syncs -> syncs.refresh().lastSync());
   }
 }

@@ -10,17 +10,17 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.settings.ConfigChange;
+import io.kodama.core.settings.RuntimeSettings;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The status, connection test and manual sync. The first two arguments are empty if LDAP is not
- * configured.
- */
+/** The status, connection test and manual sync. The scheduler is empty while LDAP is off. */
 public record LdapRoutes(
-    Optional<LdapConfig> config, Optional<SyncScheduler> scheduler, InstantSource clock)
+    RuntimeSettings settings, Supplier<Optional<SyncScheduler>> scheduler, InstantSource clock)
     implements Routes {
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record StatusResponse(
@@ -36,7 +36,7 @@ public record LdapRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/ldap", Permission.ADMIN_READ, _ -> status()),
-        Endpoint.of("POST", "/admin/ldap/test", Permission.ADMIN_MANAGE, _ -> test())
+        Endpoint.of("POST", "/admin/ldap/test", Permission.ADMIN_MANAGE, this::test)
             .notAudited(Exemption.READ_ONLY),
         Endpoint.of("POST", "/admin/ldap/sync", Permission.ADMIN_MANAGE, this::sync)
             .audited(Action.DIRECTORY_SYNCED, Action.DIRECTORY_SYNC_STOPPED));
@@ -45,19 +45,25 @@ public record LdapRoutes(
   private ApiResponse status() {
     return ApiResponse.ok(
         scheduler
+            .get()
             .map(SyncScheduler::refresh)
             .map(
                 state ->
                     new StatusResponse(
                         true,
-                        config.orElseThrow().server().toString(),
+                        settings
+                            .get(LdapSettings.GROUP)
+                            .map(config -> config.server().toString())
+                            .orElse(null),
                         state.running(),
                         state.lastSync(),
                         state.lastDryRun()))
             .orElse(new StatusResponse(false, null, null, null, null)));
   }
 
-  private ApiResponse test() {
+  private ApiResponse test(ApiRequest request) {
+    Optional<LdapConfig> config =
+        settings.preview(ConfigChange.readOptional(request)).get(LdapSettings.GROUP);
     return ApiResponse.ok(
         ConnectionCheck.run(config.orElseThrow(LdapRoutes::notConfigured), clock.instant()));
   }
@@ -70,7 +76,7 @@ public record LdapRoutes(
     var options =
         new DirectorySync.Options(
             Boolean.TRUE.equals(body.dryRun()), Boolean.TRUE.equals(body.force()), request.actor());
-    if (!scheduler.orElseThrow(LdapRoutes::notConfigured).start(options)) {
+    if (!scheduler.get().orElseThrow(LdapRoutes::notConfigured).start(options)) {
       throw ApiException.of(
           Code.SYNC_RUNNING, "A sync is already running. Try again when it has finished.");
     }
@@ -78,7 +84,6 @@ public record LdapRoutes(
   }
 
   private static ApiException notConfigured() {
-    return ApiException.of(
-        Code.NOT_CONFIGURED, "LDAP is not configured. Set ldap.url and restart the server.");
+    return ApiException.of(Code.NOT_CONFIGURED, "LDAP is not configured. Set ldap.url.");
   }
 }

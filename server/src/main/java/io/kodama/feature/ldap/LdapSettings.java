@@ -16,6 +16,7 @@ import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
 import io.kodama.platform.tls.TrustedCertificates;
 import java.net.URI;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import java.util.Optional;
 public final class LdapSettings {
   /** Empty if no directory is configured. */
   public static final SettingsGroup<Optional<LdapConfig>> GROUP =
-      new SettingsGroup<>(LdapSettings::read);
+      new SettingsGroup<>(LdapSettings::read).runtime();
 
   private static final Setting<List<URI>> URL =
       GROUP.add(
@@ -47,11 +48,18 @@ public final class LdapSettings {
           flag(),
           "Whether ldap:// connections require StartTLS. If false, passwords are sent unencrypted.");
   private static final Setting<String> CA =
+      GROUP.fileOnly(
+          GROUP.add(
+              "ldap.ca-file",
+              "",
+              text(),
+              "A PEM file with the CA certificates to trust for LDAP, or the PEM text itself. If empty, Java's trust store is used."));
+  private static final Setting<List<Certificate>> CA_CERTIFICATE =
       GROUP.add(
-          "ldap.ca-file",
+          "ldap.ca-certificate",
           "",
-          text(),
-          "A PEM file with the CA certificates to trust for LDAP, or the PEM text itself. If empty, Java's trust store is used.");
+          new SettingType<>("certificates in PEM format", LdapSettings::certificates),
+          "The CA certificates to trust for LDAP, as PEM text. An alternative to ldap.ca-file.");
   private static final Setting<String> BIND_DN =
       GROUP.add(
           "ldap.bind-dn",
@@ -59,7 +67,10 @@ public final class LdapSettings {
           text(),
           "The read-only service account that searches the directory. Active Directory also accepts name@domain. If empty, searches are anonymous.");
   private static final Setting<String> BIND_PASSWORD =
-      GROUP.secret("ldap.bind-password", "", "The password of the service account.");
+      GROUP.secretFor(
+          "ldap.bind-password",
+          List.of(URL, START_TLS, CA_CERTIFICATE),
+          "The password of the service account.");
   private static final Setting<String> BASE_DN =
       GROUP.add(
           "ldap.base-dn",
@@ -157,6 +168,9 @@ public final class LdapSettings {
     if (v.get(BIND_DN).isEmpty() != v.get(BIND_PASSWORD).isEmpty()) {
       v.reject("ldap.bind-password: set both ldap.bind-dn and ldap.bind-password, or neither");
     }
+    if (!v.get(CA).isEmpty() && !v.get(CA_CERTIFICATE).isEmpty()) {
+      v.reject("ldap.ca-certificate: cannot be combined with ldap.ca-file; remove one");
+    }
     LdapConfig.Type type = v.get(TYPE);
     return Optional.of(
         new LdapConfig(
@@ -164,7 +178,9 @@ public final class LdapSettings {
             new LdapConfig.Server(
                 v.get(URL),
                 v.get(START_TLS),
-                v.get(CA).isEmpty() ? List.of() : TrustedCertificates.read(CA.key(), v.get(CA)),
+                v.get(CA).isEmpty()
+                    ? v.get(CA_CERTIFICATE)
+                    : TrustedCertificates.read(CA.key(), v.get(CA)),
                 v.get(BIND_DN),
                 v.get(BIND_PASSWORD),
                 v.get(TIMEOUT)),
@@ -187,6 +203,17 @@ public final class LdapSettings {
 
   private static String orElse(String value, String fallback) {
     return value.isEmpty() ? fallback : value;
+  }
+
+  /** Rejects a path, and a private key that was pasted along with its certificate. */
+  private static List<Certificate> certificates(String pem) {
+    if (pem.isBlank()) {
+      return List.of();
+    }
+    if (!pem.contains("-----BEGIN CERTIFICATE") || pem.contains("PRIVATE KEY")) {
+      throw new IllegalArgumentException();
+    }
+    return TrustedCertificates.read("ldap.ca-certificate", pem.strip());
   }
 
   private static URI url(String text) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,10 +45,13 @@ final class SyncScheduler {
     this.clock = clock;
   }
 
-  void register(Metrics metrics) {
-    metrics.register(STOPPED, () -> indicator(State.STOPPED));
-    metrics.register(FAILED, () -> indicator(State.FAILED));
-    metrics.register(PROBLEMS, () -> latest.map(SyncReport::problemsCount).orElse(0));
+  /** Registers the metrics of whichever scheduler is current. They are 0 without one. */
+  static void register(Metrics metrics, Supplier<Optional<SyncScheduler>> current) {
+    Supplier<Optional<SyncReport>> report =
+        () -> current.get().flatMap(scheduler -> scheduler.latest);
+    metrics.register(STOPPED, () -> indicator(report.get(), State.STOPPED));
+    metrics.register(FAILED, () -> indicator(report.get(), State.FAILED));
+    metrics.register(PROBLEMS, () -> report.get().map(SyncReport::problemsCount).orElse(0));
   }
 
   /** Reads the shared state and updates the metrics. */
@@ -94,7 +98,7 @@ final class SyncScheduler {
     }
   }
 
-  private int indicator(State state) {
+  private static int indicator(Optional<SyncReport> latest, State state) {
     return latest.filter(report -> report.state() == state).isPresent() ? 1 : 0;
   }
 }

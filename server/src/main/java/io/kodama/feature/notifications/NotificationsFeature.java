@@ -33,6 +33,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
@@ -59,7 +60,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     core.metrics().register(MissedMessageMailer.EMAILS);
     core.metrics().register(DirectPushSender.ATTEMPTS);
     if (core.hasRole(ServerRole.API)) {
-      missedMessageMail().ifPresent(this::startMailer);
+      core.settings().runJobs(MailSettings.GROUP, this::startMailer);
       core.jobs().schedule(CLEANUP, this::prune);
     }
     // Email and push notifications both wait for it, and neither may depend on the other's role.
@@ -96,7 +97,10 @@ public record NotificationsFeature(CoreServices core) implements Feature {
         .filter(mail -> mail.missedMessages() != MailConfig.MissedMessages.NONE);
   }
 
-  private void startMailer(MailConfig mail) {
+  private List<ScheduledJob> startMailer(MailConfig mail) {
+    if (mail.missedMessages() == MailConfig.MissedMessages.NONE) {
+      return List.of();
+    }
     boolean includesText =
         mail.missedMessages() == MailConfig.MissedMessages.TEXT
             && core.config().get(PushSettings.GROUP).contents() != PushConfig.Contents.NONE;
@@ -115,7 +119,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             firstUse("mail.missed-since"),
             core.clock(),
             core.metrics());
-    mailer.start(core.jobs());
+    return mailer.start(core.jobs());
   }
 
   private void prune() {
@@ -149,7 +153,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     api.add(
         new EmailNotificationRoutes(
             new EmailRecipients(core.database()),
-            missedMessageMail().map(MailConfig::missedDelay),
+            () -> missedMessageMail().map(MailConfig::missedDelay),
             api.roomChanges()));
     DeliveryReports reports =
         new DeliveryReports(

@@ -24,13 +24,14 @@ import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Registration: initial server setup, registration by invitation, and open registration. */
 public record RegistrationRoutes(
     AccountService accounts,
     TeamSettingsService teamSettings,
-    boolean emailEnabled,
+    BooleanSupplier emailEnabled,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher)
     implements Routes {
@@ -103,7 +104,7 @@ public record RegistrationRoutes(
             settings.name(),
             ApiJson.wireName(settings.registration()),
             first,
-            emailEnabled,
+            emailEnabled.getAsBoolean(),
             teamSettings.meetingUrlTemplate().isPresent(),
             settings.registration() == RegistrationPolicy.OPEN
                 ? settings.emailDomains()

@@ -15,10 +15,12 @@ import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
+import io.kodama.feature.signin.oidc.IssuerChangeGuard;
 import io.kodama.feature.signin.oidc.MappedRoomStore;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.feature.signin.oidc.OpenIdTestRoutes;
 import io.kodama.feature.signin.passkey.PasskeyService;
 import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
@@ -38,6 +40,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,10 +58,10 @@ public final class SignInFeature implements Feature {
 
   private final CoreServices core;
   private final UsersFeature usersFeature;
-  private final List<OpenIdProviderConfig> providerConfigs;
+  private final Supplier<List<OpenIdProviderConfig>> providerConfigs;
   private final PasswordHasher hasher;
   private final InstantSource twoFactorClock;
-  private volatile Optional<PasswordDirectory> directory = Optional.empty();
+  private volatile Supplier<Optional<PasswordDirectory>> directory = Optional::empty;
 
   /**
    * At most half of the cores hash passwords, so that after an outage existing sessions reconnect
@@ -68,7 +71,7 @@ public final class SignInFeature implements Feature {
     this(
         core,
         users,
-        core.config().get(OpenIdProviderSettings.GROUP),
+        core.settings().supplier(OpenIdProviderSettings.GROUP),
         new PasswordHasher(
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2), HASHER_TIMEOUT),
         core.clock());
@@ -77,7 +80,7 @@ public final class SignInFeature implements Feature {
   public SignInFeature(
       CoreServices core,
       UsersFeature users,
-      List<OpenIdProviderConfig> providerConfigs,
+      Supplier<List<OpenIdProviderConfig>> providerConfigs,
       PasswordHasher hasher,
       InstantSource twoFactorClock) {
     this.core = core;
@@ -95,12 +98,12 @@ public final class SignInFeature implements Feature {
         core.config().auth(),
         core.ids(),
         core.clock(),
-        () -> directory);
+        () -> directory.get());
   }
 
   /** Lets a directory verify the passwords of its accounts. Call it before the port opens. */
-  public void useDirectory(PasswordDirectory passwordDirectory) {
-    directory = Optional.of(passwordDirectory);
+  public void useDirectory(Supplier<Optional<PasswordDirectory>> current) {
+    directory = current;
   }
 
   /** Returns the hasher that all sign-ins share, which bounds their CPU and memory use. */
@@ -159,7 +162,7 @@ public final class SignInFeature implements Feature {
         new RegistrationRoutes(
             accounts,
             teamSettings,
-            core.config().get(MailSettings.GROUP).isPresent(),
+            () -> core.settings().get(MailSettings.GROUP).isPresent(),
             limits,
             api.membershipPublisher()));
     api.add(new AuthRoutes(accounts, limits, failures));
@@ -194,6 +197,11 @@ public final class SignInFeature implements Feature {
             groups,
             api.urls(),
             failures));
+    api.add(new OpenIdTestRoutes(core.settings(), providers, api.urls()));
+    core.settings()
+        .guard(
+            OpenIdProviderSettings.GROUP,
+            new IssuerChangeGuard(new ExternalIdentityStore(core.database())));
     api.add(new AdminExternalIdentityRoutes(identities, groups, providers, users));
   }
 

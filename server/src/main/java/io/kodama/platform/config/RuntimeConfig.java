@@ -4,7 +4,6 @@ import io.kodama.platform.version.GatedFeature;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -80,9 +79,9 @@ public final class RuntimeConfig {
     return stored;
   }
 
-  /** Returns, by key, why stored values are not in effect. */
-  public Map<String, String> problems() {
-    return Collections.unmodifiableMap(problems);
+  /** Returns why stored values are not in effect. Each reason starts with a key and a colon. */
+  public List<String> problems() {
+    return problems.values().stream().flatMap(String::lines).distinct().toList();
   }
 
   /** Returns the settings of all runtime groups. */

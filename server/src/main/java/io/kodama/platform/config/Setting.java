@@ -34,7 +34,7 @@ public record Setting<T>(
           "%s: %s is not allowed (%s); allowed: %s%s"
               .formatted(
                   key,
-                  secret ? "the value" : "'" + text + "'",
+                  secret || text.contains("-----BEGIN ") ? "the value" : "'" + text + "'",
                   source,
                   allowed(),
                   e instanceof AmbiguousValueException ? "; " + e.getMessage() : ""),

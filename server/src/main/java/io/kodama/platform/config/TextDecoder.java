@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * section 5.2). Any other encoding is rejected, because a wrong guess could silently change a
  * password.
  */
-final class TextDecoder {
+public final class TextDecoder {
 
   /** Matches the bytes of a kana or of two consecutive kanji, which rarely occur in Latin text. */
   private static final Pattern SHIFT_JIS =
@@ -27,7 +27,7 @@ final class TextDecoder {
    * @throws IllegalArgumentException stating the line that is in another encoding, and the likely
    *     encoding
    */
-  static String decode(byte[] bytes) {
+  public static String decode(byte[] bytes) {
     Charset charset = detectCharset(bytes);
     CharBuffer out = CharBuffer.allocate(bytes.length + 1);
     CoderResult result = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true);

@@ -55,7 +55,7 @@ public final class MailSettings {
           text(),
           "The SMTP username. If empty, the server does not authenticate with a password.");
   private static final Setting<String> PASSWORD =
-      GROUP.secret("mail.password", "", "The SMTP password.");
+      GROUP.secretFor("mail.password", List.of(HOST, PORT, SECURITY), "The SMTP password.");
   private static final Setting<String> FROM =
       GROUP.add(
           "mail.from",
@@ -81,7 +81,10 @@ public final class MailSettings {
   private static final Setting<String> CLIENT_ID =
       GROUP.add("mail.oauth.client-id", "", text(), "The OAuth client (application) ID.");
   private static final Setting<String> CLIENT_SECRET =
-      GROUP.secret("mail.oauth.client-secret", "", "The OAuth client secret.");
+      GROUP.secretFor(
+          "mail.oauth.client-secret",
+          List.of(TOKEN_URL, HOST, PORT, SECURITY),
+          "The OAuth client secret.");
   private static final Setting<String> SCOPE =
       GROUP.add(
           "mail.oauth.scope",

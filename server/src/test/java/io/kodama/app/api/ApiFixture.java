@@ -76,6 +76,7 @@ import io.kodama.feature.signin.AccountService;
 import io.kodama.feature.signin.AccountService.RegistrationResult;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
@@ -484,7 +485,10 @@ public final class ApiFixture {
         new SignInFeature(
             core,
             new UsersFeature(core),
-            options.providers,
+            () ->
+                options.providers.isEmpty()
+                    ? core.settings().get(OpenIdProviderSettings.GROUP)
+                    : options.providers,
             hasher,
             () -> Objects.requireNonNullElseGet(twoFactorTime, CLOCK::instant)),
         new SearchFeature(core, () -> Optional.of(searchService)),

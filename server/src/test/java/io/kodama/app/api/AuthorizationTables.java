@@ -129,6 +129,8 @@ final class AuthorizationTables {
       PATCH   /admin/settings                | 403 403 200 200
       GET     /admin/config                  | 403 403 200 200
       PATCH   /admin/config                  | 403 403 200 200
+      POST    /admin/email/test              | 403 403 422 422
+      POST    /admin/sso/test                | 403 403 422 422
       GET     /admin/audit                   | 403 403 200 200
       GET     /admin/users/{user_id}/deliveries | 403 403 200 200
       GET     /users/me/archive              | 200 200 200 403

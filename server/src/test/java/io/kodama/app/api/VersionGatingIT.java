@@ -35,6 +35,8 @@ class VersionGatingIT {
   private static final Set<String> SAFE_NEW_ROUTES =
       Set.of(
           "PATCH /admin/config", // gated by key
+          "POST /admin/email/test",
+          "POST /admin/sso/test",
           "POST /rooms/:room_id/messages/:seq/thread/unread",
           "POST /inbox/read",
           "POST /inbox/unread");

@@ -99,6 +99,8 @@ user create ann
 user reset ann
 user set ann --guest=true
 team set name=Hanami
+config set mail.port=465
+config unset mail
 invite create boss --channel=news
 group create team
 group add team boss

@@ -52,7 +52,8 @@ class HealthIncidentsIT {
       monitor = new HealthMonitor(name, database, () -> now);
       incidents =
           new IncidentTracker(
-              marker, Optional.of(new HealthMailer(transport, "https://chat.example", marker)));
+              marker,
+              () -> Optional.of(new HealthMailer(transport, "https://chat.example", marker)));
     }
 
     void check() {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.unboundid.ldap.sdk.SearchScope;
 import io.kodama.app.api.ApiUser;
 import io.kodama.feature.ldap.SyncReport.UserCounts;
+import io.kodama.platform.outbound.ConnectionReport;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.nio.file.Path;
@@ -100,7 +101,7 @@ class ActiveDirectoryIT {
     String plain = "ldap://" + domain.address;
     for (String url : List.of(plain, "ldaps://" + domain.address + ":3269")) {
       assertThat(ConnectionCheck.run(domain.config("ldap.url", url), Instant.now()).steps())
-          .allMatch(ConnectionCheck.StepResult::ok);
+          .allMatch(ConnectionReport.StepResult::ok);
     }
     assertThat(kodama.root.post("/admin/ldap/test").json().get("ok").asBoolean()).isTrue();
     ConnectionCheckIT.assertFails(

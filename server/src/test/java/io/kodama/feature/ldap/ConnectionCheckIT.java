@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
 import io.kodama.local.ClusterComponent;
+import io.kodama.platform.outbound.ConnectionReport;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.net.InetAddress;
@@ -35,7 +36,7 @@ class ConnectionCheckIT {
   }
 
   static void assertFails(LdapConfig config, String step, String advice) {
-    ConnectionCheck.Result result = ConnectionCheck.run(config, Instant.now());
+    ConnectionReport result = ConnectionCheck.run(config, Instant.now());
     assertThat(result.ok()).isFalse();
     assertThat(result.steps())
         .filteredOn(each -> !each.ok())
@@ -54,7 +55,7 @@ class ConnectionCheckIT {
     for (String url : urls(ldap)) {
       assertThat(ConnectionCheck.run(ldap.config("ldap.url", url), Instant.now()).steps())
           .hasSize(5)
-          .allMatch(ConnectionCheck.StepResult::ok)
+          .allMatch(ConnectionReport.StepResult::ok)
           .asString()
           .contains("Users found: 4");
       assertFails(ldap.config("ldap.url", url, "ldap.ca-file", ""), "tls", "ldap.ca-file");

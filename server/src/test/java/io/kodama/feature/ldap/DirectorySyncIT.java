@@ -29,6 +29,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -173,7 +174,7 @@ class DirectorySyncIT {
     assertThat(query("SELECT action FROM audit_log")).containsOnlyOnce("directory_sync_stopped");
     try (Metrics metrics = new Metrics()) {
       SyncScheduler scheduler = scheduler();
-      scheduler.register(metrics);
+      SyncScheduler.register(metrics, () -> Optional.of(scheduler));
       scheduler.runOnce();
       assertThat(metrics.scrape())
           .contains("kodama_ldap_sync_stopped 1", "kodama_ldap_sync_failed 0");

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param delay empty if the server sends no email for missed messages
  */
 public record EmailNotificationRoutes(
-    EmailRecipients recipients, Optional<Duration> delay, RoomChangePublisher publisher)
+    EmailRecipients recipients, Supplier<Optional<Duration>> delay, RoomChangePublisher publisher)
     implements Routes {
   static final String UNSUBSCRIBE_PATH = "/email/unsubscribe/";
 
@@ -59,9 +60,9 @@ public record EmailNotificationRoutes(
     return ApiResponse.ok(
         new SettingsResponse(
             preferences.enabled(),
-            delay.isPresent() && preferences.address() != null,
+            delay.get().isPresent() && preferences.address() != null,
             preferences.language(),
-            delay.map(Duration::toSeconds).orElse(null)));
+            delay.get().map(Duration::toSeconds).orElse(null)));
   }
 
   private ApiResponse update(ApiRequest request) {

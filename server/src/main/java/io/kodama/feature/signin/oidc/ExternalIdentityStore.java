@@ -32,6 +32,8 @@ public record ExternalIdentityStore(ChatDatabase database) {
   private static final Sql FIND = Sql.of("find_identity");
   private static final Sql INSERT = Sql.of("insert_identity");
   private static final Sql LIST_IDENTITIES = Sql.of("list_identities");
+  private static final Sql LIST_ISSUERS = Sql.of("list_issuers");
+  private static final Sql HAS_PENDING_SUBJECTS = Sql.of("has_pending_subjects");
   private static final Sql RECORD_IDENTITY_USE = Sql.of("record_identity_use");
   private static final Sql DELETE = Sql.of("delete_identity");
   private static final Sql SET_EMAIL = Sql.of("set_email_if_none");
@@ -322,5 +324,14 @@ public record ExternalIdentityStore(ChatDatabase database) {
     UNKNOWN,
     /** It is the user's only sign-in method. */
     ONLY_WAY
+  }
+
+  /** Returns the issuers of the identities that were linked through a provider. */
+  List<String> listIssuers(String provider) {
+    return database.query(LIST_ISSUERS).set("provider", provider).all(row -> row.getString(1));
+  }
+
+  boolean hasPendingSubjects(String provider) {
+    return database.query(HAS_PENDING_SUBJECTS).set("provider", provider).exists();
   }
 }

@@ -10,6 +10,12 @@ ON CONFLICT DO NOTHING
 -- name: list_identities
 SELECT identity_id, provider, label, created_at, last_used_at, gave_admin FROM identities WHERE user_id = :user_id ORDER BY identity_id
 
+-- name: list_issuers
+SELECT DISTINCT issuer FROM identities WHERE provider = :provider
+
+-- name: has_pending_subjects
+SELECT FROM expected_identities WHERE provider = :provider AND subject IS NOT NULL LIMIT 1
+
 -- name: insert_pending_link
 INSERT INTO expected_identities (identity_id, provider, subject, email, user_id, created_at)
 SELECT :identity_id, :provider, :subject, :email, user_id, :now FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE

@@ -30,8 +30,9 @@ record OpenIdDiscovery(
    */
   static OpenIdDiscovery fetch(String issuer, OpenIdHttpClient http) throws IOException {
     String address = (issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer);
-    String text = http.retrieveResource(URI.create(address + DISCOVERY_PATH).toURL()).getContent();
     try {
+      String text =
+          http.retrieveResource(URI.create(address + DISCOVERY_PATH).toURL()).getContent();
       JSONObject document = JSONObjectUtils.parse(text);
       String stated = JSONObjectUtils.getString(document, "issuer");
       IssuerMatcher issuers =

@@ -16,6 +16,7 @@ import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
 import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.id.State;
@@ -146,9 +147,8 @@ public final class OpenIdProvider {
     }
   }
 
-  private OIDCTokenResponse exchangeCode(
-      OpenIdDiscovery provider, Callback callback, URI redirectUri)
-      throws IOException, ParseException {
+  HTTPResponse requestTokens(OpenIdDiscovery provider, Callback callback, URI redirectUri)
+      throws IOException {
     AuthorizationCodeGrant grant =
         new AuthorizationCodeGrant(
             new AuthorizationCode(callback.code()), redirectUri, verifier(callback.ticket()));
@@ -157,7 +157,14 @@ public final class OpenIdProvider {
         config.clientSecret().isEmpty()
             ? new TokenRequest.Builder(endpoint, new ClientID(config.clientId()), grant).build()
             : new TokenRequest.Builder(endpoint, clientAuthentication(provider), grant).build();
-    TokenResponse response = OIDCTokenResponseParser.parse(request.toHTTPRequest().send(http));
+    return request.toHTTPRequest().send(http);
+  }
+
+  private OIDCTokenResponse exchangeCode(
+      OpenIdDiscovery provider, Callback callback, URI redirectUri)
+      throws IOException, ParseException {
+    TokenResponse response =
+        OIDCTokenResponseParser.parse(requestTokens(provider, callback, redirectUri));
     if (!response.indicatesSuccess()) {
       throw new ParseException(
           "the provider rejected the authorization code: "

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 public final class OpenIdProviderSettings {
 
   public static final RepeatedSettingsGroup<OpenIdProviderConfig> GROUP =
-      new RepeatedSettingsGroup<>("openid", id -> new OpenIdProviderSettings(id).section);
+      new RepeatedSettingsGroup<>("openid", id -> new OpenIdProviderSettings(id).section).runtime();
 
   private static final Pattern GROUP_AND_ROOM = Pattern.compile("(.+)=(\\d{1,18})");
 
@@ -51,14 +51,13 @@ public final class OpenIdProviderSettings {
             "",
             matching("[^\\p{Cntrl}]{0,60}", "up to 60 characters"),
             "Name of the identity provider on the sign-in button. For each OpenID Connect provider,"
-                + " replace `ID` with a name of lowercase letters and digits. These settings can be"
-                + " set in the configuration file or the environment, but not as flags.");
+                + " replace `ID` with a name of lowercase letters and digits. These settings have no flags.");
     issuer =
         section.add(
             prefix + "issuer",
             "",
             matching(
-                "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1|\\[::1\\])[^\\s?#]*",
+                "|https://[^\\s?#]+|http://(localhost|127\\.0\\.0\\.1|\\[::1\\])(:\\d+)?(/[^\\s?#]*)?",
                 "an https URL such as https://login.example.com/realms/staff"),
             "Issuer URL of the identity provider, exactly as in its discovery document. The"
                 + " redirect URI to register at the provider is `/sign-in/ID` on this server.");
@@ -69,9 +68,9 @@ public final class OpenIdProviderSettings {
             text(),
             "OAuth client ID that the identity provider assigned to this server.");
     clientSecret =
-        section.secret(
+        section.secretFor(
             prefix + "client-secret",
-            "",
+            List.of(issuer),
             "OAuth client secret. Leave it empty for a public client.");
     scopes =
         section.add(

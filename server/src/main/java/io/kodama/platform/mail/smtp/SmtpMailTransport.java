@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -100,29 +101,39 @@ public final class SmtpMailTransport implements MailTransport {
   @Override
   public Outcome send(Email email) {
     try {
-      MimeMessage message = message(email);
-      try (Transport transport = session.getTransport("smtp")) {
-        connect(transport);
-        transport.sendMessage(message, message.getAllRecipients());
-      }
+      deliver(email);
       return new Outcome.Accepted();
     } catch (AuthenticationFailedException e) {
-      String advice =
-          tokens == null
-              ? "check mail.username and mail.password, or set mail.oauth for Microsoft 365"
-              : "check that the OAuth application may send from this mailbox with SMTP AUTH";
-      return new Outcome.RetryLater(
-          "SMTP authentication as %s failed (%s): %s"
-              .formatted(config.username(), advice, reason(e)));
+      return new Outcome.RetryLater(explainAuthentication(e));
     } catch (MessagingException | IOException e) {
       return outcome(e);
     }
   }
 
-  /** Connects and authenticates without sending an email. Returns the error, if any. */
-  public Optional<String> testConnection() {
+  /** Connects, authenticates and, unless it is null, sends an email. */
+  void deliver(@Nullable Email email) throws MessagingException, IOException {
+    MimeMessage message = email == null ? null : message(email);
     try (Transport transport = session.getTransport("smtp")) {
       connect(transport);
+      if (message != null) {
+        transport.sendMessage(message, message.getAllRecipients());
+      }
+    }
+  }
+
+  String explainAuthentication(AuthenticationFailedException failure) {
+    String advice =
+        tokens == null
+            ? "check mail.username and mail.password, or set mail.oauth for Microsoft 365"
+            : "check that the OAuth application may send from this mailbox with SMTP AUTH";
+    return "SMTP authentication as %s failed (%s): %s"
+        .formatted(config.username(), advice, reason(failure));
+  }
+
+  /** Connects and authenticates without sending an email. Returns the error, if any. */
+  public Optional<String> testConnection() {
+    try {
+      deliver(null);
       return Optional.empty();
     } catch (MessagingException | IOException e) {
       return Optional.of(UntrustedCertificate.explain(e).orElse(reason(e)));
@@ -203,7 +214,7 @@ public final class SmtpMailTransport implements MailTransport {
     return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ");
   }
 
-  private static Outcome outcome(Exception failure) {
+  private Outcome outcome(Exception failure) {
     for (Throwable cause = failure; cause != null; cause = nextCause(cause)) {
       int code =
           switch (cause) {
@@ -230,7 +241,19 @@ public final class SmtpMailTransport implements MailTransport {
     return next == null ? failure.getCause() : next;
   }
 
-  private static String reason(Throwable failure) {
-    return RemoteText.sanitize(String.valueOf(failure.getMessage()), MAX_REASON_LENGTH);
+  /** Returns the failure's message. Some servers quote the command that contained the password. */
+  String reason(Throwable failure) {
+    String message = String.valueOf(failure.getMessage());
+    String password = config.password();
+    if (!password.isEmpty()) {
+      String plain = "\0" + config.username() + "\0" + password;
+      for (String sent : List.of(config.username() + plain, plain, password)) {
+        message =
+            message.replace(
+                Base64.getEncoder().encodeToString(sent.getBytes(StandardCharsets.UTF_8)), "***");
+      }
+      message = message.replace(password, "***");
+    }
+    return RemoteText.sanitize(message, MAX_REASON_LENGTH);
   }
 }
