@@ -38,7 +38,7 @@ info:
     | 401 | `unauthenticated` | The token is missing or invalid. Send a valid token or sign in. |
     | 401 | `token_expired` | The access token has expired. Refresh it and retry. |
     | 401 | `wrong_credentials` | The username or password is incorrect. The response does not reveal which. |
-    | 401 | `second_step_required` | A two-factor code is required. Send it with `ticket` to `POST /auth/two-factor/sign-in`. |
+    | 401 | `second_step_required` | A two-factor code is required. Send it with `ticket` to `POST /auth/two-factor/sign-in`, unless the field `policy` names another step. |
     | 401 | `invalid_refresh_token` | The refresh token is invalid. Sign in again. |
     | 403 | `not_allowed` | The caller can see the resource but lacks permission for this action, or the feature is off until all servers are upgraded. |
     | 403 | `wrong_password` | The current password is incorrect. |
@@ -274,6 +274,8 @@ paths:
               schema: {$ref: "#/components/schemas/Session"}
               examples:
                 session: {$ref: "#/components/examples/Session"}
+        "401": {$ref: "#/components/responses/WrongCredentials"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "409": {$ref: "#/components/responses/AlreadySetUp"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -319,6 +321,7 @@ paths:
               schema: {$ref: "#/components/schemas/Session"}
               examples:
                 session: {$ref: "#/components/examples/Session"}
+        "401": {$ref: "#/components/responses/WrongCredentials"}
         "403": {$ref: "#/components/responses/NotAdmitted"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "409": {$ref: "#/components/responses/UsernameTaken"}
@@ -507,6 +510,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Session"}
         "401": {$ref: "#/components/responses/WrongCredentials"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
@@ -1080,6 +1084,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/WrongPassword"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/OnlyWayIn"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1091,6 +1096,120 @@ paths:
       operationId: turnSecondStepOff
       deprecated: true
       description: Deprecated alias of `POST /auth/two-factor/end`.
+  /auth/enrollment/two-factor/new:
+    post:
+      operationId: prepareTwoFactorEnrollment
+      x-permission: public
+      tags: [accounts]
+      summary: Start the required setup of an authenticator app
+      description: Continues a sign-in that returned 401 with the `policy` value `enrollment`.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Enrollment"}
+            examples:
+              full:
+                value: {enrollment: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln"}
+      responses:
+        "200":
+          description: The secret for the app.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SecondStepSetup"}
+        "403": {$ref: "#/components/responses/EnrollmentRejected"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/enrollment/two-factor:
+    post:
+      operationId: enrollTwoFactor
+      x-permission: public
+      tags: [accounts]
+      summary: Enable two-factor authentication and sign in
+      description: Completes `POST /auth/enrollment/two-factor/new`. The recovery codes are returned only once.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TwoFactorEnrollment"}
+            examples:
+              full:
+                value: {enrollment: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", ticket: "e30.e30.c2ln", code: "287082"}
+      responses:
+        "200":
+          description: The user is signed in.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EnrolledTwoFactor"}
+        "403": {$ref: "#/components/responses/EnrollmentRejected"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/enrollment/passkey/new:
+    post:
+      operationId: preparePasskeyEnrollment
+      x-permission: public
+      tags: [accounts]
+      summary: Start the required setup of a passkey
+      description: Continues a sign-in that returned 401 with the `policy` value `enrollment`.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Enrollment"}
+            examples:
+              full:
+                value: {enrollment: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln"}
+      responses:
+        "200":
+          description: The WebAuthn creation options.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PasskeyOptions"}
+        "403": {$ref: "#/components/responses/EnrollmentRejected"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/enrollment/passkey:
+    post:
+      operationId: enrollPasskey
+      x-permission: public
+      tags: [accounts]
+      summary: Add a passkey and sign in
+      description: Completes `POST /auth/enrollment/passkey/new`.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/PasskeyEnrollment"}
+            examples:
+              full:
+                value: {enrollment: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", ticket: "e30.e30.c2ln", credential: "{}"}
+      responses:
+        "200":
+          description: The user is signed in.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+        "403": {$ref: "#/components/responses/EnrollmentRejected"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /auth/providers:
     get:
       operationId: listProviders
@@ -6723,13 +6842,16 @@ paths:
       x-permission: admin_manage
       tags: [administration]
       summary: Disable a user's two-factor authentication
-      description: Use this operation for a user who has lost both the authenticator app and the recovery codes.
+      description: |
+        Use this operation for a user who has lost both the authenticator app and the recovery codes.
+        If the sign-in policy requires a second factor of the user, it also removes the passkeys, and the user enrolls at the next sign-in.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "204": {description: Two-factor authentication is disabled.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/OnlyWayIn"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -8415,7 +8537,7 @@ components:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 403}
-              code: {enum: [invite_invalid, registration_closed]}
+              code: {enum: [invite_invalid, registration_closed, not_allowed]}
     ResetInvalid:
       description: The password reset code is unknown, already used or expired.
       content:
@@ -8424,7 +8546,7 @@ components:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 403}
-              code: {const: reset_invalid}
+              code: {enum: [reset_invalid, not_allowed]}
     IdentityInvalid:
       description: The identity is unconfirmed, expired or not allowed on this server, or the account is deactivated.
       content:
@@ -8452,7 +8574,7 @@ components:
             $ref: "#/components/schemas/Problem"
             properties:
               status: {const: 403}
-              code: {enum: [passkey_refused, invite_invalid, registration_closed]}
+              code: {enum: [passkey_refused, invite_invalid, registration_closed, not_allowed]}
     IdentityNotAdmitted:
       description: The identity is unconfirmed or expired, or registration is rejected as for `POST /auth/register`.
       content:
@@ -8534,6 +8656,15 @@ components:
             properties:
               status: {const: 403}
               code: {enum: [wrong_code, identity_invalid, not_allowed]}
+    EnrollmentRejected:
+      description: The code or passkey is incorrect, or the enrollment ticket is no longer valid (`identity_invalid`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 403}
+              code: {enum: [wrong_code, passkey_refused, identity_invalid]}
     PasskeyRefused:
       description: The passkey is unknown, the challenge has expired, or the account is deactivated.
       content:
@@ -8778,7 +8909,13 @@ components:
         message:
           $ref: "#/components/schemas/Message"
           description: The current state of the message. Present for `changed`.
-        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required`.}
+        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required` unless `policy` is `passkey`.}
+        policy:
+          type: string
+          description: |
+            The rule of the sign-in policy that caused the error. `sso_only`: use single sign-on. `enrollment`: add a second factor under
+            `/auth/enrollment`; a registration or password reset has already succeeded. `passkey`: sign in with a passkey.
+            `last_method`: add another second factor or external identity before removing this one.
         quota:
           description: The storage quota that the file would exceed. Present for `over_quota`.
           type: object
@@ -8944,6 +9081,15 @@ components:
         first: {type: boolean, description: True if the server has no administrator yet. Otherwise absent.}
         email: {type: boolean, description: True if the server can send email. Otherwise absent.}
         meetings: {type: boolean, description: True if users can start external meetings. Otherwise absent.}
+        sign_in:
+          description: The part of the sign-in policy that a sign-in page needs. Absent if all of it has the default values.
+          type: object
+          required: [sso_only, exempt_guests, sso_registration, min_password_length]
+          properties:
+            sso_only: {type: boolean, description: Whether single sign-on is required.}
+            exempt_guests: {type: boolean, description: Whether guests can still use passwords and passkeys.}
+            sso_registration: {type: boolean, description: Whether every user of an identity provider can create an account.}
+            min_password_length: {type: integer, description: The minimum number of characters in a new password.}
         email_domains:
           description: |
             The email domains that can register through `POST /auth/register/email`. Absent if registration does not require an email
@@ -9067,6 +9213,7 @@ components:
       required: ["on", recovery_codes, password]
       properties:
         password: {type: boolean, description: Whether the caller has a password. Single sign-on users may not have one.}
+        sso_only: {type: boolean, description: True if the caller must use single sign-on. Otherwise absent.}
         "on": {type: boolean}
         recovery_codes: {type: integer, description: The number of unused recovery codes.}
     SecondStepSetup:
@@ -9076,6 +9223,33 @@ components:
         secret: {type: string, description: The TOTP secret in Base32.}
         url: {type: string, description: The `otpauth://` URI to show as a QR code.}
         ticket: {type: string, description: "The ticket for `PUT /auth/two-factor`, valid for ten minutes."}
+    Enrollment:
+      type: object
+      required: [enrollment]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+    TwoFactorEnrollment:
+      type: object
+      required: [enrollment, ticket, code]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+        ticket: {type: string, description: The ticket that came with the secret.}
+        code: {type: string, description: The current code of the authenticator app.}
+    PasskeyEnrollment:
+      type: object
+      required: [enrollment, ticket, credential]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+        ticket: {type: string, description: The ticket that came with the options.}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
+    EnrolledTwoFactor:
+      type: object
+      required: [session, recovery_codes]
+      properties:
+        session: {$ref: "#/components/schemas/Session"}
+        recovery_codes:
+          type: array
+          items: {type: string}
     RecoveryCodes:
       type: object
       required: [recovery_codes]

@@ -25,6 +25,8 @@ export class ProblemError extends KodamaError {
     readonly ticket?: string | undefined,
     /** With the code `over_quota`: the exceeded quota. */
     readonly quota?: ExceededQuota | undefined,
+    /** The rule of the sign-in policy: `sso_only`, `enrollment`, `passkey` or `last_method`. */
+    readonly policy?: string | undefined,
   ) {
     super(`${status} ${code}: ${detail}`);
   }

@@ -49,6 +49,7 @@ export { ScheduledApi } from "./api/scheduled/scheduled-api.js";
 export type * from "./api/scheduled/types.js";
 export type * from "./api/search/types.js";
 export { AccessApi } from "./api/signin/access-api.js";
+export { EnrollmentApi } from "./api/signin/enrollment-api.js";
 export type * from "./api/signin/types.js";
 export type * from "./api/users/state-types.js";
 export type * from "./api/users/types.js";

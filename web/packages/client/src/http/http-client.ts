@@ -232,7 +232,9 @@ function isJson(response: Response): boolean {
 function toProblemError(response: Response, text: string): ProblemError {
   const seconds = response.headers.get("Retry-After") ?? "";
   const retryAfterMs = /^\d{1,9}$/.test(seconds) ? Number(seconds) * 1000 : undefined;
-  let document: Partial<Record<"code" | "detail" | "title" | "ticket" | "quota", unknown>> = {};
+  let document: Partial<
+    Record<"code" | "detail" | "title" | "ticket" | "quota" | "policy", unknown>
+  > = {};
   if (isJson(response)) {
     try {
       document = JSON.parse(text) ?? {};
@@ -243,8 +245,17 @@ function toProblemError(response: Response, text: string): ProblemError {
   const code = typeof document.code === "string" ? document.code : "";
   const detail = document.detail ?? document.title ?? response.statusText;
   const ticket = typeof document.ticket === "string" ? document.ticket : undefined;
+  const policy = typeof document.policy === "string" ? document.policy : undefined;
   const quota = code === "over_quota" ? (document.quota as ExceededQuota | undefined) : undefined;
-  return new ProblemError(response.status, code, String(detail), retryAfterMs, ticket, quota);
+  return new ProblemError(
+    response.status,
+    code,
+    String(detail),
+    retryAfterMs,
+    ticket,
+    quota,
+    policy,
+  );
 }
 
 /** Appends a query string to a path, omitting undefined values. */

@@ -1,3 +1,4 @@
+import { EnrollmentApi } from "../../src/api/signin/enrollment-api.js";
 import type { UserState } from "../../src/api/users/state-types.js";
 import type { KodamaApi as Api, PasskeyResponse, Proof } from "../../src/index.js";
 
@@ -254,6 +255,14 @@ export const CALLS = {
     api,
     body: Parameters<Api["changeEmailNotificationSettings"]>[0],
   ) => api.changeEmailNotificationSettings(body),
+  prepareTwoFactorEnrollment: (api, { enrollment }: { enrollment: string }) =>
+    new EnrollmentApi(api, enrollment).prepareTwoFactor(),
+  enrollTwoFactor: (api, body: Record<"enrollment" | "ticket" | "code", string>) =>
+    new EnrollmentApi(api, body.enrollment).enableTwoFactor(body.ticket, body.code),
+  preparePasskeyEnrollment: (api, { enrollment }: { enrollment: string }) =>
+    new EnrollmentApi(api, enrollment).preparePasskey(),
+  enrollPasskey: (api, { enrollment, ...response }: PasskeyResponse & { enrollment: string }) =>
+    new EnrollmentApi(api, enrollment).addPasskey(response),
   createSignInCode: (api, body: ProofBody) => api.access.createSignInCode(proofOf(body)),
   getSignInCodeAccount: (api, { code }: { code: string }) => api.access.signInCodeAccount(code),
   signInByCode: (api, { code, deviceId }: Record<"code" | "deviceId", string>) =>

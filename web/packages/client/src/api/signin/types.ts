@@ -65,6 +65,26 @@ export interface ServerInfo extends Pick<ServerSettings, "name" | "registration"
   readonly emailDomains?: readonly string[];
   /** Whether users can start meetings on an external service. */
   readonly meetings?: boolean;
+  /** Absent if all options have their default values. */
+  readonly signIn?: SignInOptions;
+}
+
+/** The part of the sign-in policy that a sign-in page needs. */
+export interface SignInOptions {
+  /** Whether single sign-on is required. */
+  readonly ssoOnly: boolean;
+  /** Whether guests can still use passwords and passkeys. */
+  readonly exemptGuests: boolean;
+  /** Whether every user of an identity provider can create an account. */
+  readonly ssoRegistration: boolean;
+  readonly minPasswordLength: number;
+}
+
+/** The result of enrolling an authenticator app at sign-in. */
+export interface EnrolledTwoFactor {
+  readonly session: Grant;
+  /** Returned only once. */
+  readonly recoveryCodes: readonly string[];
 }
 
 /** The WebAuthn options for creating or using a passkey. */
@@ -115,6 +135,8 @@ export interface TwoFactorStatus {
   readonly recoveryCodes: number;
   /** Whether the account has a password. */
   readonly password: boolean;
+  /** Whether the caller must use single sign-on. */
+  readonly ssoOnly?: boolean;
 }
 
 /** The data for setting up an authenticator app. */

@@ -321,7 +321,7 @@ public final class Server implements AutoCloseable {
     demo =
         new DemoSeeder(
             core,
-            features.get(SignInFeature.class).accounts(),
+            features.get(SignInFeature.class),
             features.get(IntegrationsFeature.class).bots(),
             features.get(AttachmentsFeature.class).files());
     WebUi ui = startupTasks.ui();

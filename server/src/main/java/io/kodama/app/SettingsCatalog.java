@@ -14,6 +14,7 @@ import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
+import io.kodama.feature.signin.policy.SignInPolicySettings;
 import io.kodama.feature.streams.StreamSettings;
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.AuthSettings;
@@ -57,6 +58,7 @@ public final class SettingsCatalog {
           OutboundSettings.ALLOWED_NETWORKS,
           OutboundSettings.PROXY,
           AuthSettings.SECTION,
+          SignInPolicySettings.GROUP,
           LimitSettings.SECTION,
           MailSettings.GROUP,
           TeamSettings.SECTION,

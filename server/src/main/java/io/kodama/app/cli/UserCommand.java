@@ -14,6 +14,9 @@ import io.kodama.feature.signin.AccountCreator;
 import io.kodama.feature.signin.AccountCreator.Outcome;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.signin.password.PasswordResetStore;
+import io.kodama.feature.signin.policy.SignInPolicySettings;
+import io.kodama.feature.signin.policy.SignInPolicyStore;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
@@ -105,7 +108,9 @@ final class UserCommand implements Runnable {
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       CoreStores stores = installation.stores();
-      AccountCreator creator = new AccountCreator(stores.database(), installation.ids(), CLOCK);
+      AccountCreator creator =
+          new AccountCreator(
+              stores.database(), config.get(SignInPolicySettings.GROUP), installation.ids(), CLOCK);
       String password = passwordFile == null ? null : firstLine(passwordFile);
       return switch (creator.createAccount(name, displayName, password, admin, Actor.OPERATOR)) {
         case Outcome.Created(User user) -> {
@@ -146,7 +151,7 @@ final class UserCommand implements Runnable {
             + " sessions."
       },
       sortOptions = false)
-  @Audited({Action.RESET_MADE, Action.SECOND_STEP_OFF})
+  @Audited({Action.RESET_MADE, Action.SECOND_STEP_OFF, Action.PASSKEY_REMOVED})
   static final class Reset extends InstallationCommand {
 
     @Parameters(paramLabel = "NAME", description = "Username.")
@@ -157,15 +162,28 @@ final class UserCommand implements Runnable {
         order = 1,
         description =
             "Also disable two-factor authentication, for a user who has lost their authenticator"
-                + " app.")
+                + " app. If the sign-in policy requires a second factor, also remove the passkeys.")
     private boolean disableTwoFactor;
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
       User user = requireUser(installation.stores(), name);
+      SignInRules rules =
+          new SignInRules(
+              new SignInPolicyStore(installation.stores().database()),
+              () -> config.get(SignInPolicySettings.GROUP));
+      if (rules.requiresSso(user.userId())) {
+        printToStderr(
+            "The sign-in policy requires single sign-on for %s. To make the link work, run: kodama config set %s"
+                .formatted(
+                    name,
+                    user.admin()
+                        ? "sign-in.emergency-admins=" + user.userId()
+                        : "sign-in.sso-only=false"));
+      }
       if (disableTwoFactor) {
         new TwoFactorStore(installation.stores().database())
-            .disable(user.userId(), Actor.OPERATOR, CLOCK.instant());
+            .disable(user.userId(), rules, Actor.OPERATOR, CLOCK.instant());
       }
       out.println(link(config, resetPath(installation.stores(), user)));
       return 0;

@@ -5,7 +5,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.integrations.bots.BotService;
-import io.kodama.feature.signin.AccountService;
+import io.kodama.feature.signin.SignInFeature;
 import io.kodama.model.Room;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.StartupException;
@@ -23,7 +23,7 @@ import java.util.Map;
  * registered before. That never happens on a server in use, because the password is public.
  */
 public record DemoSeeder(
-    CoreServices core, AccountService accounts, BotService bots, AttachmentServices files) {
+    CoreServices core, SignInFeature signIn, BotService bots, AttachmentServices files) {
 
   /** The password of all demo users. */
   public static final String PASSWORD = "kodama-demo";
@@ -36,7 +36,9 @@ public record DemoSeeder(
    *     their messages
    */
   public List<User> seed(DemoScript script) throws StartupException {
-    List<User> users = new UserSeeder(core.stores().users(), accounts).seed(script.users());
+    List<User> users =
+        new UserSeeder(core.stores().users(), signIn.accounts(), signIn.registrations())
+            .seed(script.users());
     Map<String, UserId> userIds = new HashMap<>();
     users.forEach(user -> userIds.put(user.username().toLowerCase(Locale.ROOT), user.userId()));
     RoomSeeder rooms = new RoomSeeder(core, bots, script.bot(), userIds);

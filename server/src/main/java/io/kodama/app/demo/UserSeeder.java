@@ -1,14 +1,17 @@
 package io.kodama.app.demo;
 
 import io.kodama.app.demo.DemoScript.DemoUser;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.AccountService;
-import io.kodama.feature.signin.AccountService.RegistrationResult;
-import io.kodama.feature.signin.AccountService.SignInResult;
-import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.feature.signin.RegistrationGrant;
+import io.kodama.feature.signin.RegistrationService;
+import io.kodama.feature.signin.RegistrationService.RegistrationResult;
+import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Registers the demo's users. */
-record UserSeeder(UserStore users, AccountService accounts) {
+record UserSeeder(UserStore users, AccountService accounts, RegistrationService registrations) {
 
   private static final int MAX_ATTEMPTS = 10;
   private static final Duration RETRY_DELAY = Duration.ofMillis(20);
@@ -28,43 +31,45 @@ record UserSeeder(UserStore users, AccountService accounts) {
     }
     List<User> registered = new ArrayList<>();
     for (DemoUser demoUser : demoUsers) {
-      registered.add(register(demoUser));
+      Optional<User> existing = find(demoUser);
+      registered.add(existing.isPresent() ? existing.get() : register(demoUser));
     }
     return List.copyOf(registered);
   }
 
   private void requireDemoAccount(DemoUser demoUser) throws StartupException {
-    if (users.findCredentials(demoUser.username()).isPresent() && trySignIn(demoUser).isEmpty()) {
+    Optional<User> existing = find(demoUser);
+    if (existing.isPresent() && !hasDemoPassword(existing.get())) {
       throw new StartupException(
           "The demo needs a user named %s, but that account has a different password. Use --demo with an empty data directory."
               .formatted(demoUser.username()));
     }
   }
 
-  private Optional<User> trySignIn(DemoUser demoUser) throws StartupException {
+  private Optional<User> find(DemoUser demoUser) {
+    return users.findCredentials(demoUser.username()).map(Credentials::user);
+  }
+
+  private boolean hasDemoPassword(User user) throws StartupException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      switch (accounts.login(demoUser.username(), DemoSeeder.PASSWORD, SignInOrigin.LOCAL)) {
-        case SignInResult.Granted(SessionTokens grant) -> {
-          return Optional.of(signOut(grant));
-        }
-        case SignInResult.TwoFactorRequired _ -> {
-          return users.findCredentials(demoUser.username()).map(Credentials::user);
-        }
-        case SignInResult.Rejected _ -> {
-          return Optional.empty();
-        }
-        case SignInResult.Busy() -> StartupException.pause(RETRY_DELAY);
+      var verdict = accounts.verifyPassword(user.userId(), DemoSeeder.PASSWORD);
+      if (verdict != PasswordHasher.Verdict.BUSY) {
+        return verdict == PasswordHasher.Verdict.MATCHES;
       }
+      StartupException.pause(RETRY_DELAY);
     }
     throw tooBusy();
   }
 
   private User register(DemoUser demoUser) throws StartupException {
     for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      switch (accounts.register(
-          demoUser.username(), demoUser.displayName(), DemoSeeder.PASSWORD, SignInOrigin.LOCAL)) {
-        case RegistrationResult.Granted(SessionTokens grant, _) -> {
-          return signOut(grant);
+      switch (tryRegister(demoUser)) {
+        case RegistrationResult.Created created -> {
+          if (!registrations.rules().policy().restrictsSessions()) {
+            // The user list then shows a last sign-in.
+            accounts.logout(registrations.signIn(created).refreshToken());
+          }
+          return created.user();
         }
         case RegistrationResult.UsernameTaken() -> {
           return users.findCredentials(demoUser.username()).orElseThrow().user();
@@ -80,9 +85,18 @@ record UserSeeder(UserStore users, AccountService accounts) {
     throw tooBusy();
   }
 
-  private User signOut(SessionTokens grant) {
-    accounts.logout(grant.refreshToken());
-    return grant.user();
+  private RegistrationResult tryRegister(DemoUser demoUser) throws StartupException {
+    try {
+      return registrations.register(
+          new AccountName(demoUser.username(), demoUser.displayName()),
+          DemoSeeder.PASSWORD,
+          SignInOrigin.LOCAL,
+          new RegistrationGrant.Open());
+    } catch (ApiException e) {
+      throw new StartupException(
+          "The sign-in policy rejects the demo users. Start without --demo, or remove the sign-in settings.",
+          e);
+    }
   }
 
   private static StartupException tooBusy() {

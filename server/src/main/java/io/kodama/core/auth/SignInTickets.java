@@ -53,6 +53,8 @@ public final class SignInTickets {
     SECOND_STEP,
     /** Enrolling an authenticator app. */
     SETUP,
+    /** Adding the second factor that the sign-in policy requires, after the password. */
+    ENROLLMENT,
     /** Signing in with a passkey. */
     PASSKEY,
     /** Adding a passkey. */

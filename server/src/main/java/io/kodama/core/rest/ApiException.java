@@ -95,6 +95,7 @@ public final class ApiException extends RuntimeException {
   private final transient @Nullable Message message;
   private final @Nullable String ticket;
   private final transient @Nullable Quota quota;
+  private @Nullable String policy;
 
   private ApiException(Code code, String detail, @Nullable Duration retryAfter) {
     this(code, detail, retryAfter, null, null, null);
@@ -168,6 +169,19 @@ public final class ApiException extends RuntimeException {
         null);
   }
 
+  /**
+   * The sign-in policy rejects the request.
+   *
+   * @param policy the rule that applies
+   * @param ticket the ticket with which to continue the sign-in, if any
+   */
+  public static ApiException byPolicy(
+      Code code, String policy, String detail, @Nullable String ticket) {
+    ApiException rejection = new ApiException(code, detail, null, null, ticket, null);
+    rejection.policy = policy;
+    return rejection;
+  }
+
   /** A file exceeds the storage quota of the server or of its sender. */
   public static ApiException overQuota(String detail, Quota quota) {
     return new ApiException(Code.OVER_QUOTA, detail, null, null, null, quota);
@@ -221,6 +235,7 @@ public final class ApiException extends RuntimeException {
                 code.wireName(),
                 message,
                 ticket,
+                policy,
                 quota));
     if (code.status() == 401) {
       response = response.withHeader("WWW-Authenticate", "Bearer");
@@ -241,6 +256,7 @@ public final class ApiException extends RuntimeException {
       String code,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message message,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String ticket,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String policy,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Quota quota) {}
 
   /**

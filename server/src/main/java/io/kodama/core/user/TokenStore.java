@@ -58,6 +58,10 @@ public record TokenStore(ChatDatabase database) {
                   .set("client", session.client())
                   .set("network", session.network())
                   .set("epoch", session.epoch())
+                  .set("method", session.authentication().method())
+                  .set("authenticated_at", session.authentication().at())
+                  .set("provider", session.authentication().provider())
+                  .set("provider_session_id", session.authentication().providerSessionId())
                   .set("now", now)
                   .updateAny();
           if (!inserted) {
@@ -270,7 +274,8 @@ public record TokenStore(ChatDatabase database) {
       String network,
       TokenHash hash,
       Instant expiresAt,
-      long epoch) {}
+      long epoch,
+      Authentication authentication) {}
 
   /**
    * A request to rotate a refresh token.

@@ -16,8 +16,9 @@ SELECT credential_epoch FROM users WHERE user_id = :user_id
 -- name: insert_session
 -- Inserts nothing for a bot or a deactivated user, or if the credentials were revoked after :epoch. Waits for a
 -- transaction that is revoking them.
-INSERT INTO refresh_families (family_id, user_id, device_id, client, network, created_at)
-SELECT :family_id, user_id, :device_id, :client, :network, :now FROM users
+INSERT INTO refresh_families (family_id, user_id, device_id, client, network, created_at, sign_in_method, authenticated_at, provider,
+  provider_session_id)
+SELECT :family_id, user_id, :device_id, :client, :network, :now, :method, :authenticated_at, :provider, :provider_session_id FROM users
 WHERE user_id = :user_id AND NOT deactivated AND NOT is_bot AND credential_epoch <= :epoch FOR SHARE
 
 -- name: revoke_family_by_token

@@ -54,6 +54,7 @@ public record McpTokenStore(ChatDatabase database) {
             .set("expires_at", mcpToken.expiresAt())
             .set("scope", mcpToken.scope())
             .set("redirect_uri", Objects.toString(mcpToken.redirectUri(), null))
+            .set("source_id", by.credential().id())
             .set("most", MAX_TOKENS_PER_USER)
             .updateAny();
     if (!inserted) {

@@ -1,7 +1,10 @@
 -- name: insert_mcp_token
 -- Inserts nothing if the user already has :most tokens.
-INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at, issuer, expires_at, scope, redirect_uri)
-SELECT :token_id, :hash, :user_id, :name, :now, :issuer, :expires_at, :scope, :redirect_uri
+INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at, issuer, expires_at, scope, redirect_uri, sign_in_method,
+  authenticated_at)
+SELECT :token_id, :hash, :user_id, :name, :now, :issuer, :expires_at, :scope, :redirect_uri, coalesce(s.method, 'application'),
+  s.authenticated_at
+FROM (SELECT) AS one LEFT JOIN credential_sign_ins s ON s.credential_id = :source_id
 WHERE (SELECT count(*) FROM assistant_tokens WHERE user_id = :user_id) < :most
 
 -- name: list_mcp_tokens

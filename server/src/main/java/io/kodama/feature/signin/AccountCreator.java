@@ -10,6 +10,7 @@ import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.signin.password.PasswordService;
 import io.kodama.feature.signin.password.PasswordService.HashResult;
+import io.kodama.feature.signin.policy.SignInPolicy;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.model.UserId;
@@ -33,11 +34,15 @@ public final class AccountCreator {
   private final LongSupplier ids;
   private final InstantSource clock;
 
-  public AccountCreator(ChatDatabase database, LongSupplier ids, InstantSource clock) {
+  public AccountCreator(
+      ChatDatabase database, SignInPolicy policy, LongSupplier ids, InstantSource clock) {
     this.registrations = new RegistrationStore(database);
     this.users = new UserAdminStore(database);
     this.passwords =
-        new PasswordService(new PasswordHasher(1, PASSWORD_QUEUE_TIMEOUT), new UserStore(database));
+        new PasswordService(
+            new PasswordHasher(1, PASSWORD_QUEUE_TIMEOUT),
+            new UserStore(database),
+            policy::minPasswordLength);
     this.ids = ids;
     this.clock = clock;
   }
@@ -88,6 +93,7 @@ public final class AccountCreator {
     }
     return switch (passwords.hashNewPassword(password, username)) {
       case HashResult.Hashed(String hash) -> create(username, effectiveName, hash, admin, actor);
+      case HashResult.TooShort tooShort -> new Outcome.Invalid(tooShort.reason());
       case HashResult.TooCommon() ->
           new Outcome.Invalid("This password is too common. Choose a stronger password.");
       case HashResult.Busy() -> new Outcome.Invalid("Hashing the password timed out. Try again.");

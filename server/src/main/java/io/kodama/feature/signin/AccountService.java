@@ -2,51 +2,46 @@ package io.kodama.feature.signin;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccessTokens;
-import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.SignInOrigin;
-import io.kodama.core.store.Actor;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.Credentials;
-import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
-import io.kodama.feature.signin.RegistrationGrant.Outcome;
-import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.PasswordResetStore;
 import io.kodama.feature.signin.password.PasswordService;
 import io.kodama.feature.signin.password.PasswordService.HashResult;
+import io.kodama.feature.signin.policy.SignInRules;
+import io.kodama.feature.signin.session.PendingSignIn;
 import io.kodama.feature.signin.session.RefreshResult;
 import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.model.DeviceId;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.AuthConfig;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Handles registration, sign-in, token refresh and sign-out. Names and passwords must already
- * satisfy {@link AccountRules}. Thread-safe and blocking; call only on virtual threads.
+ * Handles passwords, sign-in, token refresh and sign-out. A violation of the sign-in policy throws
+ * {@link ApiException}. New passwords must already satisfy {@link AccountRules}. Thread-safe and
+ * blocking; call only on virtual threads.
  */
 public final class AccountService {
 
   private final UserStore users;
-  private final RegistrationStore registrations;
+
   private final TokenStore tokens;
   private final PasswordResetStore resets;
   private final AccessTokens accessTokens;
@@ -54,112 +49,28 @@ public final class AccountService {
   private final PasswordVerifier verifier;
   private final SessionService sessions;
   private final TwoFactorService twoFactor;
-  private final LongSupplier ids;
+  private final SignInRules rules;
   private final InstantSource clock;
 
-  /**
-   * @param ids generates system-wide unique ids for users and refresh token families
-   */
   AccountService(
       ChatDatabase database,
       AccessTokens accessTokens,
-      PasswordHasher hasher,
-      AuthConfig config,
-      LongSupplier ids,
+      PasswordService passwords,
+      SessionService sessions,
+      SignInRules rules,
       InstantSource clock,
       Supplier<Optional<PasswordDirectory>> directory) {
     this.users = new UserStore(database);
-    this.registrations = new RegistrationStore(database);
+
     this.tokens = new TokenStore(database);
     this.resets = new PasswordResetStore(database);
     this.accessTokens = accessTokens;
-    this.passwords = new PasswordService(hasher, users);
-    this.verifier = new PasswordVerifier(users, passwords, directory);
-    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
-    this.twoFactor = new TwoFactorService(database, accessTokens, config, ids, clock);
-    this.ids = ids;
+    this.passwords = passwords;
+    this.verifier = new PasswordVerifier(users, passwords, rules, directory);
+    this.sessions = sessions;
+    this.twoFactor = new TwoFactorService(database, accessTokens, sessions, rules, clock);
+    this.rules = rules;
     this.clock = clock;
-  }
-
-  public boolean exists(String username) {
-    return users.findCredentials(username).isPresent();
-  }
-
-  /** Returns whether an account could be registered with this grant now. */
-  public boolean admits(RegistrationGrant registrationGrant) {
-    return registrations.isGrantValid(registrationGrant, clock.instant());
-  }
-
-  /** Creates a user and signs in, regardless of the registration policy. */
-  public RegistrationResult register(
-      String username, String displayName, String password, SignInOrigin origin) {
-    return register(
-        new AccountName(username, displayName), password, origin, new RegistrationGrant.Open());
-  }
-
-  /**
-   * Creates a user and signs in. The registration grant is checked before the password is hashed.
-   */
-  public RegistrationResult register(
-      AccountName profile,
-      String password,
-      SignInOrigin origin,
-      RegistrationGrant registrationGrant) {
-    if (!admits(registrationGrant)) {
-      return new RegistrationResult.NotAdmitted();
-    }
-    return switch (passwords.hashNewPassword(password, profile.username())) {
-      case HashResult.Hashed(String hash) -> create(profile, hash, origin, registrationGrant);
-      case HashResult.TooCommon() -> new RegistrationResult.CommonPassword();
-      case HashResult.Busy() -> new RegistrationResult.Busy();
-    };
-  }
-
-  /** Creates a user with a passkey instead of a password, and signs in. */
-  public RegistrationResult register(
-      UserId id,
-      AccountName profile,
-      NewPasskey passkey,
-      SignInOrigin origin,
-      RegistrationGrant registrationGrant) {
-    Instant now = clock.instant();
-    return create(
-        new NewUser(id, profile.username(), profile.displayName(), null, now),
-        passkey,
-        origin,
-        registrationGrant);
-  }
-
-  private RegistrationResult create(
-      AccountName profile, String hash, SignInOrigin origin, RegistrationGrant registrationGrant) {
-    UserId id = new UserId(ids.getAsLong());
-    return create(
-        new NewUser(id, profile.username(), profile.displayName(), hash, clock.instant()),
-        null,
-        origin,
-        registrationGrant);
-  }
-
-  private RegistrationResult create(
-      NewUser user,
-      @Nullable NewPasskey passkey,
-      SignInOrigin origin,
-      RegistrationGrant registrationGrant) {
-    UserId id = user.userId();
-    return switch (registrations.create(
-        user, null, passkey, registrationGrant, new Actor(id, null, origin.network()))) {
-      case Outcome.Created(User created, List<RoomId> rooms) ->
-          sessions
-              .start(created, origin)
-              .<RegistrationResult>map(grant -> new RegistrationResult.Granted(grant, rooms))
-              .orElseGet(RegistrationResult.NotAdmitted::new);
-      case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
-      case Outcome.NotAllowed(), Outcome.IdentityTaken() -> new RegistrationResult.NotAdmitted();
-    };
-  }
-
-  public SignInResult login(String username, String password, SignInOrigin origin) {
-    return login(username, password, origin, _ -> {});
   }
 
   /** See {@link PasswordDirectory#authenticate} for the login and the rate limit. */
@@ -169,22 +80,31 @@ public final class AccountService {
     Credentials credentials = verification.account();
     return switch (verification.verdict()) {
       case MATCHES ->
-          completeSignIn(Objects.requireNonNull(credentials).user(), origin, credentials.epoch());
+          completeSignIn(
+              Objects.requireNonNull(credentials).user(),
+              origin,
+              byPassword(),
+              credentials.epoch());
       case DIFFERS ->
           new SignInResult.Rejected(credentials == null ? "" : credentials.user().username());
       case BUSY -> new SignInResult.Busy();
     };
   }
 
+  private Authentication byPassword() {
+    return Authentication.of(Authentication.Method.PASSWORD, clock.instant());
+  }
+
   /** Starts a session after the first factor, or requests the second factor if the user has one. */
-  SignInResult completeSignIn(User user, SignInOrigin origin, long epoch) {
+  SignInResult completeSignIn(
+      User user, SignInOrigin origin, Authentication authentication, long epoch) {
     return twoFactor
-        .challenge(user, origin.device(), epoch)
+        .challenge(new PendingSignIn(user.userId(), origin.device(), epoch, authentication))
         .<SignInResult>map(SignInResult.TwoFactorRequired::new)
         .orElseGet(
             () ->
                 sessions
-                    .start(user, origin, epoch)
+                    .start(user.userId(), origin, authentication, epoch)
                     .<SignInResult>map(SignInResult.Granted::new)
                     .orElseGet(() -> new SignInResult.Rejected(user.username())));
   }
@@ -273,6 +193,7 @@ public final class AccountService {
     if (user.isEmpty()) {
       return new PasswordResetResult.Rejected();
     }
+    rules.requireLocalSignIn(user.get().userId());
     if (isManaged(user.get().userId())) {
       return new PasswordResetResult.Managed();
     }
@@ -282,6 +203,7 @@ public final class AccountService {
               .redeem(hash, passwordHash, origin.network(), clock.instant())
               .map(found -> signInAfterReset(found, origin))
               .orElseGet(PasswordResetResult.Rejected::new);
+      case HashResult.TooShort tooShort -> throw ApiException.invalid(tooShort.reason());
       case HashResult.TooCommon() -> new PasswordResetResult.CommonPassword();
       case HashResult.Busy() -> new PasswordResetResult.Busy();
     };
@@ -290,43 +212,22 @@ public final class AccountService {
   private PasswordResetResult signInAfterReset(User user, SignInOrigin origin) {
     accessTokens.refreshRevocations();
     return new PasswordResetResult.Done(
-        completeSignIn(user, origin, tokens.getEpoch(user.userId())));
+        completeSignIn(user, origin, byPassword(), tokens.getEpoch(user.userId())));
   }
 
   private PasswordChangeResult setPassword(
       User user, String newPassword, Credential currentCredential) {
+    rules.requireLocalSignIn(user.userId());
     return switch (passwords.hashNewPassword(newPassword, user.username())) {
       case HashResult.Hashed(String hash) -> {
         users.changePassword(user.userId(), hash, currentCredential, clock.instant());
         accessTokens.refreshRevocations();
         yield PasswordChangeResult.CHANGED;
       }
+      case HashResult.TooShort tooShort -> throw ApiException.invalid(tooShort.reason());
       case HashResult.TooCommon() -> PasswordChangeResult.COMMON_PASSWORD;
       case HashResult.Busy() -> PasswordChangeResult.BUSY;
     };
-  }
-
-  /** The result of {@link #register}. */
-  public sealed interface RegistrationResult {
-
-    /**
-     * @param rooms the rooms joined through the invitation
-     */
-    record Granted(SessionTokens grant, List<RoomId> rooms) implements RegistrationResult {}
-
-    /** The registration grant is invalid or has expired. */
-    record NotAdmitted() implements RegistrationResult {}
-
-    /** A rejection that is independent of the registration grant. */
-    sealed interface Rejected extends RegistrationResult {}
-
-    record UsernameTaken() implements Rejected {}
-
-    /** The password is too common. */
-    record CommonPassword() implements Rejected {}
-
-    /** Too many passwords are being hashed. */
-    record Busy() implements Rejected {}
   }
 
   /** The result of {@link #changePassword}. */

@@ -16,6 +16,8 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Profile;
 import io.kodama.feature.signin.AccountService.PasswordResetResult;
 import io.kodama.feature.signin.AccountService.SignInResult;
+import io.kodama.feature.signin.policy.PolicyViolation;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.session.RefreshResult;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
@@ -30,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sign-in, password reset, token refresh and sign-out. */
-public record AuthRoutes(AccountService accounts, SignInRateLimits limits, SignInFailures failures)
+public record AuthRoutes(
+    AccountService accounts, SignInRules rules, SignInRateLimits limits, SignInFailures failures)
     implements Routes {
 
   private static final Logger LOG = LoggerFactory.getLogger(AuthRoutes.class);
@@ -108,7 +111,9 @@ public record AuthRoutes(AccountService accounts, SignInRateLimits limits, SignI
 
   private ApiException rejectSignIn(ApiRequest request, String username) {
     failures.record(request, username);
-    return ApiException.of(Code.WRONG_CREDENTIALS, "Incorrect username or password.");
+    return rules.policy().ssoOnly()
+        ? PolicyViolation.WRONG_PASSWORD_OR_SSO_ONLY.toException()
+        : ApiException.of(Code.WRONG_CREDENTIALS, "Incorrect username or password.");
   }
 
   private ApiResponse resetPassword(ApiRequest request) {

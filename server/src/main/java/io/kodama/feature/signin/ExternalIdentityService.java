@@ -8,8 +8,8 @@ import io.kodama.core.auth.SignInTickets.Purpose;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.signin.RegistrationGrant.Outcome;
 import io.kodama.feature.signin.oidc.ExternalIdentity;
@@ -21,12 +21,13 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.LinkResult;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.oidc.OpenIdProviders;
 import io.kodama.feature.signin.oidc.ScimLinkStore;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.AuthConfig;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -58,7 +59,8 @@ final class ExternalIdentityService {
 
   private final ExternalIdentityStore store;
   private final ScimLinkStore scimLinks;
-  private final UserStore users;
+  private final SignInRules rules;
+  private final OpenIdProviders providers;
   private final RegistrationStore registrations;
   private final SessionService sessions;
   private final SignInTickets tickets;
@@ -68,15 +70,18 @@ final class ExternalIdentityService {
   ExternalIdentityService(
       ChatDatabase database,
       AccessTokens accessTokens,
-      AuthConfig config,
+      SessionService sessions,
+      SignInRules rules,
+      OpenIdProviders providers,
       LongSupplier ids,
       InstantSource clock) {
     this.store = new ExternalIdentityStore(database);
     this.scimLinks = new ScimLinkStore(database);
     this.registrations = new RegistrationStore(database);
     TokenStore tokens = new TokenStore(database);
-    this.users = new UserStore(database);
-    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
+    this.rules = rules;
+    this.providers = providers;
+    this.sessions = sessions;
     this.tickets = accessTokens.tickets(tokens);
     this.ids = ids;
     this.clock = clock;
@@ -176,8 +181,9 @@ final class ExternalIdentityService {
   }
 
   /** Starts a session. Returns empty if the user is deactivated. */
-  Optional<SessionTokens> signIn(UserId user, SignInOrigin origin) {
-    return users.find(user).flatMap(found -> sessions.start(found, origin));
+  Optional<SessionTokens> signIn(UserId user, ExternalIdentity external, SignInOrigin origin) {
+    return sessions.start(
+        user, origin, Authentication.singleSignOn(external.provider(), null, clock.instant()));
   }
 
   /**
@@ -189,7 +195,10 @@ final class ExternalIdentityService {
     store.recordUse(link.id(), external.label(), gaveAdmin, clock.instant());
   }
 
-  /** Creates an account that is linked to the identity. */
+  /**
+   * Creates an account that is linked to the identity. The sign-in policy can admit a user who has
+   * no invitation.
+   */
   RegistrationResult register(
       AccountName profile,
       ExternalIdentity external,
@@ -198,11 +207,14 @@ final class ExternalIdentityService {
     Instant now = clock.instant();
     UserId id = new UserId(ids.getAsLong());
     NewUser user = new NewUser(id, profile.username(), profile.displayName(), null, now);
+    boolean admitted =
+        rules.policy().ssoRegistration()
+            && !(registrationGrant instanceof RegistrationGrant.Invited);
     return switch (registrations.create(
         user,
         toNewIdentity(external),
         null,
-        registrationGrant,
+        admitted ? new RegistrationGrant.Open() : registrationGrant,
         new Actor(id, null, origin.network()))) {
       case Outcome.Created(_, List<RoomId> rooms) -> new RegistrationResult.Created(id, rooms);
       case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
@@ -231,7 +243,18 @@ final class ExternalIdentityService {
   }
 
   UnlinkResult unlink(UserId user, long id, Actor actor) {
-    return store.unlink(user, id, actor, clock.instant());
+    return store.unlink(
+        user,
+        id,
+        connection -> {
+          if (user.equals(actor.userId())) {
+            rules.requireRemainingIdentity(
+                connection, user, provider -> providers.find(provider).isPresent());
+          }
+          return true;
+        },
+        actor,
+        clock.instant());
   }
 
   /** The result of {@link #register}. A created user can then sign in. */

@@ -11,20 +11,18 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.feature.signin.AccountService.RegistrationResult;
 import io.kodama.feature.signin.PasskeyRoutes.OptionsResponse;
+import io.kodama.feature.signin.RegistrationService.RegistrationResult;
 import io.kodama.feature.signin.passkey.PasskeyService;
 import io.kodama.feature.signin.passkey.PasskeyService.PendingAccount;
-import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
-import io.kodama.model.RoomId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Registers accounts with a passkey instead of a password. */
 public record PasskeyRegistrationRoutes(
     PasskeyService passkeys,
-    AccountService accounts,
+    RegistrationService registrations,
     TeamSettingsService teamSettings,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher,
@@ -64,10 +62,10 @@ public record PasskeyRegistrationRoutes(
         body.displayName() == null ? username : RequestFields.displayName(body.displayName());
     limits.checkNetwork(request);
     RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
-    if (!accounts.admits(registrationGrant)) {
+    if (!registrations.admits(registrationGrant)) {
       throw RegistrationRoutes.registrationDenied(registrationGrant);
     }
-    if (accounts.exists(username)) {
+    if (registrations.exists(username)) {
       throw RegistrationRoutes.usernameTaken();
     }
     return ApiResponse.ok(
@@ -90,17 +88,12 @@ public record PasskeyRegistrationRoutes(
             .verifyNewAccount(links.origin(request), ticket, credential, request.client())
             .orElseThrow(PasskeyRoutes::passkeyRejected);
     RegistrationResult signUp =
-        accounts.register(
-            newUser.userId(),
-            newUser.profile(),
-            newUser.passkey(),
-            AuthRoutes.origin(request, device),
-            registrationGrant);
+        registrations.register(newUser, AuthRoutes.origin(request, device), registrationGrant);
     return switch (signUp) {
-      case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
-        SecurityLog.newAccount(request, newUser.profile().username(), grant.user().admin());
-        membershipPublisher.publishJoined(grant.user().userId(), rooms);
-        yield ApiResponse.created(AuthRoutes.SessionResponse.of(grant));
+      case RegistrationResult.Created created -> {
+        SecurityLog.newAccount(request, newUser.profile().username(), created.user().admin());
+        membershipPublisher.publishJoined(created.user().userId(), created.rooms());
+        yield ApiResponse.created(AuthRoutes.SessionResponse.of(registrations.signIn(created)));
       }
       case RegistrationResult.NotAdmitted() ->
           throw RegistrationRoutes.registrationDenied(registrationGrant);

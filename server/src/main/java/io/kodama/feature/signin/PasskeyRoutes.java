@@ -14,15 +14,19 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.passkey.PasskeyCeremony;
 import io.kodama.feature.signin.passkey.PasskeyService;
 import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
+import io.kodama.feature.signin.policy.SignInRules;
+import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +34,9 @@ import org.jspecify.annotations.Nullable;
 /** Signs users in with passkeys, and adds and removes passkeys. */
 public record PasskeyRoutes(
     PasskeyService passkeys,
-    ExternalIdentityService identities,
+    SessionService sessions,
+    SignInRules rules,
+    InstantSource clock,
     UserStore users,
     TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
@@ -95,8 +101,11 @@ public record PasskeyRoutes(
       throw passkeyRejected();
     }
     SessionTokens grant =
-        identities
-            .signIn(user.get(), AuthRoutes.origin(request, device))
+        sessions
+            .start(
+                user.get(),
+                AuthRoutes.origin(request, device),
+                Authentication.of(Authentication.Method.PASSKEY, clock.instant()))
             .orElseThrow(
                 () ->
                     failures.deactivated(
@@ -110,6 +119,7 @@ public record PasskeyRoutes(
   }
 
   private ApiResponse creationOptions(ApiRequest request) {
+    rules.requireLocalSignIn(request.userId());
     reauthenticator.require(request);
     User user = users.find(request.userId()).orElseThrow(() -> ApiException.notFound("user"));
     return ApiResponse.ok(
@@ -142,7 +152,7 @@ public record PasskeyRoutes(
 
   private ApiResponse delete(ApiRequest request) {
     return switch (passkeys.delete(
-        request.userId(), request.idInPath("passkey_id"), request.actor())) {
+        request.userId(), request.idInPath("passkey_id"), rules, request.actor())) {
       case DONE -> ApiResponse.noContent();
       case UNKNOWN -> throw ApiException.notFound("passkey");
       case ONLY_WAY ->

@@ -6,6 +6,7 @@ import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.feature.signin.PasswordDirectory.Result;
 import io.kodama.feature.signin.password.PasswordHasher.Verdict;
 import io.kodama.feature.signin.password.PasswordService;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.model.UserId;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -17,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * account. Thread-safe and blocking.
  */
 record PasswordVerifier(
-    UserStore users, PasswordService passwords, Supplier<Optional<PasswordDirectory>> directory) {
+    UserStore users,
+    PasswordService passwords,
+    SignInRules rules,
+    Supplier<Optional<PasswordDirectory>> directory) {
   /**
    * @param account the account that the login identifies, if any
    */
@@ -33,6 +37,11 @@ record PasswordVerifier(
   Verification authenticate(String login, String password, Consumer<String> rateLimit) {
     Optional<String> username = AccountRules.username(login);
     Credentials account = username.flatMap(users::findCredentials).orElse(null);
+    if (rules.policy().ssoOnly()
+        && (account == null || rules.requiresSso(account.user().userId()))) {
+      // Takes as long as a wrong password, and keeps the directory from creating an account.
+      return new Verification(passwords.verify(password, null), account);
+    }
     PasswordDirectory external = directory.get().orElse(null);
     if (external == null && username.isEmpty()) {
       return new Verification(Verdict.DIFFERS, null);

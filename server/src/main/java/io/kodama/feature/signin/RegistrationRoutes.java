@@ -5,6 +5,7 @@ import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccountName;
+import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -15,11 +16,10 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
-import io.kodama.feature.signin.AccountService.RegistrationResult;
 import io.kodama.feature.signin.AuthRoutes.SessionResponse;
-import io.kodama.feature.signin.session.SessionTokens;
+import io.kodama.feature.signin.RegistrationService.RegistrationResult;
+import io.kodama.feature.signin.policy.SignInPolicy;
 import io.kodama.model.DeviceId;
-import io.kodama.model.RoomId;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Registration: initial server setup, registration by invitation, and open registration. */
 public record RegistrationRoutes(
-    AccountService accounts,
+    RegistrationService registrations,
     TeamSettingsService teamSettings,
     BooleanSupplier emailEnabled,
     SignInRateLimits limits,
@@ -94,11 +94,31 @@ public record RegistrationRoutes(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean email,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean meetings,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SignInOptions signIn) {}
+
+  /** The part of the sign-in policy that the sign-in pages need. */
+  record SignInOptions(
+      boolean ssoOnly, boolean exemptGuests, boolean ssoRegistration, int minPasswordLength) {
+    private static final SignInOptions DEFAULT =
+        new SignInOptions(false, true, false, AccountRules.MIN_PASSWORD_LENGTH);
+
+    /** Returns null for the defaults. */
+    static @Nullable SignInOptions of(SignInPolicy policy) {
+      var options =
+          new SignInOptions(
+              policy.ssoOnly(),
+              policy.exemptGuests(),
+              policy.ssoRegistration(),
+              policy.minPasswordLength());
+      return options.equals(DEFAULT) ? null : options;
+    }
+  }
 
   private ApiResponse getServerInfo(ApiRequest request) {
     TeamConfig settings = teamSettings.current();
-    boolean first = accounts.admits(new RegistrationGrant.FirstUser());
+    boolean first = registrations.hasNoAdmin();
+    SignInPolicy policy = registrations.rules().policy();
     return ApiResponse.ok(
         new ServerInfo(
             settings.name(),
@@ -109,7 +129,8 @@ public record RegistrationRoutes(
             settings.registration() == RegistrationPolicy.OPEN
                 ? settings.emailDomains()
                 : List.of(),
-            first ? SettingsUpdate.fieldNames(teamSettings.fixed()) : List.of()));
+            first ? SettingsUpdate.fieldNames(teamSettings.fixed()) : List.of(),
+            SignInOptions.of(policy)));
   }
 
   /** Creates the first administrator. Only one of several concurrent requests succeeds. */
@@ -118,10 +139,10 @@ public record RegistrationRoutes(
     SetupRequest body = request.body(SetupRequest.class);
     TeamOverrides choices = body.choices();
     return switch (signUp(request, body.account(), new RegistrationGrant.FirstUser())) {
-      case RegistrationResult.Granted(SessionTokens grant, _) -> {
+      case RegistrationResult.Created created -> {
         teamSettings.update(
-            choices, new Actor(grant.user().userId(), null, request.clientAddress()));
-        yield ApiResponse.created(SessionResponse.of(grant));
+            choices, new Actor(created.user().userId(), null, request.clientAddress()));
+        yield ApiResponse.created(SessionResponse.of(registrations.signIn(created)));
       }
       case RegistrationResult.NotAdmitted() ->
           throw ApiException.of(
@@ -135,9 +156,9 @@ public record RegistrationRoutes(
     RegisterRequest body = request.body(RegisterRequest.class);
     RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
     return switch (signUp(request, body, registrationGrant)) {
-      case RegistrationResult.Granted(SessionTokens grant, List<RoomId> rooms) -> {
-        membershipPublisher.publishJoined(grant.user().userId(), rooms);
-        yield ApiResponse.created(SessionResponse.of(grant));
+      case RegistrationResult.Created created -> {
+        membershipPublisher.publishJoined(created.user().userId(), created.rooms());
+        yield ApiResponse.created(SessionResponse.of(registrations.signIn(created)));
       }
       case RegistrationResult.NotAdmitted() -> throw registrationDenied(registrationGrant);
       case RegistrationResult.Rejected rejected -> throw toProblem(rejected);
@@ -153,13 +174,13 @@ public record RegistrationRoutes(
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     limits.checkRegistration(username, request);
     RegistrationResult signUp =
-        accounts.register(
+        registrations.register(
             new AccountName(username, displayName),
             password,
             AuthRoutes.origin(request, device),
             registrationGrant);
-    if (signUp instanceof RegistrationResult.Granted(SessionTokens grant, _)) {
-      SecurityLog.newAccount(request, username, grant.user().admin());
+    if (signUp instanceof RegistrationResult.Created created) {
+      SecurityLog.newAccount(request, username, created.user().admin());
     }
     return signUp;
   }

@@ -150,6 +150,17 @@ public record RegistrationStore(ChatDatabase database) {
     };
   }
 
+  /** Returns whether a grant is a valid invitation for a guest. */
+  boolean invitesGuest(RegistrationGrant grant, Instant now) {
+    return grant instanceof RegistrationGrant.Invited invited
+        && database.autocommit(
+            "validate invitation",
+            connection ->
+                InviteRedemption.find(connection, invited.code(), now)
+                    .filter(invite -> invite.guestTerms().guest())
+                    .isPresent());
+  }
+
   /** Creates a user without an external identity or a passkey. */
   public RegistrationGrant.Outcome create(NewUser user, RegistrationGrant grant, Actor by) {
     return create(user, null, null, grant, by);

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Signs in another device by QR code. A code only carries a password or passkey check from one
  * device to another. The new device still needs the second factor, and a user who has only single
- * sign-on gets no code.
+ * sign-on gets no code. The new session inherits the sign-in method and the age of its source.
  */
 public record SignInCodeRoutes(
     SignInCodeStore codes,
@@ -105,7 +105,8 @@ public record SignInCodeRoutes(
         codes
             .consume(body.hash(), origin.network(), clock.instant())
             .orElseThrow(() -> reject(request));
-    return switch (accounts.completeSignIn(account.user(), origin, account.epoch())) {
+    return switch (accounts.completeSignIn(
+        account.user(), origin, account.authentication(), account.epoch())) {
       case SignInResult.Granted(SessionTokens grant) ->
           ApiResponse.ok(AuthRoutes.SessionResponse.of(grant));
       case SignInResult.TwoFactorRequired(String ticket) ->

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
@@ -25,8 +26,11 @@ public record SignInCodeStore(ChatDatabase database) {
   private static final Sql CONSUME = Sql.of("consume_sign_in_code");
   private static final Sql REVOKE = Sql.of("revoke_sign_in_code");
 
-  /** The account of a code, with its credential epoch when the code was created. */
-  record Account(User user, long epoch) {}
+  /**
+   * The account of a code, with its credential epoch when the code was created and the sign-in of
+   * its session.
+   */
+  record Account(User user, long epoch, Authentication authentication) {}
 
   /** Replaces the code of the actor's session. */
   void put(Actor actor, TokenHash code, Instant expiresAt, Instant now) {
@@ -57,7 +61,9 @@ public record SignInCodeStore(ChatDatabase database) {
     return FIND.on(connection)
         .set("hash", code.value())
         .set("now", now)
-        .one(row -> new Account(UserStore.readUser(row), row.getLong(6)));
+        .one(
+            row ->
+                new Account(UserStore.readUser(row), row.getLong(6), Authentication.read(row, 7)));
   }
 
   /** Consumes a valid code, and audits that with the client's address. */

@@ -27,12 +27,19 @@ import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.feature.signin.password.PasswordResetStore;
+import io.kodama.feature.signin.password.PasswordService;
+import io.kodama.feature.signin.policy.SignInPolicy;
+import io.kodama.feature.signin.policy.SignInPolicyEnforcer;
+import io.kodama.feature.signin.policy.SignInPolicySettings;
+import io.kodama.feature.signin.policy.SignInPolicyStore;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.session.CredentialRegistry;
+import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.AuthConfig;
+import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailSettings;
 import java.time.Duration;
@@ -94,11 +101,45 @@ public final class SignInFeature implements Feature {
     return new AccountService(
         core.database(),
         core.accessTokens(),
-        hasher,
-        core.config().auth(),
-        core.ids(),
+        passwords(),
+        sessions(),
+        rules(),
         core.clock(),
         () -> directory.get());
+  }
+
+  public RegistrationService registrations() {
+    return new RegistrationService(
+        new RegistrationStore(core.database()),
+        core.stores().users(),
+        passwords(),
+        sessions(),
+        rules(),
+        core.ids(),
+        core.clock());
+  }
+
+  private SignInPolicy policy() {
+    return core.settings().get(SignInPolicySettings.GROUP);
+  }
+
+  private SignInRules rules() {
+    return new SignInRules(new SignInPolicyStore(core.database()), this::policy);
+  }
+
+  private PasswordService passwords() {
+    return new PasswordService(hasher, core.stores().users(), () -> policy().minPasswordLength());
+  }
+
+  private SessionService sessions() {
+    return new SessionService(
+        rules(),
+        core.stores().audit(),
+        core.stores().tokens(),
+        core.accessTokens(),
+        core.config().auth(),
+        core.ids(),
+        core.clock());
   }
 
   /** Lets a directory verify the passwords of its accounts. Call it before the port opens. */
@@ -128,9 +169,26 @@ public final class SignInFeature implements Feature {
     return new PasswordResetCodes(new PasswordResetStore(core.database()), core.clock());
   }
 
+  /** Like {@link #resetCodes}, but creates none for a user who must use single sign-on. */
+  public PasswordResetCodes selfServiceResetCodes() {
+    return new PasswordResetCodes(
+        new PasswordResetStore(core.database()), core.clock(), user -> !rules().requiresSso(user));
+  }
+
+  @Override
+  public void start() {
+    if (core.hasRole(ServerRole.API)) {
+      var enforcer =
+          new SignInPolicyEnforcer(
+              rules().store(), this::policy, core.database().changes("credentials"), core.clock());
+      core.jobs().schedule(SignInPolicyEnforcer.JOB, enforcer::runOnce);
+    }
+  }
+
   @Override
   public void registerRoutes(ApiContext api) {
-    AuthConfig config = core.config().auth();
+    SignInRules rules = rules();
+    SessionService sessions = sessions();
     InstantSource clock = core.clock();
     TeamSettingsService teamSettings = core.teamSettings();
     UserStore users = core.stores().users();
@@ -138,15 +196,15 @@ public final class SignInFeature implements Feature {
     AccountService accounts = accounts();
     SignInRateLimits limits = limits(api);
     SignInTickets tickets = core.accessTokens().tickets(core.stores().tokens());
+
+    OpenIdProviders providers = new OpenIdProviders(providerConfigs, tickets, clock);
     ExternalIdentityService identities =
         new ExternalIdentityService(
-            core.database(), core.accessTokens(), config, core.ids(), clock);
-    OpenIdProviders providers = new OpenIdProviders(providerConfigs, tickets, clock);
+            core.database(), core.accessTokens(), sessions, rules, providers, core.ids(), clock);
     PasskeyService passkeys =
         new PasskeyService(new PasskeyStore(core.database()), tickets, core.ids(), clock);
     TwoFactorService twoFactor =
-        new TwoFactorService(
-            core.database(), core.accessTokens(), config, core.ids(), twoFactorClock);
+        new TwoFactorService(core.database(), core.accessTokens(), sessions, rules, twoFactorClock);
     Reauthenticator proof =
         new Reauthenticator(accounts, identities, passkeys, api.limits(), api.urls());
     GroupSynchronizer groups =
@@ -158,14 +216,15 @@ public final class SignInFeature implements Feature {
             new DirectoryGroups(groupStore(api), GroupSource.OPENID, core.ids(), clock),
             clock);
 
+    core.settings().guard(new LockoutGuard(rules.store()));
     api.add(
         new RegistrationRoutes(
-            accounts,
+            registrations(),
             teamSettings,
             () -> core.settings().get(MailSettings.GROUP).isPresent(),
             limits,
             api.membershipPublisher()));
-    api.add(new AuthRoutes(accounts, limits, failures));
+    api.add(new AuthRoutes(accounts, rules, limits, failures));
     api.add(new SessionRoutes(accounts, credentials(), proof, api.limits()));
     api.add(
         new SignInCodeRoutes(
@@ -176,16 +235,49 @@ public final class SignInFeature implements Feature {
             api.urls(),
             clock,
             failures));
+    api.add(
+        new EnrollmentRoutes(
+            tickets,
+            rules,
+            sessions,
+            twoFactor,
+            passkeys,
+            teamSettings,
+            limits,
+            api.urls(),
+            clock));
     api.add(new AdminSessionRoutes(accounts, credentials()));
     api.add(
         new TwoFactorRoutes(
-            twoFactor, accounts, users, teamSettings, proof, api.limits(), limits, failures));
+            twoFactor,
+            accounts,
+            users,
+            rules,
+            teamSettings,
+            proof,
+            api.limits(),
+            limits,
+            failures));
     api.add(
         new PasskeyRoutes(
-            passkeys, identities, users, teamSettings, proof, limits, api.urls(), failures));
+            passkeys,
+            sessions,
+            rules,
+            clock,
+            users,
+            teamSettings,
+            proof,
+            limits,
+            api.urls(),
+            failures));
     api.add(
         new PasskeyRegistrationRoutes(
-            passkeys, accounts, teamSettings, limits, api.membershipPublisher(), api.urls()));
+            passkeys,
+            registrations(),
+            teamSettings,
+            limits,
+            api.membershipPublisher(),
+            api.urls()));
     api.add(
         new SingleSignOnRoutes(
             providers,

@@ -258,7 +258,7 @@ public record SingleSignOnRoutes(
     UserId user = link.user().userId();
     SessionTokens grant =
         identities
-            .signIn(user, AuthRoutes.origin(request, device))
+            .signIn(user, externalIdentity, AuthRoutes.origin(request, device))
             .orElseThrow(() -> failures.deactivated(request, link.user().username()));
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     groups.mirror(user, externalIdentity, actor);

@@ -4,6 +4,7 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
@@ -17,10 +18,11 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.policy.SignInRules;
+import io.kodama.feature.signin.session.PendingSignIn;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.feature.signin.twofactor.TwoFactorService;
 import io.kodama.feature.signin.twofactor.TwoFactorService.EnrollmentDetails;
-import io.kodama.feature.signin.twofactor.TwoFactorService.PendingSignIn;
 import io.kodama.feature.signin.twofactor.TwoFactorStore.Enrollment;
 import io.kodama.model.UserId;
 import java.util.List;
@@ -32,6 +34,7 @@ public record TwoFactorRoutes(
     TwoFactorService twoFactor,
     AccountService accounts,
     UserStore users,
+    SignInRules rules,
     TeamSettingsService teamSettings,
     Reauthenticator reauthenticator,
     ApiRateLimits limits,
@@ -58,7 +61,7 @@ public record TwoFactorRoutes(
             .alsoAt("/auth/second-step/end"),
         Endpoint.of(
                 "DELETE", "/admin/users/:user_id/two-factor", ADMIN_MANAGE, this::disableForUser)
-            .audited(Action.SECOND_STEP_OFF)
+            .audited(Action.SECOND_STEP_OFF, Action.PASSKEY_REMOVED)
             .alsoAt("/admin/users/:user_id/second-step"));
   }
 
@@ -66,8 +69,13 @@ public record TwoFactorRoutes(
 
   /**
    * @param password whether the user has a password, which two-factor authentication requires
+   * @param ssoOnly whether the user must use single sign-on
    */
-  record TwoFactorStatus(boolean on, int recoveryCodes, boolean password) {}
+  record TwoFactorStatus(
+      boolean on,
+      int recoveryCodes,
+      boolean password,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ssoOnly) {}
 
   record SetupView(String secret, String url, String ticket) {}
 
@@ -79,7 +87,8 @@ public record TwoFactorRoutes(
     String code = RequestFields.required(body.code(), "code");
     PendingSignIn pending =
         twoFactor.findPendingSignIn(ticket).orElseThrow(TwoFactorRoutes::ticketExpired);
-    String username = pending.user().username();
+    String username =
+        users.find(pending.user()).orElseThrow(TwoFactorRoutes::ticketExpired).username();
     signInLimits.checkTwoFactorCode(username, request);
     Optional<SessionTokens> grant =
         twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(request, pending.device()));
@@ -90,12 +99,12 @@ public record TwoFactorRoutes(
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant.get()));
   }
 
-  private static ApiException ticketExpired() {
+  static ApiException ticketExpired() {
     return ApiException.of(
         Code.IDENTITY_INVALID, "The sign-in attempt has expired. Enter your password again.");
   }
 
-  private static ApiException wrongCode() {
+  static ApiException wrongCode() {
     return ApiException.of(
         Code.WRONG_CODE, "The code is incorrect, has expired or was already used.");
   }
@@ -106,7 +115,8 @@ public record TwoFactorRoutes(
         new TwoFactorStatus(
             enrollment.isPresent(),
             enrollment.map(Enrollment::recoveryCodes).orElse(0),
-            accounts.hasPassword(request.userId())));
+            accounts.hasPassword(request.userId()),
+            rules.requiresSso(request.userId())));
   }
 
   private ApiResponse startEnrollment(ApiRequest request) {

@@ -9,6 +9,7 @@ import io.kodama.app.SettingsCatalog;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.ApiKeyMonitor;
 import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.auth.RevocationCache;
@@ -72,8 +73,9 @@ import io.kodama.feature.search.SearchIndexManager;
 import io.kodama.feature.search.SearchService;
 import io.kodama.feature.search.SearchStore;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
-import io.kodama.feature.signin.AccountService;
-import io.kodama.feature.signin.AccountService.RegistrationResult;
+import io.kodama.feature.signin.RegistrationGrant;
+import io.kodama.feature.signin.RegistrationService;
+import io.kodama.feature.signin.RegistrationService.RegistrationResult;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
@@ -81,7 +83,6 @@ import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.session.CredentialRegistry.IssueResult;
-import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -193,7 +194,7 @@ public final class ApiFixture {
   private final MemoryDelivery delivery = new MemoryDelivery("test");
   public final MemoryIngestLog ingest =
       new MemoryIngestLog(new IngestConfig(4, 20_000, 1 << 24, 500, 1 << 18, TIMEOUT), metrics);
-  private final AccountService accounts;
+  private final RegistrationService registrations;
   private final CredentialRegistry credentials;
   private final EmailFeature email;
   private final ApiUser admin;
@@ -250,7 +251,7 @@ public final class ApiFixture {
   ApiFixture() {
     Options defaults = new Options();
     Features features = features(core(defaults), defaults);
-    accounts = features.get(SignInFeature.class).accounts();
+    registrations = features.get(SignInFeature.class).registrations();
     credentials = features.get(SignInFeature.class).credentials();
     email = features.get(EmailFeature.class);
     tokens.addVerifier(features.get(IntegrationsFeature.class).bots());
@@ -271,16 +272,20 @@ public final class ApiFixture {
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
     Runtime.getRuntime().addShutdownHook(new Thread(previews::close));
     client = serveWith(_ -> {});
-    admin = firstUser();
+    admin = register(new AccountName("root", "Root"), "only root has this");
   }
 
-  private ApiUser firstUser() {
+  private ApiUser register(AccountName name, String password) {
     RegistrationResult signUp =
-        accounts.register("root", "Root", "only root has this", SignInOrigin.LOCAL);
-    if (!(signUp instanceof RegistrationResult.Granted(SessionTokens grant, _))) {
+        registrations.register(name, password, SignInOrigin.LOCAL, new RegistrationGrant.Open());
+    if (!(signUp instanceof RegistrationResult.Created created)) {
       throw new AssertionError(signUp);
     }
-    return new ApiUser(client, grant.user().userId(), "root", grant.accessToken());
+    return new ApiUser(
+        client,
+        created.user().userId(),
+        name.username(),
+        registrations.signIn(created).accessToken());
   }
 
   public static ApiSettings settings(Rate login, Rate rooms, Rate messages, int maxRequests) {
@@ -610,11 +615,7 @@ public final class ApiFixture {
   /** Registers and signs in a user with {@link #PASSWORD}. */
   public ApiUser registerUser() {
     String name = newUsername();
-    if (accounts.register(name, name, PASSWORD, SignInOrigin.LOCAL)
-        instanceof RegistrationResult.Granted(SessionTokens grant, _)) {
-      return new ApiUser(client, grant.user().userId(), name, grant.accessToken());
-    }
-    throw new AssertionError(name);
+    return register(new AccountName(name, name), PASSWORD);
   }
 
   /** Returns a token issuer with different signing keys. */

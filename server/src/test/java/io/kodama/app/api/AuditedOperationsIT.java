@@ -11,6 +11,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
 import io.kodama.feature.mcp.TestOAuthClient;
 import io.kodama.feature.scim.ScimClient;
+import io.kodama.feature.signin.TestEnrollment;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
 import io.kodama.feature.signin.passkey.FakeAuthenticator;
 import io.kodama.feature.signin.twofactor.AuthenticatorApp;
@@ -172,7 +173,18 @@ class AuditedOperationsIT {
     return user;
   }
 
+  private void enrollAtSignIn() {
+    ApiUser withApp = api.registerUser();
+    ApiUser withPasskey = api.registerUser();
+    var strict =
+        api.serveWith(options -> options.config.put("sign-in.require-two-factor", "everyone"));
+    TestEnrollment.withApp(strict, TestEnrollment.login(strict, withApp.username()));
+    TestEnrollment.withPasskey(
+        strict, TestEnrollment.login(strict, withPasskey.username()), new FakeAuthenticator());
+  }
+
   private void useTwoFactor() {
+    enrollAtSignIn();
     userWithTwoFactor().post("/auth/two-factor/end", PASSWORD);
     admin.delete("/admin/users/" + userWithTwoFactor().id() + "/two-factor");
   }

@@ -38,6 +38,10 @@ class VersionGatingIT {
           "POST /admin/email/test",
           "POST /admin/sso/test",
           "POST /rooms/:room_id/messages/:seq/thread/unread",
+          "POST /auth/enrollment/two-factor/new",
+          "POST /auth/enrollment/two-factor",
+          "POST /auth/enrollment/passkey/new",
+          "POST /auth/enrollment/passkey",
           "POST /inbox/read",
           "POST /inbox/unread");
 

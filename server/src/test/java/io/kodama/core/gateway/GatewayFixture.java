@@ -32,6 +32,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.TokenStore.NewSession;
@@ -424,7 +425,8 @@ final class GatewayFixture implements AutoCloseable {
             "",
             new TokenHash("hash" + id),
             now.plusSeconds(600),
-            Long.MAX_VALUE),
+            Long.MAX_VALUE,
+            Authentication.of(Authentication.Method.PASSWORD, now)),
         now);
     return tokens.issue(user, null, id, false, Duration.ofMinutes(10));
   }

@@ -72,7 +72,15 @@ class PostgresTokenStoreIT {
   private static void start(Family family) {
     store.tokens.createSession(
         new NewSession(
-            family.id(), family.user(), PHONE, "a phone", "192.0.2.7", family.first(), EXPIRY, 0),
+            family.id(),
+            family.user(),
+            PHONE,
+            "a phone",
+            "192.0.2.7",
+            family.first(),
+            EXPIRY,
+            0,
+            Authentication.of(Authentication.Method.PASSWORD, NOW)),
         NOW);
   }
 

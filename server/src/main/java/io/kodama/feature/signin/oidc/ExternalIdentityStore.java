@@ -10,6 +10,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.core.user.VoteScope;
 import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -212,8 +213,12 @@ public record ExternalIdentityStore(ChatDatabase database) {
                     row.getBoolean(6)));
   }
 
-  /** Unlinks an identity or deletes a pending link. */
-  public UnlinkResult unlink(UserId user, long id, Actor by, Instant now) {
+  /**
+   * Unlinks an identity or deletes a pending link.
+   *
+   * @param check runs after the removal of an identity, and throws to undo it
+   */
+  public UnlinkResult unlink(UserId user, long id, Database.Work<?> check, Actor by, Instant now) {
     return database.transact(
         "unlink an identity",
         connection -> {
@@ -238,6 +243,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
             return UnlinkResult.ONLY_WAY;
           }
           DELETE.on(connection).set("user_id", user).set("identity_id", id).update();
+          check.run(connection);
           new AuditLogWriter(connection, by, now)
               .add(Action.IDENTITY_REMOVED, user.toString(), identity.get().provider());
           return UnlinkResult.DONE;

@@ -28,6 +28,7 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
 import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
 import io.kodama.feature.signin.passkey.PasskeyStore.Passkey;
 import io.kodama.feature.signin.passkey.PasskeyStore.StoredPasskey;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.model.UserId;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -312,7 +313,7 @@ public final class PasskeyService {
     return store.list(user);
   }
 
-  public UnlinkResult delete(UserId user, long id, Actor actor) {
-    return store.delete(user, id, actor, clock.instant());
+  public UnlinkResult delete(UserId user, long id, SignInRules rules, Actor actor) {
+    return store.delete(user, id, rules, actor, clock.instant());
   }
 }

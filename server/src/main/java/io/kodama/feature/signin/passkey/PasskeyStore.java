@@ -5,6 +5,8 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.policy.SignInPolicyStore;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -44,6 +46,7 @@ public record PasskeyStore(ChatDatabase database) {
             return false;
           }
           new AuditLogWriter(connection, by, now).add(Action.PASSKEY_ADDED, user.toString());
+          SignInPolicyStore.recordSecondFactor(connection, by);
           return true;
         });
   }
@@ -96,7 +99,7 @@ public record PasskeyStore(ChatDatabase database) {
                     SqlValues.instantOrNull(row, 5)));
   }
 
-  public UnlinkResult delete(UserId user, long id, Actor by, Instant now) {
+  public UnlinkResult delete(UserId user, long id, SignInRules rules, Actor by, Instant now) {
     return database.transact(
         "remove a passkey",
         connection -> {
@@ -108,6 +111,7 @@ public record PasskeyStore(ChatDatabase database) {
             return UnlinkResult.ONLY_WAY;
           }
           DELETE.on(connection).set("user_id", user).set("passkey_id", id).update();
+          rules.requireRemainingFactor(connection, user);
           new AuditLogWriter(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
           return UnlinkResult.DONE;
         });

@@ -8,6 +8,7 @@ import io.kodama.model.Normalization;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,18 @@ import org.jspecify.annotations.Nullable;
  * other forms, created by earlier versions, remain valid and are replaced at the next successful
  * check. Thread-safe and blocking; call only on virtual threads.
  */
-public record PasswordService(PasswordHasher hasher, UserStore users) {
+public record PasswordService(PasswordHasher hasher, UserStore users, IntSupplier minLength) {
 
   /** The result of {@link #hashNewPassword}. */
   public sealed interface HashResult {
     record Hashed(String hash) implements HashResult {}
+
+    /** The password is shorter than the sign-in policy allows. */
+    record TooShort(int minLength) implements HashResult {
+      public String reason() {
+        return "The password is too short. Use at least %d characters.".formatted(minLength);
+      }
+    }
 
     /** The password is too common. */
     record TooCommon() implements HashResult {}
@@ -31,6 +39,10 @@ public record PasswordService(PasswordHasher hasher, UserStore users) {
 
   public HashResult hashNewPassword(String password, String username) {
     String normalized = OpaqueString.normalize(password);
+    int min = minLength.getAsInt();
+    if (normalized.codePointCount(0, normalized.length()) < min) {
+      return new HashResult.TooShort(min);
+    }
     if (CommonPasswords.isCommon(normalized, username)) {
       return new HashResult.TooCommon();
     }

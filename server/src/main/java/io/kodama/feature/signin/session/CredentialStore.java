@@ -49,6 +49,7 @@ public record CredentialStore(ChatDatabase database) {
               .setTexts("issuers", tokens, token -> token.withOwner(null).encode())
               .set("now", now)
               .set("expires_at", expiresAt)
+              .set("source_id", by.credential().id())
               .update();
         });
   }

@@ -1,6 +1,7 @@
 -- name: insert_issued_tokens
-INSERT INTO issued_tokens (token_id, user_id, issuer, created_at, expires_at)
-SELECT d.*, :now::timestamptz, :expires_at::timestamptz FROM unnest(:token_ids::bigint[], :user_ids::bigint[], :issuers::text[]) AS d
+INSERT INTO issued_tokens (token_id, user_id, issuer, created_at, expires_at, sign_in_method, authenticated_at)
+SELECT d.*, :now::timestamptz, :expires_at::timestamptz, coalesce(s.method, 'application'), s.authenticated_at
+FROM unnest(:token_ids::bigint[], :user_ids::bigint[], :issuers::text[]) AS d LEFT JOIN credential_sign_ins s ON s.credential_id = :source_id
 
 -- name: list_credentials
 -- Columns: kind, id, name, room, created_at, expires_at, last_used_at, issuer.

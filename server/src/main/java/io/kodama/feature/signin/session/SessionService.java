@@ -1,28 +1,35 @@
 package io.kodama.feature.signin.session;
 
+import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditStore;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.user.Authentication;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.TokenStore.NewSession;
 import io.kodama.core.user.TokenStore.RotationRequest;
 import io.kodama.core.user.TokenStore.RotationResult;
-import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.policy.PolicyViolation;
+import io.kodama.feature.signin.policy.SignInAccount;
+import io.kodama.feature.signin.policy.SignInPolicy;
+import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.AuthConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /**
  * Starts and refreshes sessions. A session is a family of refresh tokens and the access tokens
- * issued for them. Thread-safe and blocking; call only on virtual threads.
+ * issued for them. Every way to sign in ends here, where the {@link SignInPolicy} decides.
+ * Thread-safe and blocking; call only on virtual threads.
  */
 public final class SessionService {
 
@@ -33,7 +40,10 @@ public final class SessionService {
    */
   private static final Duration REUSE_GRACE_PERIOD = Duration.ofSeconds(60);
 
-  private final UserStore users;
+  private static final long CURRENT_EPOCH = Long.MAX_VALUE;
+
+  private final SignInRules rules;
+  private final AuditStore audit;
   private final TokenStore tokens;
   private final AccessTokens accessTokens;
   private final AuthConfig config;
@@ -42,13 +52,15 @@ public final class SessionService {
   private final Secrets secrets = new Secrets();
 
   public SessionService(
-      UserStore users,
+      SignInRules rules,
+      AuditStore audit,
       TokenStore tokens,
       AccessTokens accessTokens,
       AuthConfig config,
       LongSupplier ids,
       InstantSource clock) {
-    this.users = users;
+    this.rules = rules;
+    this.audit = audit;
     this.tokens = tokens;
     this.accessTokens = accessTokens;
     this.config = config;
@@ -56,17 +68,57 @@ public final class SessionService {
     this.clock = clock;
   }
 
-  /** Starts a session. Returns empty if the user is deactivated. */
-  public Optional<SessionTokens> start(User user, SignInOrigin origin) {
-    return start(user, origin, Long.MAX_VALUE);
+  /** Starts a session in the user's current credential epoch. */
+  public Optional<SessionTokens> start(
+      UserId user, SignInOrigin origin, Authentication authentication) {
+    return start(user, origin, authentication, CURRENT_EPOCH);
   }
 
   /**
-   * Also returns empty if the user's credentials were revoked after the password was checked.
+   * Starts a session. Returns empty if the user is deactivated, the authentication has expired, or
+   * the user's credentials were revoked after it.
    *
-   * @param epoch the user's credential epoch at that check
+   * @param epoch the user's credential epoch at the authentication
+   * @throws ApiException if the sign-in policy requires another method
    */
-  public Optional<SessionTokens> start(User user, SignInOrigin origin, long epoch) {
+  public Optional<SessionTokens> start(
+      UserId user, SignInOrigin origin, Authentication authentication, long epoch) {
+    SignInPolicy policy = rules.policy();
+    SignInAccount account = rules.store().findAccount(user, policy).orElse(null);
+    if (account == null || policy.isExpired(authentication, clock.instant())) {
+      return Optional.empty();
+    }
+    return switch (policy.decide(account.kind(), authentication.method())) {
+      case ALLOWED -> create(account, origin, authentication, epoch);
+      case SSO_REQUIRED -> {
+        audit.add(Action.SIGN_IN_REFUSED.on(account.user().username()), clock.instant());
+        throw PolicyViolation.SSO_ONLY.toException();
+      }
+      case SECOND_FACTOR_REQUIRED -> {
+        // A password must not suffice to add a factor beside an existing one.
+        if (account.secondFactors() > 0) {
+          throw PolicyViolation.PASSKEY.toException();
+        }
+        var pending =
+            new PendingSignIn(
+                user,
+                origin.device(),
+                epoch == CURRENT_EPOCH ? tokens.getEpoch(user) : epoch,
+                authentication);
+        throw PolicyViolation.ENROLLMENT.withTicket(
+            pending.toTicket(accessTokens.tickets(tokens), SignInTickets.Purpose.ENROLLMENT));
+      }
+    };
+  }
+
+  /** Starts the session of a user who has now proved a second factor. */
+  public Optional<SessionTokens> complete(PendingSignIn pending, SignInOrigin origin) {
+    return start(
+        pending.user(), origin, pending.authentication().withSecondFactor(), pending.epoch());
+  }
+
+  private Optional<SessionTokens> create(
+      SignInAccount account, SignInOrigin origin, Authentication authentication, long epoch) {
     DeviceId requested = origin.device();
     DeviceId device = requested == null ? new DeviceId(UUID.randomUUID().toString()) : requested;
     String refreshToken = secrets.newRefreshToken();
@@ -76,16 +128,17 @@ public final class SessionService {
         tokens.createSession(
             new NewSession(
                 sessionId,
-                user.userId(),
+                account.user().userId(),
                 device,
                 origin.client(),
                 origin.network(),
                 Secrets.hash(refreshToken),
                 now.plus(config.refreshTtl()),
-                epoch),
+                epoch,
+                authentication),
             now);
     return started
-        ? Optional.of(issueTokens(user, device, sessionId, refreshToken))
+        ? Optional.of(issueTokens(account, device, sessionId, refreshToken))
         : Optional.empty();
   }
 
@@ -102,22 +155,38 @@ public final class SessionService {
                 REUSE_GRACE_PERIOD));
     return switch (rotation) {
       case RotationResult.Rotated(long sessionId, UserId userId, DeviceId deviceId) ->
-          users
-              .find(userId)
+          rules
+              .findAccount(userId)
+              .filter(account -> mayContinue(account, sessionId, now))
               .<RefreshResult>map(
-                  user -> new RefreshResult.Granted(issueTokens(user, deviceId, sessionId, next)))
+                  account ->
+                      new RefreshResult.Granted(issueTokens(account, deviceId, sessionId, next)))
               .orElseGet(RefreshResult.Rejected::new);
       case RotationResult.Unknown() -> new RefreshResult.Rejected();
       case RotationResult.Reused(UserId userId) -> new RefreshResult.Reused(userId);
     };
   }
 
+  private boolean mayContinue(SignInAccount account, long sessionId, Instant now) {
+    SignInPolicy policy = rules.policy();
+    return !policy.restrictsSessions()
+        || rules
+            .store()
+            .findAuthentication(sessionId)
+            .filter(found -> !policy.isExpired(found, now))
+            .filter(
+                found ->
+                    policy.decide(account.kind(), found.method()) == SignInPolicy.Decision.ALLOWED)
+            .isPresent();
+  }
+
   private SessionTokens issueTokens(
-      User user, DeviceId device, long sessionId, String refreshToken) {
+      SignInAccount account, DeviceId device, long sessionId, String refreshToken) {
+    User user = account.user();
     Duration ttl = config.accessTtl();
     return new SessionTokens(
         user,
-        users.containsGuest(List.of(user.username())),
+        account.kind() == SignInPolicy.AccountKind.GUEST,
         device,
         accessTokens.issue(user.userId(), device, sessionId, user.admin(), ttl),
         refreshToken,

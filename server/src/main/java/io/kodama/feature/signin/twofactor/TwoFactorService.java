@@ -9,38 +9,34 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.TokenStore;
-import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.policy.SignInRules;
+import io.kodama.feature.signin.session.PendingSignIn;
 import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.feature.signin.twofactor.TwoFactorStore.Enrollment;
-import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
-import io.kodama.platform.config.AuthConfig;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Optional two-factor authentication with a TOTP code from an authenticator app, or with one of ten
- * recovery codes. Each code is valid once. Thread-safe and blocking; call only on virtual threads.
+ * Two-factor authentication with a TOTP code from an authenticator app, or with one of ten recovery
+ * codes. Each code is valid once. Thread-safe and blocking; call only on virtual threads.
  */
 public final class TwoFactorService {
 
   private static final int RECOVERY_CODE_COUNT = 10;
   private static final String USER = "user";
-  private static final String DEVICE = "device";
+
   private static final String SECRET = "secret";
 
   private final TwoFactorStore store;
-  private final UserStore users;
+  private final SignInRules rules;
   private final SessionService sessions;
   private final SignInTickets tickets;
   private final InstantSource clock;
@@ -50,14 +46,14 @@ public final class TwoFactorService {
   public TwoFactorService(
       ChatDatabase database,
       AccessTokens accessTokens,
-      AuthConfig config,
-      LongSupplier ids,
+      SessionService sessions,
+      SignInRules rules,
       InstantSource clock) {
     TokenStore tokens = new TokenStore(database);
     this.store = new TwoFactorStore(database);
-    this.users = new UserStore(database);
+    this.rules = rules;
     this.tickets = accessTokens.tickets(tokens);
-    this.sessions = new SessionService(users, tokens, accessTokens, config, ids, clock);
+    this.sessions = sessions;
     this.clock = clock;
   }
 
@@ -70,16 +66,8 @@ public final class TwoFactorService {
    * Returns a ticket for a user who entered the correct password, or empty if no second factor is
    * required.
    */
-  public Optional<String> challenge(User user, @Nullable DeviceId device, long epoch) {
-    if (store.find(user.userId()).isEmpty()) {
-      return Optional.empty();
-    }
-    Map<String, String> claims = new HashMap<>();
-    claims.put(USER, user.userId().toString());
-    if (device != null) {
-      claims.put(DEVICE, device.value());
-    }
-    return Optional.of(tickets.issue(Purpose.SECOND_STEP, claims, user.userId(), epoch));
+  public Optional<String> challenge(PendingSignIn pending) {
+    return store.find(pending.user()).map(_ -> pending.toTicket(tickets, Purpose.SECOND_STEP));
   }
 
   /**
@@ -89,27 +77,15 @@ public final class TwoFactorService {
   public Optional<PendingSignIn> findPendingSignIn(String ticket) {
     return tickets
         .read(Purpose.SECOND_STEP, ticket)
-        .flatMap(
-            claims ->
-                UserId.parse(String.valueOf(claims.get(USER)))
-                    .flatMap(users::find)
-                    .map(
-                        user ->
-                            new PendingSignIn(
-                                user,
-                                claims.get(DEVICE) instanceof String device
-                                    ? new DeviceId(device)
-                                    : null,
-                                SignInTickets.epoch(claims))));
+        .map(claims -> PendingSignIn.of(claims, clock.instant()));
   }
 
   /** Completes a sign-in. Returns empty if the code is wrong or the user is deactivated. */
   public Optional<SessionTokens> signIn(
       String ticket, PendingSignIn pending, String code, SignInOrigin origin) {
-    User user = pending.user();
-    Actor actor = new Actor(user.userId(), null, origin.network());
-    return consumeCode(user.userId(), code, actor) && tickets.consume(ticket)
-        ? sessions.start(user, origin, pending.epoch())
+    Actor actor = new Actor(pending.user(), null, origin.network());
+    return consumeCode(pending.user(), code, actor) && tickets.consume(ticket)
+        ? sessions.complete(pending, origin)
         : Optional.empty();
   }
 
@@ -167,13 +143,10 @@ public final class TwoFactorService {
     return Optional.of(recovery);
   }
 
-  /** Disables two-factor authentication. Returns false if it was not enabled. */
-  public boolean disable(UserId user, Actor actor) {
-    return store.disable(user, actor, clock.instant());
+  /** See {@link TwoFactorStore#disable}. */
+  public void disable(UserId user, Actor actor) {
+    store.disable(user, rules, actor, clock.instant());
   }
-
-  /** The user who entered the password, on which device, and in which credential epoch. */
-  public record PendingSignIn(User user, @Nullable DeviceId device, long epoch) {}
 
   /**
    * @param secret for manual entry

@@ -5,6 +5,9 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.signin.policy.SignInPolicyStore;
+import io.kodama.feature.signin.policy.SignInRules;
+import io.kodama.feature.signin.session.SignInMethods;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
@@ -18,6 +21,7 @@ public record TwoFactorStore(ChatDatabase database) {
 
   private static final Sql FIND_ENROLLMENT = Sql.of("find_enrollment");
   private static final Sql DELETE_ENROLLMENT = Sql.of("delete_enrollment");
+  private static final Sql DELETE_PASSKEYS = Sql.of("delete_all_passkeys");
   private static final Sql INSERT_ENROLLMENT = Sql.of("insert_enrollment");
   private static final Sql INSERT_RECOVERY = Sql.of("insert_recovery_codes");
   private static final Sql USE_CODE = Sql.of("use_code");
@@ -59,17 +63,29 @@ public record TwoFactorStore(ChatDatabase database) {
               .set("user_id", user)
               .setTexts("hashes", recovery, TokenHash::value)
               .update();
+          SignInPolicyStore.recordSecondFactor(connection, by);
           new AuditLogWriter(connection, by, now).add(Action.SECOND_STEP_ON, user.toString());
           return true;
         });
   }
 
-  /** Disables two-factor authentication. Returns false if it was not enabled. */
-  public boolean disable(UserId user, Actor by, Instant now) {
-    return database.transact(
+  /**
+   * Disables two-factor authentication. If the sign-in policy requires a second factor, users
+   * cannot remove their own last one. A reset by another actor then also removes the passkeys, so
+   * that the user can enroll again.
+   */
+  public void disable(UserId user, SignInRules rules, Actor by, Instant now) {
+    database.transact(
         "disable two-factor authentication",
         connection -> {
+          SignInMethods.lockAndCount(connection, user);
           boolean wasEnabled = delete(connection, user);
+          if (user.equals(by.userId())) {
+            rules.requireRemainingFactor(connection, user);
+          } else if (rules.requiresSecondFactor(connection, user)
+              && DELETE_PASSKEYS.on(connection).set("user_id", user).updateAny()) {
+            new AuditLogWriter(connection, by, now).add(Action.PASSKEY_REMOVED, user.toString());
+          }
           if (wasEnabled) {
             new AuditLogWriter(connection, by, now).add(Action.SECOND_STEP_OFF, user.toString());
           }

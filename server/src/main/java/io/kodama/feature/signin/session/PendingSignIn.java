@@ -1,0 +1,55 @@
+package io.kodama.feature.signin.session;
+
+import io.kodama.core.auth.SignInTickets;
+import io.kodama.core.user.Authentication;
+import io.kodama.core.user.Authentication.Method;
+import io.kodama.model.DeviceId;
+import io.kodama.model.UserId;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sign-in that has passed its first factor. It travels in a ticket while a second factor is
+ * missing.
+ *
+ * @param epoch the user's credential epoch when the first factor was checked
+ */
+public record PendingSignIn(
+    UserId user, @Nullable DeviceId device, long epoch, Authentication authentication) {
+
+  private static final String USER = "user";
+  private static final String DEVICE = "device";
+  private static final String METHOD = "method";
+  private static final String AUTHENTICATED_AT = "authenticated_at";
+  private static final String PROVIDER = "provider";
+  private static final String PROVIDER_SESSION = "provider_session";
+
+  public String toTicket(SignInTickets tickets, SignInTickets.Purpose purpose) {
+    Map<String, Object> claims = new HashMap<>();
+    claims.put(USER, user.toString());
+    claims.put(DEVICE, device == null ? null : device.value());
+    claims.put(METHOD, authentication.method().name());
+    claims.put(AUTHENTICATED_AT, authentication.at().toString());
+    claims.put(PROVIDER, authentication.provider());
+    claims.put(PROVIDER_SESSION, authentication.providerSessionId());
+    return tickets.issue(purpose, claims, user, epoch);
+  }
+
+  /**
+   * Reads the claims of a valid ticket. A ticket of 0.3.0 has no method, and counts as a password
+   * that was entered now.
+   */
+  public static PendingSignIn of(Map<String, Object> claims, Instant now) {
+    return new PendingSignIn(
+        UserId.parse(String.valueOf(claims.get(USER))).orElseThrow(),
+        claims.get(DEVICE) instanceof String device ? new DeviceId(device) : null,
+        SignInTickets.epoch(claims),
+        new Authentication(
+            claims.get(METHOD) instanceof String method ? Method.valueOf(method) : Method.PASSWORD,
+            claims.get(AUTHENTICATED_AT) instanceof String at ? Instant.parse(at) : now,
+            (String) claims.get(PROVIDER),
+            (String) claims.get(PROVIDER_SESSION)));
+  }
+}
