@@ -1,3 +1,4 @@
+import type { TeamPermission } from "@kodama/client";
 import { createContext, useContext } from "react";
 import { useStore } from "zustand";
 import type { Chat } from "./chat";
@@ -24,6 +25,11 @@ export function useChatState<T>(part: (state: ChatState) => T): T {
 /** Whether the signed-in user is a guest. */
 export function useIsGuest(): boolean {
   return useChatState((state) => state.self.guest === true);
+}
+
+/** Whether the signed-in user has a permission. True while the server has not listed them. */
+export function usePermission(permission: TeamPermission): boolean {
+  return useChatState(({ self }) => self.permissions?.includes(permission) ?? true);
 }
 
 /** Whether the signed-in user has blocked this user. */

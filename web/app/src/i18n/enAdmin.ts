@@ -2,6 +2,7 @@ import { texts as admin } from "../features/admin/texts/enAdmin";
 import { texts as calls } from "../features/admin/texts/enCalls";
 import { texts as config } from "../features/admin/texts/enConfig";
 import { texts as directory } from "../features/admin/texts/enDirectory";
+import { texts as permissions } from "../features/admin/texts/enPermissions";
 import { texts as sections } from "../features/admin/texts/enSections";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
 import { texts as importexport } from "../features/importexport/texts/enAdmin";
@@ -16,5 +17,6 @@ export const enAdmin = {
   ...config,
   ...directory,
   ...importexport,
+  ...permissions,
   ...sections,
 } as const;

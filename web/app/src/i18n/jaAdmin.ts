@@ -2,6 +2,7 @@ import { texts as admin } from "../features/admin/texts/jaAdmin";
 import { texts as calls } from "../features/admin/texts/jaCalls";
 import { texts as config } from "../features/admin/texts/jaConfig";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
+import { texts as permissions } from "../features/admin/texts/jaPermissions";
 import { texts as sections } from "../features/admin/texts/jaSections";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
 import { texts as importexport } from "../features/importexport/texts/jaAdmin";
@@ -16,5 +17,6 @@ export const jaAdmin = {
   ...config,
   ...directory,
   ...importexport,
+  ...permissions,
   ...sections,
 } as const;

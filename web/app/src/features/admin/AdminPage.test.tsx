@@ -221,9 +221,9 @@ describe("server settings", () => {
   it("apply immediately and mark those fixed by configuration", async () => {
     const { api } = show();
     await openSection("Settings");
-    const invites = await screen.findByRole("radiogroup", { name: "Who can invite" });
-    await userEvent.click(within(invites).getByRole("radio", { name: "Administrators" }));
-    expect(api.changeSettings).toHaveBeenCalledWith({ invites: "admins" });
+    const emoji = await screen.findByRole("radiogroup", { name: "Who can add custom emoji" });
+    await userEvent.click(within(emoji).getByRole("radio", { name: "Administrators" }));
+    expect(api.changeSettings).toHaveBeenCalledWith({ emoji: "admins" });
     expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
     expect(screen.getByText(/Set in the server configuration/)).toBeVisible();
     expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();

@@ -41,6 +41,7 @@ export const SECTION_GROUPS = [
     title: "sections.security",
     sections: [
       section("directory", () => import("./directory/DirectoryPage")),
+      section("permissions", () => import("./permissions/PermissionsPage")),
       section("audit", () => import("./audit/AuditLog")),
     ],
   },

@@ -31,8 +31,8 @@ export function IntegrationDialog({
 }: {
   readonly title: string;
   readonly hint: string;
-  /** The label of the submit button. */
-  readonly add?: string;
+  /** The label of the submit button, or null for none. */
+  readonly add?: string | null;
   /** The list of existing integrations. */
   readonly listSlot?: ReactNode;
   readonly isValid: boolean;
@@ -70,10 +70,12 @@ export function IntegrationDialog({
             </div>
           </DialogBody>
           <DialogActions>
-            <Button onClick={onClose}>{t("app.cancel")}</Button>
-            <Button kind="primary" type="submit" busy={adding.busy} disabled={!isValid}>
-              {add}
-            </Button>
+            <Button onClick={onClose}>{t(add === null ? "app.close" : "app.cancel")}</Button>
+            {add !== null && (
+              <Button kind="primary" type="submit" busy={adding.busy} disabled={!isValid}>
+                {add}
+              </Button>
+            )}
           </DialogActions>
         </form>
       ) : (

@@ -1,4 +1,5 @@
 import { type ReactNode, useState } from "react";
+import { usePermission } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { Button } from "../../ui/Button";
@@ -38,9 +39,11 @@ export function WebhookSection<T>({
   children,
 }: WebhookSectionProps<T>) {
   const t = useT();
+  const mayAdd = usePermission("add_webhooks");
   const { items, error, change, added, ...loaded } = useIntegrations(load);
   const [adding, setAdding] = useState(false);
-  return items === undefined && loaded.failure == null ? null : (
+  const isEmpty = items === undefined || (items.length === 0 && !mayAdd);
+  return isEmpty && loaded.failure == null ? null : (
     <>
       <section aria-label={title} className="px-5 pt-3">
         <h3 className="pb-1 text-sm font-bold">{title}</h3>
@@ -58,9 +61,11 @@ export function WebhookSection<T>({
             </IntegrationItem>
           ))}
         </ul>
-        <Button size="small" onClick={() => setAdding(true)} className="mt-1">
-          {addLabel}
-        </Button>
+        {mayAdd && (
+          <Button size="small" onClick={() => setAdding(true)} className="mt-1">
+            {addLabel}
+          </Button>
+        )}
       </section>
       {adding && <AddDialog roomId={roomId} onAdded={added} onClose={() => setAdding(false)} />}
     </>

@@ -1,18 +1,18 @@
 import { Suspense, useState } from "react";
-import { useChatState } from "../../chat/context";
+import { usePermission } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { lazyComponent } from "../../ui/lazy";
 
 const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));
 
-/** Opens the bulk invitation dialog. Shown only to administrators. */
+/** Opens the bulk invitation dialog. For administrators and user managers. */
 export function BulkInviteButton() {
   const t = useT();
-  const isAdmin = useChatState((state) => state.self.admin === true);
+  const mayInvite = usePermission("invite_members");
   const [open, setOpen] = useState(false);
   return (
-    isAdmin && (
+    mayInvite && (
       <>
         <Button kind="quiet" onClick={() => setOpen(true)}>
           {t("bulkInvite.open")}

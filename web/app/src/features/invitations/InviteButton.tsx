@@ -1,5 +1,6 @@
 import { UserPlus } from "lucide-react";
 import { Suspense, useState } from "react";
+import { usePermission } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { lazyComponent } from "../../ui/lazy";
@@ -9,7 +10,12 @@ const InviteDialog = lazyComponent(() => import("./InviteDialog"));
 /** Opens the lazily loaded invitation dialog. */
 export function InviteButton() {
   const t = useT();
+  const mayInviteMembers = usePermission("invite_members");
+  const mayInviteGuests = usePermission("invite_guests");
   const [open, setOpen] = useState(false);
+  if (!mayInviteMembers && !mayInviteGuests) {
+    return null;
+  }
   return (
     <>
       <Button kind="primary" onClick={() => setOpen(true)}>

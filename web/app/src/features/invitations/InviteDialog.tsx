@@ -1,5 +1,5 @@
 import { useState } from "react";
-import { useChat } from "../../chat/context";
+import { useChat, usePermission } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
@@ -25,11 +25,13 @@ const USES = { "1": 1, "10": 10, any: undefined } as const;
  */
 export default function InviteDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
+  const mayInviteMembers = usePermission("invite_members");
+  const mayInviteGuests = usePermission("invite_guests");
   const { api } = useChat().client;
   const [days, setDays] = useState<keyof typeof DAYS>("7");
   const [uses, setUses] = useState<keyof typeof USES>("any");
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
-  const [role, setRole] = useState<"member" | "guest">("member");
+  const [role, setRole] = useState<"member" | "guest">(mayInviteMembers ? "member" : "guest");
   const [guestPeriodS, setGuestPeriodS] = useState(0);
   const [created, setCreated] = useState<ShareableInvitation>();
   // An invitation link also works if this request fails.
@@ -83,15 +85,17 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
   return (
     <Dialog open onClose={onClose} title={t("invite.people")} hint={t("invite.people.hint")}>
       <DialogBody>
-        <SegmentedControl
-          label={t("invite.role")}
-          value={role}
-          options={[
-            { value: "member", label: t("invite.role.member") },
-            { value: "guest", label: t("guest") },
-          ]}
-          onChange={setRole}
-        />
+        {mayInviteMembers && mayInviteGuests && (
+          <SegmentedControl
+            label={t("invite.role")}
+            value={role}
+            options={[
+              { value: "member", label: t("invite.role.member") },
+              { value: "guest", label: t("guest") },
+            ]}
+            onChange={setRole}
+          />
+        )}
         {guest && (
           <>
             <p className="phrases pb-2 text-fine text-ink-faint">{t("guest.hint")}</p>

@@ -17,6 +17,7 @@ interface Props {
 
 /** The OAuth consent page, on which a signed-in user allows or denies an MCP client. */
 export default function ConsentPage({ session, request }: Props) {
+  const t = useT();
   const loaded = useLoad(
     (signal) => session.api.mcpConsent(request, { signal }),
     [session, request],
@@ -26,7 +27,12 @@ export default function ConsentPage({ session, request }: Props) {
   const problem = isRejected ? failure.message : consent?.error;
   return (
     <AuthLayout>
-      {problem !== undefined ? (
+      {failure instanceof ProblemError && failure.code === "not_allowed" ? (
+        <div className="space-y-4">
+          <h1 className="phrases text-lg font-bold">{t("consent.invalid")}</h1>
+          <ErrorNotice>{t("mcp.denied")}</ErrorNotice>
+        </div>
+      ) : problem !== undefined ? (
         <InvalidRequest problem={problem} consent={consent} />
       ) : consent ? (
         <ConsentForm session={session} request={request} consent={consent} />

@@ -1,7 +1,7 @@
 import type { McpClient } from "@kodama/client";
 import { useCallback, useState } from "react";
 import { SERVER } from "../../browser/base";
-import { useChat } from "../../chat/context";
+import { useChat, usePermission } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { CopyField } from "../../ui/CopyField";
@@ -12,6 +12,7 @@ import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/Inte
 /** Lists the user's MCP tokens and OAuth grants, and creates a token. */
 export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
+  const mayConnect = usePermission("connect_assistants");
   const { api } = useChat().client;
   const clients = useIntegrations<McpClient>(useCallback(() => api.mcpClients(), [api]));
   const [name, setName] = useState("");
@@ -25,11 +26,17 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
   return (
     <IntegrationDialog
       title={t("mcp.title")}
-      hint={t("mcp.hint")}
-      add={t("mcp.add")}
+      hint={t(mayConnect ? "mcp.hint" : "mcp.denied")}
+      add={mayConnect ? t("mcp.add") : null}
       listSlot={
         <>
-          <CopyField label={t("mcp.url")} hint={t("mcp.url.hint")} value={`${SERVER}/api/v1/mcp`} />
+          {mayConnect && (
+            <CopyField
+              label={t("mcp.url")}
+              hint={t("mcp.url.hint")}
+              value={`${SERVER}/api/v1/mcp`}
+            />
+          )}
           <LoadStatus of={clients} quiet />
           {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
           <ul className="divide-y divide-line">
@@ -56,7 +63,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
       onAdd={add}
       onClose={onClose}
     >
-      <NameField label={t("mcp.name")} value={name} onChange={setName} />
+      {mayConnect && <NameField label={t("mcp.name")} value={name} onChange={setName} />}
     </IntegrationDialog>
   );
 }

@@ -2,7 +2,7 @@ import type { Channel } from "@kodama/client";
 import { Hash, Plus } from "lucide-react";
 import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat } from "../../chat/context";
+import { useChat, usePermission } from "../../chat/context";
 import { InlineText } from "../../content/InlineText";
 import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
@@ -25,6 +25,7 @@ export default function BrowseChannelsDialog({
   readonly onClose: () => void;
 }) {
   const t = useT();
+  const mayCreateChannels = usePermission("create_channels");
   const chat = useChat();
   const [query, setQuery] = useState("");
   const { api } = chat.client;
@@ -69,15 +70,19 @@ export default function BrowseChannelsDialog({
           ) : found.items.length === 0 ? (
             found.failure == null && (
               <Empty icon={<Hash size={22} aria-hidden="true" />} title={t("browse.none")}>
-                <Button onClick={onCreate}>{t("sidebar.new.channel")}</Button>
+                {mayCreateChannels && (
+                  <Button onClick={onCreate}>{t("sidebar.new.channel")}</Button>
+                )}
               </Empty>
             )
           ) : (
             <>
-              <Button kind="quiet" onClick={onCreate} className="-ml-3.25">
-                <Plus size={18} aria-hidden="true" />
-                <span>{t("sidebar.new.channel")}</span>
-              </Button>
+              {mayCreateChannels && (
+                <Button kind="quiet" onClick={onCreate} className="-ml-3.25">
+                  <Plus size={18} aria-hidden="true" />
+                  <span>{t("sidebar.new.channel")}</span>
+                </Button>
+              )}
               <ul className="divide-y divide-line">
                 {found.items.map((channel) => (
                   <li key={channel.roomId} className="flex min-h-14 items-center gap-3 py-2">

@@ -1,5 +1,5 @@
 import { type ReactNode, Suspense, useState } from "react";
-import { useChat, useIsGuest } from "../../chat/context";
+import { useChat, useIsGuest, usePermission } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
@@ -12,6 +12,7 @@ const CreateRoomDialog = lazyComponent(() => import("./CreateRoomDialog"));
 /** Greets a user who has no rooms. */
 export default function FirstSteps({ onlyUserSlot }: { readonly onlyUserSlot: ReactNode }) {
   const t = useT();
+  const mayCreateChannels = usePermission("create_channels");
   const isGuest = useIsGuest();
   const alone = useIsOnlyUser(!isGuest);
   const [opened, setOpened] = useState<"channel" | "direct" | "browse" | null>(null);
@@ -32,9 +33,11 @@ export default function FirstSteps({ onlyUserSlot }: { readonly onlyUserSlot: Re
             </Button>
           </>
         )}
-        <Button kind="quiet" onClick={() => setOpened("channel")}>
-          {t("sidebar.new.channel")}
-        </Button>
+        {mayCreateChannels && (
+          <Button kind="quiet" onClick={() => setOpened("channel")}>
+            {t("sidebar.new.channel")}
+          </Button>
+        )}
       </div>
       <Suspense>
         {opened === "browse" ? (

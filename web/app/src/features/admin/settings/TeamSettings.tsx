@@ -89,13 +89,7 @@ export default function TeamSettings() {
             onChange={(emailDomains) => change({ emailDomains })}
           />
         ))}
-      <ChoiceSetting
-        name="invites"
-        label={t("team.invites")}
-        settings={settings}
-        options={circle}
-        onChange={(invites) => void change({ invites })}
-      />
+
       <DefaultChannels />
       <ChoiceSetting
         name="emoji"

@@ -1,6 +1,6 @@
 import type { OutgoingWebhook, Room } from "@kodama/client";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
+import { useChat, usePermission } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { LoadStatus } from "../../../requests/LoadStatus";
 import { Button } from "../../../ui/Button";
@@ -70,6 +70,7 @@ function Paused({
   readonly webhook: OutgoingWebhook;
   readonly onConfirm: () => void;
 }) {
+  const mayConfirm = usePermission("add_webhooks");
   const t = useT();
   return (
     <div className="space-y-1 pb-2 text-fine">
@@ -79,10 +80,14 @@ function Paused({
       <p translate="no" className="wrap-anywhere">
         {url}
       </p>
-      <p className="text-ink-faint">{t("outgoing.confirm.hint")}</p>
-      <Button size="small" onClick={onConfirm}>
-        {t("outgoing.confirm")}
-      </Button>
+      {mayConfirm && (
+        <>
+          <p className="text-ink-faint">{t("outgoing.confirm.hint")}</p>
+          <Button size="small" onClick={onConfirm}>
+            {t("outgoing.confirm")}
+          </Button>
+        </>
+      )}
     </div>
   );
 }

@@ -1,5 +1,7 @@
 export const texts = {
   "mcp.title": "AI assistants (MCP)",
+  "mcp.denied":
+    "You do not have permission to use AI assistants, including those that you have already connected. Contact an administrator.",
   "mcp.hint":
     "An AI assistant that supports the Model Context Protocol (MCP) can search, read and send messages on your behalf. It can access only what you can.",
   "mcp.name": "Assistant name",

@@ -3,6 +3,8 @@ import type { texts as english } from "./enLazy";
 
 export const texts: Translated<typeof english> = {
   "mcp.title": "AIアシスタント（MCP）",
+  "mcp.denied":
+    "AIアシスタントを使う権限がありません。接続済みのアシスタントも使えません。管理者にお問い合わせください。",
   "mcp.hint":
     "Model Context Protocol（MCP）に対応したAIアシスタントが、あなたの代わりにメッセージを検索、閲覧、送信できます。アクセスできる範囲は、あなたの権限内に限られます。",
   "mcp.name": "アシスタント名",

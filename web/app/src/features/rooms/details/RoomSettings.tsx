@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { useChat, useIsGuest } from "../../../chat/context";
+import { useChat, useIsGuest, usePermission } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
@@ -24,6 +24,7 @@ export function RoomSettings({
   readonly onChoose: (action: RoomAction) => void;
 }) {
   const t = useT();
+  const mayExport = usePermission("export_rooms");
   const chat = useChat();
   const managesWebhooks = !useIsGuest() && canManage(room);
   const archiving = useAction();
@@ -40,7 +41,7 @@ export function RoomSettings({
       <RoomRetention room={room} />
       {managesWebhooks && <IncomingWebhooks room={room} />}
       {managesWebhooks && <OutgoingWebhooks room={room} />}
-      <RoomArchiveButton room={room} />
+      {mayExport && <RoomArchiveButton room={room} />}
       {canManage(room) && (
         <div className="flex flex-wrap gap-1 px-2.5 pt-3">
           <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "bans" })}>

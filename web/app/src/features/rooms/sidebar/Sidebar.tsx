@@ -4,7 +4,7 @@ import { type ReactNode, Suspense, useEffect, useState } from "react";
 import { BASE } from "../../../browser/base";
 import { navigate } from "../../../browser/router";
 import { useTeamName } from "../../../browser/teamName";
-import { useIsGuest } from "../../../chat/context";
+import { useIsGuest, usePermission } from "../../../chat/context";
 import { nextRoom, nextUnread } from "../../../chat/store/rooms";
 import { useT } from "../../../i18n/i18n";
 import { IconButton } from "../../../ui/Button";
@@ -143,6 +143,7 @@ export function Sidebar({
 function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "browse") => void }) {
   const t = useT();
   const isGuest = useIsGuest();
+  const mayCreateChannels = usePermission("create_channels");
   return (
     <Menu
       trigger={
@@ -156,9 +157,11 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
       </MenuItem>
       {!isGuest && (
         <>
-          <MenuItem icon={<Hash size={17} />} onSelect={() => onChoose("channel")}>
-            {t("sidebar.new.channel")}
-          </MenuItem>
+          {mayCreateChannels && (
+            <MenuItem icon={<Hash size={17} />} onSelect={() => onChoose("channel")}>
+              {t("sidebar.new.channel")}
+            </MenuItem>
+          )}
           <MenuItem icon={<UsersRound size={17} />} onSelect={() => onChoose("group")}>
             {t("sidebar.new.group")}
           </MenuItem>

@@ -48,12 +48,23 @@ export interface ProfileChange {
   readonly workingHours?: WorkingHours | null | undefined;
 }
 
+/** An action that administrators can restrict. */
+export type TeamPermission =
+  | "create_channels"
+  | "invite_members"
+  | "invite_guests"
+  | "export_rooms"
+  | "add_webhooks"
+  | "connect_assistants";
+
 /** The caller's own account. */
 export interface Self extends User {
   /** Whether the user is a server administrator. */
   readonly admin?: boolean;
   /** True if the user manages accounts, without access to their messages. */
   readonly userManager?: boolean;
+  /** The user's {@link TeamPermission}s. Later releases may add values. Absent up to 0.3.0. */
+  readonly permissions?: readonly string[];
   /** The retention period of rooms without their own. Absent if messages are kept forever. */
   readonly serverRetentionDays?: number;
   readonly createdAt?: string;

@@ -197,6 +197,12 @@ public final class AdminApi {
     transport.call("POST", "/admin/events", Map.of("events", events));
   }
 
+  /** Grants or revokes the role that manages accounts without access to their messages. */
+  public void setUserManager(String userId, boolean granted) {
+    transport.call(
+        "PATCH", "/admin/users/" + QueryBuilder.encode(userId), Map.of("user_manager", granted));
+  }
+
   /** Returns the words that messages must not contain. */
   public List<String> blockedWords() {
     return transport.call("GET", "/admin/settings", null, WordList.class).blockedWords();

@@ -225,6 +225,11 @@ public final class KodamaApi {
     return transport.call("GET", "/users/me", null, User.class);
   }
 
+  /** Returns the caller's server roles and permissions. */
+  public OwnPermissions permissions() {
+    return transport.call("GET", "/users/me", null, OwnPermissions.class);
+  }
+
   public User rename(String displayName) {
     return transport.call("PATCH", "/users/me", body("display_name", displayName), User.class);
   }

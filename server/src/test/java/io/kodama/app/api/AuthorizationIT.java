@@ -22,6 +22,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -240,6 +242,34 @@ public class AuthorizationIT {
     }
   }
 
+  private ApiUser userManager() {
+    ApiUser user = api.createUser();
+    api.updateUser(user, "user_manager", true);
+    return user;
+  }
+
+  @Test
+  void shouldLimitUserManagersToTheirOperationsAndToOrdinaryAccounts() {
+    ApiUser manager = userManager();
+    List<ApiUser> privileged = List.of(manager, userManager(), api.admin(), api.createBot("read"));
+    var headers = ValidatingApiClient.authorization(manager.token());
+    List<String> admitted = new ArrayList<>();
+    for (Operation operation : operations(false)) {
+      if (api.description().permission(operation).matches("(admin|accounts)_.*")) {
+        Predicate<ApiUser> isDenied =
+            target -> call(operation, target, new RoomId(1), "1", headers, false).status() == 403;
+        if (!isDenied.test(person(TestCaller.STRANGER))) {
+          admitted.add(operation.name().replace(Api.BASE, ""));
+          if (operation.path().contains("{user_id}")) {
+            assertThat(privileged).as(operation.name()).allMatch(isDenied);
+          }
+        }
+      }
+    }
+
+    assertThat(admitted).containsExactlyInAnyOrderElementsOf(AuthorizationTables.USER_MANAGER);
+  }
+
   private static Operation withoutMessage(Operation operation) {
     String path = operation.path().replace("{message_id}", "1").replace("{scheduled_id}", "1");
     return new Operation(operation.method(), path, operation.pointer(), operation.form());
@@ -324,7 +354,8 @@ public class AuthorizationIT {
     MarkerSearch search =
         new MarkerSearch(api, room).slack(room.bot).slack(api.createBot("read", "write", "rooms"));
 
-    for (ApiUser user : List.of(former, person(TestCaller.STRANGER), api.createGuest())) {
+    for (ApiUser user :
+        List.of(former, person(TestCaller.STRANGER), api.createGuest(), userManager())) {
       search.mcp(user).rest(ValidatingApiClient.authorization(user.token()));
     }
     assertThat(search.found).isEmpty();

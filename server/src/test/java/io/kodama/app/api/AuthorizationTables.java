@@ -1,10 +1,22 @@
 package io.kodama.app.api;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The expected statuses that {@link AuthorizationIT} checks: one row for each operation. */
 final class AuthorizationTables {
+
+  /** The only administrative operations that a user manager may call. */
+  static final List<String> USER_MANAGER =
+      List.of(
+          "GET /admin/users",
+          "PATCH /admin/users/{user_id}",
+          "POST /admin/users/bulk",
+          "GET /admin/users/{user_id}/sign-ins",
+          "DELETE /admin/users/{user_id}/sign-ins",
+          "DELETE /admin/users/{user_id}/sign-ins/{sign_in_id}",
+          "POST /admin/people/preview");
 
   /**
    * Operations without a room. The columns are the owner of the resource in the path, another user,

@@ -55,7 +55,7 @@ public final class TestOAuthClient {
   }
 
   /** Requests authorization, and returns the API path that the consent page would call. */
-  String authorize(String... changes) {
+  public String authorize(String... changes) {
     Map<String, String> defaults =
         Map.of(
             "response_type",

@@ -1,0 +1,12 @@
+package io.kodama.client.http;
+
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The caller's server roles and permissions.
+ *
+ * @param permissions names such as {@code export_rooms}; null from a server up to 0.3.0
+ */
+public record OwnPermissions(
+    boolean admin, boolean userManager, @Nullable Set<String> permissions) {}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.permissions;
+
+import org.jspecify.annotations.NullMarked;

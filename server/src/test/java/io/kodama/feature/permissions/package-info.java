@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.feature.permissions;
+
+import org.jspecify.annotations.NullMarked;
