@@ -12,7 +12,7 @@ final class AuthorizationTables {
       List.of(
           "GET /admin/users",
           "PATCH /admin/users/{user_id}",
-          "POST /admin/users/bulk",
+          "POST /admin/user-actions",
           "GET /admin/users/{user_id}/sign-ins",
           "DELETE /admin/users/{user_id}/sign-ins",
           "DELETE /admin/users/{user_id}/sign-ins/{sign_in_id}",

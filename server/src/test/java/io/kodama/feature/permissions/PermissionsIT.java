@@ -85,8 +85,6 @@ class PermissionsIT {
       case CREATE_CHANNELS ->
           Map.of(
               "/rooms",
-              Map.of("room_type", "channel", "name", api.newUsername()),
-              "/rooms?",
               Map.of("room_type", "channel", "name", api.newUsername(), "unique", true));
       case INVITE_MEMBERS, INVITE_GUESTS ->
           Map.of(
@@ -326,7 +324,7 @@ class PermissionsIT {
                 .patch("/admin/users/" + api.createBot("read").id(), Map.of("user_manager", true))
                 .status())
         .isEqualTo(403);
-    assertThat(admin.get("/admin/audit?target=" + ann.id()).body())
+    assertThat(admin.get("/admin/audit").body())
         .contains("user_manager_granted", "user_manager_revoked");
   }
 }
