@@ -40,6 +40,7 @@ export const SECTION_GROUPS = [
   {
     title: "sections.security",
     sections: [
+      section("sso", () => import("./config/SsoPage")),
       section("directory", () => import("./directory/DirectoryPage")),
       section("permissions", () => import("./permissions/PermissionsPage")),
       section("audit", () => import("./audit/AuditLog")),
@@ -62,6 +63,9 @@ export const SECTION_GROUPS = [
   },
   {
     title: "sections.server",
-    sections: [section("operations", () => import("./operations/OperationsPage"), { wide: true })],
+    sections: [
+      section("email", () => import("./config/EmailPage")),
+      section("operations", () => import("./operations/OperationsPage"), { wide: true }),
+    ],
   },
 ] as const;

@@ -1,4 +1,5 @@
 import { Lock, X } from "lucide-react";
+import type { ReactNode } from "react";
 import { useT } from "../../../i18n/i18n";
 import { IconButton } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
@@ -134,5 +135,21 @@ export function ConfigSelect({
       </Setting>
       {locked && <LockedNote />}
     </div>
+  );
+}
+
+/** Fields that most administrators do not need. */
+export function MoreFields({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <details className="border-t border-line">
+      <summary className="cursor-pointer pt-4 pb-1 font-semibold">{title}</summary>
+      <div className="space-y-4 pt-3">{children}</div>
+    </details>
   );
 }

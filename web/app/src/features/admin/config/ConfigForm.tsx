@@ -15,6 +15,7 @@ import { ErrorNotice } from "../../../ui/Notice";
 
 interface FormState {
   readonly settings: readonly ConfigSetting[];
+  readonly publicUrl: string | undefined;
   /** The unsaved values. */
   readonly changes: ConfigValues;
   /** Why the server rejected the last request, as lines of `key: reason`. */
@@ -81,7 +82,7 @@ export function ConfigForm({
     return <LoadStatus of={loaded} />;
   }
 
-  const { settings } = loaded.value;
+  const { settings, publicUrl } = loaded.value;
   const change: FormState["change"] = (key, value) => {
     setSaved(false);
     setChanges(({ [key]: _, ...others }) =>
@@ -115,7 +116,9 @@ export function ConfigForm({
   const problems = [...new Set(settings.flatMap(({ problem }) => problem?.split("\n") ?? []))];
 
   return (
-    <FormContext value={{ settings, changes, rejections, busy: action.busy, change, run, save }}>
+    <FormContext
+      value={{ settings, publicUrl, changes, rejections, busy: action.busy, change, run, save }}
+    >
       <form
         aria-label={label}
         className="space-y-4 py-3"

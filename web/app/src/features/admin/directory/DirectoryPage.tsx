@@ -1,17 +1,21 @@
+import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { CopyField } from "../../../ui/CopyField";
 import { SettingGroup } from "../../../ui/Setting";
+import { LdapForm } from "./LdapForm";
 import { LdapSection } from "./LdapSection";
 
-/** Directory sync: the state of LDAP, and what an identity provider needs for SCIM. */
+/** Directory sync: the LDAP state and settings, and what an identity provider needs for SCIM. */
 export default function DirectoryPage() {
   const t = useT();
+  const [saves, setSaves] = useState(0);
   const { baseUrl } = useChat().client.api;
   return (
     <>
       <SettingGroup title={t("ldap.title")}>
-        <LdapSection />
+        <LdapSection key={saves} />
+        <LdapForm onSaved={() => setSaves((count) => count + 1)} />
       </SettingGroup>
       <SettingGroup title={t("scim.title")}>
         <div className="space-y-4 py-3">

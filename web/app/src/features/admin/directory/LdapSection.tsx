@@ -1,4 +1,4 @@
-import type { LdapSyncRequest, LdapTestResult } from "@kodama/client";
+import type { LdapSyncRequest } from "@kodama/client";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -9,25 +9,23 @@ import { useLoad } from "../../../requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
-import { CheckResult } from "../CheckResult";
+
 import { SyncReport } from "./SyncReport";
 
 /** The polling interval while a sync is running. */
 const POLL_MS = 1_000;
 
-/** The LDAP connection test, dry run and sync, with the latest reports. */
+/** The LDAP dry run and sync, with the latest reports. */
 export function LdapSection() {
   const t = useT();
   const { ldap } = useChat().client.api.admin;
   const loaded = useLoad((signal) => ldap.status({ signal }), [ldap]);
   const { value: status, failure } = loaded;
   usePolling(loaded, failure ? 5 * POLL_MS : status?.running ? POLL_MS : undefined);
-  const [result, setResult] = useState<LdapTestResult>();
   const [isForcing, setForcing] = useState(false);
-  const testing = useAction();
   const starting = useAction();
 
-  const error = testing.error ?? starting.error;
+  const { error } = starting;
   if (!status?.configured) {
     return (
       <div className="py-3">
@@ -47,14 +45,7 @@ export function LdapSection() {
       ? undefined
       : lastDryRun;
   const latest = dryRun ?? lastSync;
-  const sync = (request: LdapSyncRequest) => {
-    setResult(undefined);
-    return ldap.sync(request).finally(loaded.reload);
-  };
-  const test = async () => {
-    setResult(undefined);
-    setResult(await ldap.test());
-  };
+  const sync = (request: LdapSyncRequest) => ldap.sync(request).finally(loaded.reload);
   return (
     <>
       <div className="space-y-3 py-3">
@@ -62,9 +53,6 @@ export function LdapSection() {
           {url}
         </p>
         <div className="flex flex-wrap gap-2">
-          <Button busy={testing.busy} onClick={() => void testing.run(test)}>
-            {t("ldap.test")}
-          </Button>
           <Button busy={isRunning} onClick={() => void starting.run(() => sync({ dryRun: true }))}>
             {t("ldap.dryRun")}
           </Button>
@@ -82,7 +70,6 @@ export function LdapSection() {
         </p>
         <LoadStatus of={loaded} quiet />
         {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-        <div aria-live="polite">{result && <TestSteps result={result} />}</div>
       </div>
       {dryRun && <SyncReport title={t("ldap.lastDryRun")} report={dryRun} />}
       {lastSync && <SyncReport title={t("ldap.lastSync")} report={lastSync} />}
@@ -96,22 +83,5 @@ export function LdapSection() {
         />
       )}
     </>
-  );
-}
-
-function TestSteps({ result }: { readonly result: LdapTestResult }) {
-  const t = useT();
-  return (
-    <ol aria-label={t("ldap.test")} className="space-y-1.5 text-sm">
-      {result.steps.map(({ name, ok, detail }) => (
-        <CheckResult
-          key={name}
-          outcome={!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"}
-          title={t(`ldap.step.${name}`)}
-        >
-          <p lang="en">{detail}</p>
-        </CheckResult>
-      ))}
-    </ol>
   );
 }

@@ -44,7 +44,7 @@ export const texts = {
   "team.domains": "Allowed email domains",
   "team.domains.hint":
     "New users verify an address at one of these domains, unless they are invited. Leave empty for no restriction.",
-  "team.domains.noMail": "Requires outgoing email. Set mail.host in the server configuration.",
+  "team.domains.noMail": "Requires outgoing email. Set it up in the Email section.",
   "team.invites": "Who can invite",
   "team.emoji": "Who can add custom emoji",
   "team.members": "Everyone",

@@ -22,9 +22,7 @@ export const texts = {
   "groups.members.submit": "Add to group",
   "groups.members.remove": "Remove",
   "ldap.title": "LDAP and Active Directory",
-  "ldap.off":
-    "LDAP is not set up. Set ldap.url and the related settings in the server configuration, and restart the server.",
-  "ldap.test": "Test connection",
+  "ldap.off": "LDAP is not set up. Enter the directory’s settings below.",
   "ldap.dryRun": "Dry run",
   "ldap.sync": "Sync now",
   "ldap.force": "Force sync",
@@ -46,11 +44,6 @@ export const texts = {
   "check.passed": "Passed",
   "ldap.stopped":
     "The changes below were not applied, because they remove too many users or groups.",
-  "ldap.step.connect": "Connection",
-  "ldap.step.tls": "Encryption (TLS)",
-  "ldap.step.bind": "Authentication (bind)",
-  "ldap.step.users": "User search",
-  "ldap.step.groups": "Group search",
   "ldap.users":
     "Users: {created} created, {updated} updated, {deactivated} deactivated, {reactivated} reactivated",
   "ldap.groups": "Groups: {created} created, {updated} updated, {deleted} deleted",

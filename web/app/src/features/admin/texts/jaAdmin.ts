@@ -45,8 +45,7 @@ export const texts: Translated<typeof english> = {
   "team.domains": "許可するメールドメイン",
   "team.domains.hint":
     "登録する人に、確認用のリンクをメールで送ります。空欄なら確認しません。招待された人には不要です。",
-  "team.domains.noMail":
-    "このサーバーはメールを送れないため、使えません。サーバーの設定でmail.hostを指定してください。",
+  "team.domains.noMail": "メールの送信が必要です。「メール」セクションで設定してください。",
   "team.invites": "招待できる人",
   "team.emoji": "カスタム絵文字を追加できる人",
   "team.members": "全員",

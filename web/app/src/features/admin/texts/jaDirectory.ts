@@ -27,9 +27,7 @@ export const texts: Translated<typeof english> = {
   "groups.members.submit": "グループに追加",
   "groups.members.remove": "外す",
   "ldap.title": "LDAP・Active Directory連携",
-  "ldap.off":
-    "LDAPは設定されていません。サーバーの設定で ldap.url などを指定し、再起動してください。",
-  "ldap.test": "接続テスト",
+  "ldap.off": "LDAPは設定されていません。以下にディレクトリの設定を入力してください。",
   "ldap.dryRun": "ドライラン",
   "ldap.sync": "今すぐ同期",
   "ldap.force": "強制的に同期",
@@ -50,11 +48,6 @@ export const texts: Translated<typeof english> = {
   "check.passed": "成功",
   "ldap.stopped":
     "利用停止や削除の対象が多すぎるため、以下の変更は反映していません。ディレクトリとフィルターを確認し、意図した変更であれば強制的に同期してください。",
-  "ldap.step.connect": "接続",
-  "ldap.step.tls": "暗号化（TLS）",
-  "ldap.step.bind": "認証（バインド）",
-  "ldap.step.users": "ユーザーの検索",
-  "ldap.step.groups": "グループの検索",
   "ldap.users": "ユーザー：作成{created}、更新{updated}、利用停止{deactivated}、再開{reactivated}",
   "ldap.groups": "グループ：作成{created}、更新{updated}、削除{deleted}",
   "ldap.changes": "変更内容（100件まで）",

@@ -1,0 +1,79 @@
+import type { ConfigValues, ConnectionReport, LdapTestResult } from "@kodama/client";
+import { useState } from "react";
+import { useT } from "../../../i18n/i18n";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { Button } from "../../../ui/Button";
+import { CheckResult } from "../CheckResult";
+import { useConfigForm } from "./ConfigForm";
+
+type Report = ConnectionReport | LdapTestResult;
+
+/** Tests the form's values without saving them. The result disappears when they change. */
+export function TestButton({ test }: { readonly test: (values: ConfigValues) => Promise<Report> }) {
+  const t = useT();
+  const { changes, busy, run } = useConfigForm();
+  const [result, setResult] = useState<{ readonly of: ConfigValues; readonly report: Report }>();
+  const start = async () => {
+    setResult(undefined);
+    setResult({ of: changes, report: await test(changes) });
+  };
+  return (
+    <>
+      <Button busy={busy} onClick={() => void run(start)}>
+        {t("config.test")}
+      </Button>
+      <div aria-live="polite" className="order-last w-full">
+        {result?.of === changes && (
+          <ol aria-label={t("config.test")} className="mt-2 space-y-1.5 text-sm">
+            {result.report.steps.map(({ name, ok, detail }) => (
+              <CheckResult
+                key={name}
+                outcome={!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"}
+                title={t(`config.step.${name}`)}
+              >
+                <p lang="en">{detail}</p>
+              </CheckResult>
+            ))}
+          </ol>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** Removes a connection's stored settings, unless the server's configuration sets its address. */
+export function RemoveButton({
+  address,
+  label,
+  hint,
+}: {
+  /** The key of the host or URL. All keys of its section are removed. */
+  readonly address: string;
+  readonly label: string;
+  readonly hint: string;
+}) {
+  const { settings, busy, save } = useConfigForm();
+  const [isAsking, setAsking] = useState(false);
+  const prefix = address.replace(/[^.]+$/, "");
+  const keys = settings.filter(
+    ({ key, locked, problem }) => key.startsWith(prefix) && (!locked || problem),
+  );
+  return (
+    <>
+      {keys.some(({ key, isSet, problem }) => (key === address && isSet) || problem) && (
+        <Button kind="quietDanger" busy={busy} onClick={() => setAsking(true)}>
+          {label}
+        </Button>
+      )}
+      {isAsking && (
+        <ConfirmDialog
+          title={label}
+          hint={hint}
+          action={label}
+          onConfirm={() => save(Object.fromEntries(keys.map(({ key }) => [key, null])))}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </>
+  );
+}

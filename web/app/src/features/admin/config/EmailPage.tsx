@@ -1,0 +1,100 @@
+import { useState } from "react";
+import { useChat } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Field } from "../../../ui/Field";
+import { ErrorNotice } from "../../../ui/Notice";
+import { ConfigSecret, ConfigSelect, ConfigText, MoreFields } from "./ConfigFields";
+import { ConfigForm, useConfigForm } from "./ConfigForm";
+import { RemoveButton, TestButton } from "./ConnectionActions";
+
+/** The SMTP settings. */
+export default function EmailPage() {
+  const t = useT();
+  const { config } = useChat().client.api.admin;
+  const [to, setTo] = useState("");
+  return (
+    <ConfigForm
+      label={t("section.email")}
+      actions={
+        <>
+          <TestButton test={(values) => config.testEmail(values, to.trim() || undefined)} />
+          <RemoveButton
+            address="mail.host"
+            label={t("config.mail.remove")}
+            hint={t("config.mail.remove.hint")}
+          />
+        </>
+      }
+    >
+      <p className="phrases text-ink-soft">{t("config.mail.hint")}</p>
+      <PublicUrlNotice />
+      <ConfigText name="mail.host" label={t("config.mail.host")} placeholder="smtp.example.com" />
+      <ConfigText
+        name="mail.port"
+        label={t("config.mail.port")}
+        hint={t("config.mail.port.hint")}
+      />
+      <ConfigSelect
+        name="mail.security"
+        label={t("config.mail.security")}
+        options={{ starttls: "STARTTLS", tls: "TLS", none: t("config.mail.security.none") }}
+      />
+      <ConfigText name="mail.username" label={t("config.mail.username")} />
+      <ConfigSecret name="mail.password" label={t("config.mail.password")} />
+      <ConfigText name="mail.from" label={t("config.mail.from")} placeholder="chat@example.com" />
+      <MoreFields title={t("config.mail.oauth")}>
+        <ConfigText
+          name="mail.oauth.token-url"
+          label={t("config.mail.oauth.token-url")}
+          hint={t("config.mail.oauth.token-url.hint")}
+          placeholder="https://login.microsoftonline.com/TENANT-ID/oauth2/v2.0/token"
+        />
+        <ConfigText name="mail.oauth.client-id" label={t("config.mail.oauth.client-id")} />
+        <ConfigSecret
+          name="mail.oauth.client-secret"
+          label={t("config.mail.oauth.client-secret")}
+        />
+        <ConfigText name="mail.oauth.scope" label={t("config.mail.oauth.scope")} />
+      </MoreFields>
+      <MoreFields title={t("config.advanced")}>
+        <ConfigSelect
+          name="mail.missed-messages"
+          label={t("config.mail.missed-messages")}
+          options={{
+            links: t("config.mail.missed-messages.links"),
+            text: t("config.mail.missed-messages.text"),
+            none: t("config.mail.missed-messages.none"),
+          }}
+        />
+        <ConfigText
+          name="mail.missed-delay"
+          label={t("config.mail.missed-delay")}
+          hint={t("config.mail.missed-delay.hint")}
+        />
+        <ConfigText
+          name="mail.ehlo-name"
+          label={t("config.mail.ehlo-name")}
+          hint={t("config.mail.ehlo-name.hint")}
+        />
+      </MoreFields>
+      <Field
+        className="border-t border-line pt-4"
+        inputMode="email"
+        autoComplete="email"
+        label={t("config.mail.to")}
+        hint={t("config.mail.to.hint")}
+        value={to}
+        onChange={(event) => setTo(event.target.value)}
+      />
+    </ConfigForm>
+  );
+}
+
+function PublicUrlNotice() {
+  const t = useT();
+  return (
+    useConfigForm().publicUrl === undefined && (
+      <ErrorNotice>{t("config.mail.publicUrl")}</ErrorNotice>
+    )
+  );
+}
