@@ -8,15 +8,24 @@ import static java.util.stream.Collectors.mapping;
 import io.kodama.app.SettingsCatalog;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.platform.config.Setting;
+import io.kodama.platform.config.SettingsGroup;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks that docs/reference/settings.md matches the declared settings. */
 class SettingsReferenceTest {
+
+  private static final List<SettingsGroup<?>> RUNTIME_GROUPS =
+      SettingsCatalog.sources().load().groups().keySet().stream()
+          .filter(group -> group.gate().isPresent())
+          .flatMap(group -> group.instances(Set.of("openid.id.issuer")).stream())
+          .toList();
 
   @Test
   void shouldListEverySetting() throws IOException {
@@ -70,6 +79,21 @@ class SettingsReferenceTest {
     };
   }
 
+  private static String runtimeMark(Setting<?> setting) {
+    String key = setting.key().toLowerCase(Locale.ROOT);
+    for (SettingsGroup<?> group : RUNTIME_GROUPS) {
+      if (group.settings().stream().anyMatch(one -> one.key().equals(key))
+          && !group.isFileOnly(setting)) {
+        String fallback = group.fallbackOf(key);
+        return fallback == null
+            ? " (runtime)"
+            : " (runtime; fallback: %s)"
+                .formatted(fallback.isEmpty() ? "empty" : "`" + fallback + "`");
+      }
+    }
+    return "";
+  }
+
   private static String row(Setting<?> setting) {
     return "| `%s` | `%s` | %s | %s%s | %s |\n"
         .formatted(
@@ -77,7 +101,7 @@ class SettingsReferenceTest {
             setting.variable(),
             setting.defaultText().isEmpty() ? "–" : "`" + setting.defaultText() + "`",
             cell(setting.allowed()),
-            setting.secret() ? " (secret)" : "",
+            (setting.secret() ? " (secret)" : "") + runtimeMark(setting),
             cell(setting.description()));
   }
 }

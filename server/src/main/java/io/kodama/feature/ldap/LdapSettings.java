@@ -27,6 +27,9 @@ public final class LdapSettings {
   public static final SettingsGroup<Optional<LdapConfig>> GROUP =
       new SettingsGroup<>(LdapSettings::read).runtime();
 
+  private static final String NO_ENTRY = "(!(objectClass=*))";
+  private static final String NO_SUBTREE = "dc=invalid";
+
   private static final Setting<List<URI>> URL =
       GROUP.add(
           "ldap.url",
@@ -90,17 +93,21 @@ public final class LdapSettings {
           attribute(),
           "The attribute that identifies an entry across renames. Defaults to entryUUID, or objectGUID for ad. Do not change it after the first sync.");
   private static final Setting<String> USER_BASE =
-      GROUP.add(
-          "ldap.users.base-dn",
-          "",
-          dn(),
-          "The subtree that contains users. Defaults to ldap.base-dn.");
+      GROUP.failClosed(
+          NO_SUBTREE,
+          GROUP.add(
+              "ldap.users.base-dn",
+              "",
+              dn(),
+              "The subtree that contains users. Defaults to ldap.base-dn."));
   private static final Setting<String> USER_FILTER =
-      GROUP.add(
-          "ldap.users.filter",
-          "",
-          filter(),
-          "Selects the users who get an account. Defaults to all inetOrgPerson entries, or for ad to all users except the built-in ones.");
+      GROUP.failClosed(
+          NO_ENTRY,
+          GROUP.add(
+              "ldap.users.filter",
+              "",
+              filter(),
+              "Selects the users who get an account. Defaults to all inetOrgPerson entries, or for ad to all users except the built-in ones."));
   private static final Setting<String> LOGIN =
       GROUP.add(
           "ldap.users.login-attribute",
@@ -125,23 +132,29 @@ public final class LdapSettings {
   private static final Setting<Boolean> GROUPS =
       GROUP.add("ldap.groups.enabled", "true", flag(), "Whether to sync groups.");
   private static final Setting<String> GROUP_BASE =
-      GROUP.add(
-          "ldap.groups.base-dn",
-          "",
-          dn(),
-          "The subtree that contains groups, including nested ones. Defaults to ldap.base-dn.");
+      GROUP.failClosed(
+          NO_SUBTREE,
+          GROUP.add(
+              "ldap.groups.base-dn",
+              "",
+              dn(),
+              "The subtree that contains groups, including nested ones. Defaults to ldap.base-dn."));
   private static final Setting<String> GROUP_FILTER =
-      GROUP.add(
-          "ldap.groups.filter",
-          "",
-          filter(),
-          "Selects the groups to sync. Defaults to all groupOfNames, groupOfUniqueNames and posixGroup entries, or for ad to all groups except critical system groups.");
+      GROUP.failClosed(
+          NO_ENTRY,
+          GROUP.add(
+              "ldap.groups.filter",
+              "",
+              filter(),
+              "Selects the groups to sync. Defaults to all groupOfNames, groupOfUniqueNames and posixGroup entries, or for ad to all groups except critical system groups."));
   private static final Setting<Duration> INTERVAL =
-      GROUP.add(
-          "ldap.sync.interval",
-          "15m",
-          duration("0s", "7d"),
-          "The time between syncs, and thus how long a disabled user can stay signed in. With 0s, syncs only start manually.");
+      GROUP.failClosed(
+          "0s",
+          GROUP.add(
+              "ldap.sync.interval",
+              "15m",
+              duration("0s", "7d"),
+              "The time between syncs, and thus how long a disabled user can stay signed in. With 0s, syncs only start manually."));
   private static final Setting<Integer> PAGE_SIZE =
       GROUP.add(
           "ldap.sync.page-size",

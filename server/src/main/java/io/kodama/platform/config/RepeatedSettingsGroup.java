@@ -51,7 +51,7 @@ public final class RepeatedSettingsGroup<V> extends SettingsGroup<List<V>> {
   }
 
   @Override
-  List<SettingsGroup<?>> instances(Set<String> given) {
+  public List<SettingsGroup<?>> instances(Set<String> given) {
     return given.stream()
         .flatMap(key -> id(keys, key).stream())
         .distinct()

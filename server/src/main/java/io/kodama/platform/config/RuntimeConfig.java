@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The file, the environment and flags win. A stored value that cannot be used is reported in
  * {@link #problems} and replaced by its {@linkplain SettingsGroup#failClosed fallback} or its
- * default. A group with a secret describes a connection, so it then loses all its stored values.
+ * default. A group with a secret describes a connection, so all its stored values are then
+ * replaced.
  */
 public final class RuntimeConfig {
 
@@ -282,10 +283,15 @@ public final class RuntimeConfig {
                       .map(Setting::key)
                       .collect(Collectors.joining(", ")));
     }
-    if (problem != null) {
-      discard(declaration.group(), List.of(problem));
-      problems.put(setting.key(), problem);
+    if (problem == null) {
+      return;
     }
+    if (lockReason(setting, declaration.group()) != null) {
+      applied.remove(setting.key());
+    } else if (!problems.containsKey(setting.key())) {
+      discard(declaration.group(), List.of(problem));
+    }
+    problems.put(setting.key(), problem);
   }
 
   /** Returns null if it has discarded a value. */

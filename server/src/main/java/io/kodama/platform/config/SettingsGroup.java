@@ -101,12 +101,13 @@ public sealed class SettingsGroup<V> extends SettingsSection permits RepeatedSet
     return destinations.getOrDefault(secret.key(), List.of());
   }
 
-  @Nullable String fallbackOf(String key) {
+  /** Returns the value that {@link #failClosed} declares. */
+  public @Nullable String fallbackOf(String key) {
     return fallbacks.get(key);
   }
 
   /** Returns this group or, for a repeated one, a group for each ID in the keys. */
-  List<SettingsGroup<?>> instances(Set<String> keys) {
+  public List<SettingsGroup<?>> instances(Set<String> keys) {
     return List.of(this);
   }
 

@@ -11,8 +11,10 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.UserId;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -26,7 +28,12 @@ final class LdapServerFixture implements AutoCloseable {
   private int requests;
 
   LdapServerFixture(Path folder, Map<String, String> settings) throws Exception {
-    server = Server.start(TestServers.config(TestServers.initDataDirectory(folder), settings));
+    // LDAP is turned on while the server runs, with a pasted CA certificate.
+    Map<String, String> file = new HashMap<>();
+    Map<String, String> stored = new HashMap<>();
+    settings.forEach((key, value) -> (key.startsWith("ldap.") ? stored : file).put(key, value));
+    stored.put("ldap.ca-certificate", Files.readString(Path.of(stored.remove("ldap.ca-file"))));
+    server = Server.start(TestServers.config(TestServers.initDataDirectory(folder), file));
     client = new ValidatingApiClient(URI.create(server.url()));
     root =
         user(
@@ -35,6 +42,8 @@ final class LdapServerFixture implements AutoCloseable {
                 "POST",
                 "/auth/register",
                 Map.of("username", "root", "password", LOCAL_PASSWORD)));
+    TestResponse saved = root.patch("/admin/config", Map.of("values", stored));
+    assertThat(saved.status()).as(saved.body()).isEqualTo(200);
   }
 
   /**

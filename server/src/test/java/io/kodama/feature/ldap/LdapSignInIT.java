@@ -73,6 +73,24 @@ class LdapSignInIT {
   }
 
   @Test
+  void shouldApplyStoredSettingsUnlessTheyLockOutTheirAuthor() throws Exception {
+    ldap.addUser("author");
+    ApiUser author = kodama.signIn("author");
+    Map<String, ?> narrow = Map.of("values", Map.of("ldap.users.filter", "(uid=resident)"));
+    kodama.root.patch("/admin/users/" + author.id(), Map.of("admin", true));
+    try {
+      assertThat(kodama.root.post("/admin/ldap/test", narrow).body()).contains("Users found: 1.");
+      assertThat(kodama.signIn("author").patch("/admin/config", narrow).body())
+          .contains("lock you out");
+      assertThat(kodama.root.patch("/admin/config", narrow).status()).isEqualTo(200);
+      assertThat(kodama.login("author", PASSWORD).status()).isEqualTo(401);
+    } finally {
+      kodama.root.patch("/admin/config", Map.of("values", Map.of("ldap.users.filter", "")));
+      kodama.root.patch("/admin/users/" + author.id(), Map.of("admin", false));
+    }
+  }
+
+  @Test
   void shouldCreateOneAccountForConcurrentFirstSignInAndSync() throws Exception {
     ldap.addUser("racer");
     CompletableFuture<SyncReport> sync = CompletableFuture.supplyAsync(kodama::sync);

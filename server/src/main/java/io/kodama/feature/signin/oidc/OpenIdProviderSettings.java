@@ -80,13 +80,15 @@ public final class OpenIdProviderSettings {
             "Scopes to request. Some providers return groups only if an additional scope is"
                 + " requested.");
     domains =
-        section.add(
-            prefix + "domains",
-            "",
-            stringList(),
-            "Email domains that are allowed to sign in, such as example.com. The provider must have"
-                + " verified the address. Set this for public providers such as Google, where"
-                + " anyone can create an account.");
+        section.failClosed(
+            "invalid",
+            section.add(
+                prefix + "domains",
+                "",
+                stringList(),
+                "Email domains that are allowed to sign in, such as example.com. The provider must have"
+                    + " verified the address. Set this for public providers such as Google, where"
+                    + " anyone can create an account."));
     groupsClaim =
         section.add(
             prefix + "groups-claim",
@@ -107,21 +109,25 @@ public final class OpenIdProviderSettings {
             text(),
             "Group whose members become server administrators.");
     groups =
-        section.add(
-            prefix + "groups",
-            "*",
-            stringList(),
-            "Groups in the groups claim that become user groups, which all users except guests can"
-                + " list. A trailing `*` matches any text. An empty list creates no groups.");
+        section.failClosed(
+            "",
+            section.add(
+                prefix + "groups",
+                "*",
+                stringList(),
+                "Groups in the groups claim that become user groups, which all users except guests can"
+                    + " list. A trailing `*` matches any text. An empty list creates no groups."));
     scimClaim =
-        section.add(
-            prefix + "scim-claim",
-            "email",
-            text(),
-            "Claim that links a first sign-in to a user provisioned with SCIM. `email` must be"
-                + " verified, and is compared with the `userName` and the email address. Any other"
-                + " claim, such as `sub` or `oid`, is compared with the `externalId`. `none` turns"
-                + " linking off.");
+        section.failClosed(
+            "none",
+            section.add(
+                prefix + "scim-claim",
+                "email",
+                text(),
+                "Claim that links a first sign-in to a user provisioned with SCIM. `email` must be"
+                    + " verified, and is compared with the `userName` and the email address. Any other"
+                    + " claim, such as `sub` or `oid`, is compared with the `externalId`. `none` turns"
+                    + " linking off."));
   }
 
   private OpenIdProviderConfig read(SettingValues v) {

@@ -192,8 +192,12 @@ public final class FakeIdentityProvider implements AutoCloseable {
     Map<String, List<String>> sent =
         URLUtils.parseParameters(
             new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+    if (!hasCredentials(exchange)) {
+      respond(exchange, 401, Map.of("error", "invalid_client"));
+      return;
+    }
     Grant grant = codes.remove(first(sent, "code"));
-    if (grant == null || !isFor(grant, sent, exchange)) {
+    if (grant == null || !isFor(grant, sent)) {
       respond(exchange, 400, Map.of("error", "invalid_grant"));
       return;
     }
@@ -203,17 +207,20 @@ public final class FakeIdentityProvider implements AutoCloseable {
         Map.of("access_token", "x", "token_type", "Bearer", "id_token", idToken(grant)));
   }
 
-  private boolean isFor(Grant grant, Map<String, List<String>> sent, HttpExchange exchange) {
+  private boolean isFor(Grant grant, Map<String, List<String>> sent) {
     CodeChallenge challenge =
         CodeChallenge.compute(
             CodeChallengeMethod.S256, new CodeVerifier(first(sent, "code_verifier")));
+    return challenge.getValue().equals(grant.asked("code_challenge"))
+        && grant.asked("redirect_uri").equals(first(sent, "redirect_uri"));
+  }
+
+  private boolean hasCredentials(HttpExchange exchange) {
     String credentials =
         Base64.getEncoder()
             .encodeToString(
                 (CLIENT + ":" + secret.replace(' ', '+')).getBytes(StandardCharsets.UTF_8));
-    return challenge.getValue().equals(grant.asked("code_challenge"))
-        && grant.asked("redirect_uri").equals(first(sent, "redirect_uri"))
-        && ("Basic " + credentials).equals(exchange.getRequestHeaders().getFirst("Authorization"));
+    return ("Basic " + credentials).equals(exchange.getRequestHeaders().getFirst("Authorization"));
   }
 
   private String idToken(Grant grant) {
