@@ -1872,7 +1872,7 @@ paths:
         - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
           not anonymous), `saved.json` and `scheduled.json`, each with one item per line.
-        - `sidebar.json` and, if the caller has such data, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
+        - `sidebar.json` and, if the caller has such data, `activity.json`, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
 
         The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
@@ -6207,11 +6207,27 @@ paths:
       tags: [administration]
       summary: List all users
       description: |
-        Returns users, newest first. The query matches any part of a username, display name or email address, ignoring case. Deleted
-        users are omitted. Bots are returned only when you search for them by name.
+        Returns the users that match all filters. The query matches any part of a username, display name or email address, ignoring case.
+        Deleted users are omitted. Bots are returned only for a query or `role=bot`. Repeat the filters and the order with each cursor.
+
+        For filtering and sorting by activity, a sign-in or token refresh counts at once, and a WebSocket connection within 10 minutes.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - $ref: "#/components/parameters/Query"
+        - {name: role, in: query, description: The user's highest role., schema: {enum: [admin, user_manager, member, guest, bot]}}
+        - {name: status, in: query, schema: {enum: [active, deactivated]}}
+        - {name: two_factor, in: query, description: Whether the user has an authenticator app or a passkey., schema: {type: boolean}}
+        - {name: source, in: query, schema: {enum: [ldap, scim, sso, local]}}
+        - {name: active_since, in: query, description: Only users who were seen since this time., schema: {type: string, format: date-time}}
+        - name: inactive_since
+          in: query
+          description: Only users who were not seen since this time, including those who were never seen.
+          schema: {type: string, format: date-time}
+        - {name: sort, in: query, schema: {enum: [created, name, username, role, status, two_factor, source, last_seen], default: created}}
+        - name: order
+          in: query
+          description: Defaults to `desc` for `created` and `last_seen`, and otherwise to `asc`.
+          schema: {enum: [asc, desc]}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
         - $ref: "#/components/parameters/Cursor"
       responses:
@@ -6264,6 +6280,82 @@ paths:
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "409": {$ref: "#/components/responses/UsernameTaken"}
         "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/user-actions:
+    post:
+      operationId: applyUserAction
+      x-permission: accounts_manage
+      tags: [administration]
+      summary: Apply a bulk action to users
+      description: |
+        Applies the action to each user separately, with the rules and audit entries of the operation for one user. A rejection for one
+        user does not stop the others. The caller's own account is always rejected, and the last administrator stays one. If the request
+        fails with a 5xx status, some users may have changed, and it is safe to repeat.
+
+        | Action | Effect | User managers |
+        |---|---|---|
+        | `deactivate`, `reactivate` | Changes the status. | yes |
+        | `sign_out` | Revokes all sessions and tokens. | yes |
+        | `set_role` | Grants `role` and removes the other roles. | no |
+        | `delete` | Permanently deletes the account, and keeps its messages. | no |
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/UserAction"}
+            examples:
+              role:
+                value: {action: set_role, role: guest, user_ids: ["18236051738624", "18236051738625"]}
+      responses:
+        "200":
+          description: One result for each distinct user, in request order.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserActionResults"}
+              examples:
+                results:
+                  value:
+                    results:
+                      - {user_id: "18236051738624", ok: true}
+                      - {user_id: "18236051738625", ok: false, code: not_found, detail: there is no such user}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/usage:
+    get:
+      operationId: getUsage
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get daily usage statistics
+      description: |
+        Returns every day of a period that ends today, oldest first. Days are in UTC. A user is active on a day on which they sign in,
+        refresh a session, are connected or send a message. Bots are not counted as users, but their messages are counted.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: days, in: query, schema: {type: integer, minimum: 1, maximum: 366, default: 30}}
+      responses:
+        "200":
+          description: The statistics.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UsageStatistics"}
+              examples:
+                today:
+                  value:
+                    days: [{date: "2027-03-01", active_users: 42, messages: 1250, file_bytes: 73400320, database_bytes: 52428800}]
+                    active_users: 42
+                    complete: true
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -11672,6 +11764,8 @@ components:
         last_seen:
           $ref: "#/components/schemas/Timestamp"
           description: When the user was last online, if known.
+        two_factor: {type: boolean, description: Whether the user has an authenticator app or a passkey.}
+        source: {type: string, description: "The first that applies of `ldap`, `scim`, `sso` and `local`."}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         bot: {const: true, description: True for a bot. Otherwise absent.}
         guest: {const: true, description: True for a guest. Otherwise absent.}
@@ -11687,6 +11781,45 @@ components:
           maxItems: 200
           items: {$ref: "#/components/schemas/Person"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+        total: {type: integer, minimum: 0, description: The number of matching users. Only on the first page.}
+    UserAction:
+      type: object
+      required: [action, user_ids]
+      properties:
+        action: {enum: [deactivate, reactivate, sign_out, set_role, delete]}
+        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
+        role: {enum: [admin, user_manager, member, guest], description: Required for `set_role`. Other actions reject it.}
+    UserActionResults:
+      type: object
+      required: [results]
+      properties:
+        results:
+          type: array
+          items:
+            type: object
+            required: [user_id, ok]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              ok: {type: boolean}
+              code: {type: string, description: "The error code of a rejection, such as `last_admin`."}
+              detail: {type: string, description: The reason for a rejection.}
+    UsageStatistics:
+      type: object
+      required: [days, active_users, complete]
+      properties:
+        days:
+          type: array
+          items:
+            type: object
+            required: [date, active_users, messages]
+            properties:
+              date: {type: string, format: date}
+              active_users: {type: integer, minimum: 0}
+              messages: {type: integer, minimum: 0, description: "The messages sent on this day, even if they were deleted later."}
+              file_bytes: {type: integer, description: The size of all uploaded files. Absent before the first sample.}
+              database_bytes: {type: integer, description: The size of the PostgreSQL database. Absent before the first sample.}
+        active_users: {type: integer, minimum: 0, description: "The distinct active users of the period, without deleted users."}
+        complete: {type: boolean, description: "False while messages remain to be counted, as after a large import."}
     PersonChange:
       type: object
       properties:

@@ -39,5 +39,5 @@ export function useIsBlocked(userId: string | undefined): boolean {
 
 /** Whether the user may open the Administration area. */
 export function useCanAdminister(): boolean {
-  return useChatState(({ self }) => self.admin === true);
+  return useChatState(({ self }) => self.admin === true || self.userManager === true);
 }

@@ -4,6 +4,8 @@ import { texts as config } from "../features/admin/texts/enConfig";
 import { texts as directory } from "../features/admin/texts/enDirectory";
 import { texts as permissions } from "../features/admin/texts/enPermissions";
 import { texts as sections } from "../features/admin/texts/enSections";
+import { texts as usage } from "../features/admin/texts/enUsage";
+import { texts as users } from "../features/admin/texts/enUsers";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
 import { texts as importexport } from "../features/importexport/texts/enAdmin";
 import { texts as integrations } from "../features/integrations/texts/enAdmin";
@@ -18,5 +20,7 @@ export const enAdmin = {
   ...directory,
   ...importexport,
   ...permissions,
+  ...usage,
+  ...users,
   ...sections,
 } as const;

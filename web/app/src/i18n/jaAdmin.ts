@@ -4,6 +4,8 @@ import { texts as config } from "../features/admin/texts/jaConfig";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
 import { texts as permissions } from "../features/admin/texts/jaPermissions";
 import { texts as sections } from "../features/admin/texts/jaSections";
+import { texts as usage } from "../features/admin/texts/jaUsage";
+import { texts as users } from "../features/admin/texts/jaUsers";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
 import { texts as importexport } from "../features/importexport/texts/jaAdmin";
 import { texts as integrations } from "../features/integrations/texts/jaAdmin";
@@ -18,5 +20,7 @@ export const jaAdmin = {
   ...directory,
   ...importexport,
   ...permissions,
+  ...usage,
+  ...users,
   ...sections,
 } as const;

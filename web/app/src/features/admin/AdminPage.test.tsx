@@ -155,7 +155,7 @@ describe("user administration", () => {
     await userEvent.type(screen.getByRole("searchbox"), "be");
     await waitFor(() =>
       expect(api.people).toHaveBeenLastCalledWith(
-        { query: "be", cursor: undefined },
+        { query: "be", sort: "created", order: "desc" },
         expect.anything(),
       ),
     );
@@ -164,7 +164,9 @@ describe("user administration", () => {
   it("exports all users as CSV", async () => {
     const { api } = show();
     await screen.findByText("<i>Ben</i>");
-    const next = { users: [{ ...BEN, username: "cai", displayName: "=1+1" }] };
+    const next = {
+      users: [{ ...BEN, username: "cai", displayName: "=1+1", twoFactor: true, source: "ldap" }],
+    };
     api.people.mockResolvedValueOnce({ users: [BEN], nextCursor: "2" } as never);
     api.people.mockResolvedValueOnce(next);
     const saved: Blob[] = [];
@@ -181,7 +183,7 @@ describe("user administration", () => {
       reader.readAsText(saved[0] as Blob);
     });
     expect(text.split("\r\n")).toHaveLength(4);
-    expect(text).toContain("cai,'=1+1,");
+    expect(text).toContain("cai,'=1+1,,Member,Active,On,LDAP,");
     vi.unstubAllGlobals();
   });
 
@@ -190,10 +192,10 @@ describe("user administration", () => {
     await choose("Deactivate");
     const question = screen.getByRole("dialog");
     await userEvent.click(within(question).getByRole("button", { name: "Deactivate" }));
-    expect(await screen.findByText("Deactivated")).toBeVisible();
+    expect(await screen.findByText("Deactivated", { ignore: "option" })).toBeVisible();
     await choose("Reactivate");
     expect(api.changePerson).toHaveBeenLastCalledWith("u-ben", { deactivated: false });
-    await waitFor(() => expect(screen.queryByText("Deactivated")).toBeNull());
+    await waitFor(() => expect(screen.queryByText("Deactivated", { ignore: "option" })).toBeNull());
   });
 
   it("creates a password reset link", async () => {

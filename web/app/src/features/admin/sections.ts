@@ -30,7 +30,7 @@ export const SECTION_GROUPS = [
   {
     title: "sections.team",
     sections: [
-      section("users", () => import("./users/UserList"), { managers: true, wide: true }),
+      section("users", () => import("./users/UsersPage"), { managers: true, wide: true }),
       section("groups", () => import("./groups/GroupList")),
       section("channels", () => import("./rooms/AdminRoomList")),
       section("reports", () => import("./reports/ReportQueue")),
@@ -65,6 +65,7 @@ export const SECTION_GROUPS = [
     title: "sections.server",
     sections: [
       section("email", () => import("./config/EmailPage")),
+      section("usage", () => import("./usage/UsagePage"), { wide: true }),
       section("operations", () => import("./operations/OperationsPage"), { wide: true }),
     ],
   },

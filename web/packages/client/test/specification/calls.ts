@@ -104,6 +104,9 @@ export const CALLS = {
   sendInvites: (api, body: Parameters<Api["sendInvites"]>[0]) => api.sendInvites(body),
   listInvites: (api) => api.invites(),
   getInvitation: (api) => api.invitation("4bxl0k3w8qk1t9z5"),
+  getUsage: (api) => api.admin.usage(2),
+  applyUserAction: (api, body: Parameters<Api["admin"]["applyUserAction"]>[0]) =>
+    api.admin.applyUserAction(body),
   listPeople: (api) => api.admin.people({ query: "a" }),
   changePerson: (api, body: Parameters<Api["admin"]["changePerson"]>[1]) =>
     api.admin.changePerson("1", body),

@@ -3,13 +3,8 @@ export const texts = {
     "If the user also lost their authenticator app, turn off two-factor authentication.",
   "admin.step.end": "Turn off two-factor authentication",
   "admin.step.ended": "Turned off",
-  "people.standing": "Status",
-  "people.lastSeen": "Last seen",
-  "people.since": "Created",
-  "admin.admin": "Administrator",
   "admin.role.grant": "Make administrator",
   "admin.role.revoke": "Remove administrator role",
-  "admin.deactivated": "Deactivated",
   "admin.deactivate": "Deactivate",
   "admin.deactivate.title": "Deactivate {name}?",
   "admin.deactivate.hint":
@@ -263,7 +258,7 @@ export const texts = {
   "adminRooms.id": "Conversation {roomId}",
   "access.open": "Guest and end date",
   "access.title": "Access of {name}",
-  "access.admin": "An administrator cannot be a guest. Remove the administrator role first.",
+  "access.admin": "An administrator or user manager cannot be a guest. Remove that role first.",
   "access.day": "End date",
   "access.day.hint":
     "The account is deactivated at the end of this day. Leave empty for no end date.",

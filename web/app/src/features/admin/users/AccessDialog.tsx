@@ -8,10 +8,12 @@ import { Setting, Switch } from "../../../ui/Setting";
 /** Makes a user a guest or a regular user, and sets the last day of their access. */
 export function AccessDialog({
   user,
+  canChangeRole = true,
   onSave,
   onClose,
 }: {
   readonly user: UserAccount;
+  readonly canChangeRole?: boolean;
   readonly onSave: (change: UserAccountChange) => Promise<void>;
   readonly onClose: () => void;
 }) {
@@ -19,11 +21,12 @@ export function AccessDialog({
   const savedDay = user.expiresAt ? localDay(new Date(user.expiresAt)) : "";
   const [guest, setGuest] = useState(user.guest === true);
   const [day, setDay] = useState(savedDay);
+  const hasRole = user.admin || user.userManager === true;
   const isPast = day !== savedDay && day !== "" && day < localDay(new Date());
   // An unchanged day keeps its time, which an invitation or the API may have set.
   const save = () =>
     onSave({
-      guest,
+      ...(canChangeRole && { guest }),
       ...(day !== savedDay && { expiresAt: day && new Date(`${day}T23:59:59`).toISOString() }),
     });
   return (
@@ -34,9 +37,11 @@ export function AccessDialog({
       onSubmit={save}
       onClose={onClose}
     >
-      <Setting label={t("guest")} hint={t(user.admin ? "access.admin" : "guest.hint")}>
-        <Switch label={t("guest")} isOn={guest} disabled={user.admin} onChange={setGuest} />
-      </Setting>
+      {canChangeRole && (
+        <Setting label={t("guest")} hint={t(hasRole ? "access.admin" : "guest.hint")}>
+          <Switch label={t("guest")} isOn={guest} disabled={hasRole} onChange={setGuest} />
+        </Setting>
+      )}
       <Field
         type="date"
         max="9998-12-31"

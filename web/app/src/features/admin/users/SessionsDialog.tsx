@@ -1,6 +1,6 @@
 import type { UserAccount, UserCredential } from "@kodama/client";
 import { clientName } from "../../../browser/clientName";
-import { useChat } from "../../../chat/context";
+import { useChat, useChatState } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { useToday } from "../../../i18n/today";
@@ -25,6 +25,7 @@ export function SessionsDialog({
 }) {
   const t = useT();
   const { admin } = useChat().client.api;
+  const isAdmin = useChatState((state) => state.self.admin === true);
   const dates = useDates();
   const today = useToday();
   const { run, busy, error } = useAction();
@@ -32,6 +33,9 @@ export function SessionsDialog({
   const loaded = useLoad(
     async (signal) => {
       const sessions = await admin.signIns(userId, { signal });
+      if (!isAdmin) {
+        return { sessions, credentials: [] };
+      }
       const all: UserCredential[] = [];
       let cursor: string | undefined;
       do {
@@ -41,7 +45,7 @@ export function SessionsDialog({
       } while (cursor !== undefined && all.length < MAX_CREDENTIALS);
       return { sessions, credentials: all.filter(({ kind }) => kind !== "session") };
     },
-    [admin, userId],
+    [admin, userId, isAdmin],
   );
   const { sessions, credentials = [] } = loaded.value ?? {};
   const end = (signInId?: string) =>

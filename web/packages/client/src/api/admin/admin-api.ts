@@ -26,6 +26,7 @@ import type {
   Health,
   Metrics,
   ServerSettings,
+  UsageStatistics,
 } from "./types.js";
 
 export interface AdminApi
@@ -64,6 +65,11 @@ export class AdminApi extends ApiBase {
   /** Returns the storage used by all files on the server. */
   files(options?: CallOptions): Promise<StoredFiles> {
     return this.http.get("/admin/files", options);
+  }
+
+  /** Returns the usage statistics of the last 1 to 366 days. The default is 30. */
+  usage(days?: number, options?: CallOptions): Promise<UsageStatistics> {
+    return this.http.get(withQuery("/admin/usage", { days }), options);
   }
 
   /** Returns the STUN and TURN servers with new credentials, for testing them. */

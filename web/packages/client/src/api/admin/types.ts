@@ -213,3 +213,21 @@ export interface HealthProblem {
   /** Settings and commands are in backticks. */
   readonly remedy: string;
 }
+
+/** One day in UTC. The sizes are absent before the server's first sample. */
+export interface UsageDay {
+  readonly date: string;
+  readonly activeUsers: number;
+  readonly messages: number;
+  readonly fileBytes?: number;
+  readonly databaseBytes?: number;
+}
+
+export interface UsageStatistics {
+  /** Oldest first, ending today. */
+  readonly days: readonly UsageDay[];
+  /** The distinct active users of the whole period. */
+  readonly activeUsers: number;
+  /** False while messages remain to be counted. */
+  readonly complete: boolean;
+}

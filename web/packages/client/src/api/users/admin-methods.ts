@@ -3,7 +3,15 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { CreatedUser, UserAccount, UserAccountChange, UserAccountPage } from "./types.js";
+import type {
+  CreatedUser,
+  UserAccount,
+  UserAccountChange,
+  UserAccountPage,
+  UserAction,
+  UserActionResult,
+  UserSearch,
+} from "./types.js";
 
 /** The `AdminApi` methods for user management. */
 export abstract class AdminUserMethods extends ApiBase {
@@ -46,11 +54,28 @@ export abstract class AdminUserMethods extends ApiBase {
    * Lists users, optionally by a substring of a name or email address. `limit` is 1 to 200, default
    * 50.
    */
-  people(
-    range: PageRange & { readonly query?: string | undefined } = {},
+  people(range: PageRange & UserSearch = {}, options?: CallOptions): Promise<UserAccountPage> {
+    const { twoFactor, activeSince, inactiveSince, ...rest } = range;
+    const query = {
+      ...rest,
+      two_factor: twoFactor?.toString(),
+      active_since: activeSince,
+      inactive_since: inactiveSince,
+    };
+    return this.http.get(withQuery("/admin/users", query), options);
+  }
+
+  /** Applies an action to each user separately. The server rejects the caller's own account. */
+  async applyUserAction(
+    action: UserAction,
     options?: CallOptions,
-  ): Promise<UserAccountPage> {
-    return this.http.get(withQuery("/admin/users", { ...range }), options);
+  ): Promise<readonly UserActionResult[]> {
+    const response = await this.http.post<{ results: UserActionResult[] }>(
+      "/admin/user-actions",
+      toWire(action),
+      options,
+    );
+    return response.results;
   }
 
   /** Updates a user. A deactivated user is signed out on all devices within a second. */

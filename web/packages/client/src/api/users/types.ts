@@ -94,6 +94,10 @@ export interface UserAccount extends User {
   readonly userManager?: boolean;
   /** Whether the account is deactivated. */
   readonly deactivated: boolean;
+  /** Whether the user has an authenticator app or a passkey. */
+  readonly twoFactor?: boolean;
+  /** The first that applies of `ldap`, `scim`, `sso` and `local`. */
+  readonly source?: string;
   /** Absent if unknown. */
   readonly lastSeen?: string;
   readonly createdAt: string;
@@ -103,8 +107,54 @@ export interface UserAccount extends User {
 
 export type CreatedUser = Pick<UserAccount, "userId" | "username" | "guest" | "expiresAt">;
 
-/** Newest first. `nextCursor` is absent on the last page. */
+/** The highest server-wide role of a user who is not a bot. */
+export type AccountRole = "admin" | "user_manager" | "member" | "guest";
+
+/** The filters and the order of the user list. Servers before 0.4.0 apply only `query`. */
+export interface UserSearch {
+  /** Any part of a name or email address. */
+  readonly query?: string | undefined;
+  readonly role?: AccountRole | "bot" | undefined;
+  readonly status?: "active" | "deactivated" | undefined;
+  readonly twoFactor?: boolean | undefined;
+  readonly source?: "ldap" | "scim" | "sso" | "local" | undefined;
+  readonly activeSince?: string | undefined;
+  /** Also matches users who were never seen. */
+  readonly inactiveSince?: string | undefined;
+  readonly sort?:
+    | "created"
+    | "name"
+    | "username"
+    | "role"
+    | "status"
+    | "two_factor"
+    | "source"
+    | "last_seen"
+    | undefined;
+  /** The default is newest first for times, and otherwise ascending. */
+  readonly order?: "asc" | "desc" | undefined;
+}
+
+/** A bulk action for 1 to 100 users. `delete` keeps their messages. */
+export interface UserAction {
+  readonly action: "deactivate" | "reactivate" | "sign_out" | "set_role" | "delete";
+  readonly userIds: readonly string[];
+  /** Only for `set_role`. */
+  readonly role?: AccountRole | undefined;
+}
+
+export interface UserActionResult {
+  readonly userId: string;
+  readonly ok: boolean;
+  /** The error code of a rejection, such as `last_admin`. */
+  readonly code?: string;
+  readonly detail?: string;
+}
+
+/** `nextCursor` is absent on the last page. */
 export interface UserAccountPage {
+  /** The number of all matches. Only on the first page. */
+  readonly total?: number;
   readonly users: readonly UserAccount[];
   readonly nextCursor?: string;
 }

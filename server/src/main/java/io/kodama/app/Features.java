@@ -37,6 +37,7 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.slack.SlackFeature;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.threads.ThreadsFeature;
+import io.kodama.feature.usage.UsageFeature;
 import io.kodama.feature.users.UsersFeature;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,7 @@ public final class Features {
     add(new AdminFeature(core, users, signIn, rooms, email, integrations));
     add(new McpFeature(core));
     add(new HealthFeature(core));
+    add(new UsageFeature(core));
   }
 
   public List<Feature> all() {

@@ -90,6 +90,7 @@ record MarkerScenario(
     addIntegrations();
     provisionAccounts();
     queueNotifications();
+    admin.call("GET /admin/usage");
   }
 
   private void editProfile() throws IOException {

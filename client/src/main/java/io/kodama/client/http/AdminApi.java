@@ -18,6 +18,17 @@ public final class AdminApi {
     this.transport = transport;
   }
 
+  /** Returns the API for filtering users and for bulk actions. */
+  public AdminUserApi users() {
+    return new AdminUserApi(transport);
+  }
+
+  /** Returns the usage statistics of the last 1 to 366 days. */
+  public UsageStatistics usage(int days) {
+    return transport.call(
+        "GET", new QueryBuilder("/admin/usage").with("days", days), null, UsageStatistics.class);
+  }
+
   /** Returns the API for guest accounts and end dates. */
   public AdminGuestApi guests() {
     return new AdminGuestApi(transport);

@@ -191,6 +191,10 @@ final class ExampleCalls {
                           b.has("uses") ? b.get("uses").asInt() : null)),
           entry("listInvites", (api, b) -> api.invites()),
           entry("getInvitation", (api, b) -> api.invitation("4bxl0k3w8qk1t9z5")),
+          entry("getUsage", (api, b) -> api.admin().usage(2)),
+          entry(
+              "applyUserAction",
+              (api, b) -> api.admin().users().setRole(List.of("1", "2"), "guest")),
           entry("listPeople", (api, b) -> api.admin().people("a", null, null)),
           entry(
               "changePerson",

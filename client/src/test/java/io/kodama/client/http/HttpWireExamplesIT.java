@@ -132,8 +132,11 @@ class HttpWireExamplesIT {
           .findParents("unread_mentions")
           .forEach(room -> ((ObjectNode) room).remove("mentions"));
       if (read instanceof PersonPage) {
-        // Only an AccountAccess has the end date.
-        meaning = WireExamples.without(Set.of("expires_at"), meaning);
+        server.respondWith(StubResponse.json(status, response.toString()));
+        assertThat(differences(meaning, api.admin().users().search(Map.of(), null))).isEmpty();
+        // The released record lacks these fields.
+        meaning =
+            WireExamples.without(Set.of("expires_at", "two_factor", "source", "total"), meaning);
       }
       if (meaning.findValue("room_type") != null) {
         meaning = WireExamples.without(Set.of("retention_days"), meaning);

@@ -37,11 +37,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Creates accounts and resets passwords, whether or not the server is running. */
+/** Manages accounts and resets passwords, whether or not the server is running. */
 @Command(
     name = "user",
-    description = "Create and change user accounts, and reset passwords.",
-    subcommands = {UserCommand.Create.class, UserCommand.Change.class, UserCommand.Reset.class})
+    description = "List, create, change and deactivate user accounts, and reset passwords.",
+    subcommands = {
+      UserListCommand.class,
+      UserCommand.Create.class,
+      UserCommand.Change.class,
+      UserCommand.Reset.class,
+      UserCommand.Deactivate.class,
+      UserCommand.Reactivate.class
+    })
 final class UserCommand implements Runnable {
 
   private static final InstantSource CLOCK = InstantSource.system();
@@ -51,7 +58,8 @@ final class UserCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create, set or reset.");
+        Objects.requireNonNull(spec).commandLine(),
+        "Missing subcommand: list, create, set, reset, deactivate or reactivate.");
   }
 
   private static User requireUser(CoreStores stores, String name) throws StartupException {
@@ -190,12 +198,66 @@ final class UserCommand implements Runnable {
     }
   }
 
+  private static int setDeactivated(
+      CoreStores stores, String name, boolean deactivated, PrintWriter out)
+      throws StartupException {
+    UpdateResult result =
+        new UserAdminStore(stores.database())
+            .update(
+                requireUser(stores, name).userId(),
+                UserAdminStore.Update.ofDeactivated(deactivated),
+                Actor.OPERATOR,
+                CLOCK.instant());
+    if (result instanceof UpdateResult.LastAdmin) {
+      throw new StartupException(
+          name + " is the last administrator. Make another user an administrator first.");
+    }
+    if (!(result instanceof UpdateResult.Done)) {
+      throw new StartupException("The user was deleted while the command was running.");
+    }
+    out.printf("%s: %s%n", name, deactivated ? "deactivated" : "active");
+    return 0;
+  }
+
+  @Command(
+      name = "deactivate",
+      description = "Deactivate a user, and revoke the user's sessions and tokens.",
+      sortOptions = false)
+  @Audited(Action.USER_DEACTIVATED)
+  static final class Deactivate extends InstallationCommand {
+    @Parameters(paramLabel = "NAME", description = "Username.")
+    private String name = "";
+
+    @Override
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      return setDeactivated(installation.stores(), name, true, out);
+    }
+  }
+
+  @Command(name = "reactivate", description = "Reactivate a deactivated user.", sortOptions = false)
+  @Audited(Action.USER_REACTIVATED)
+  static final class Reactivate extends InstallationCommand {
+    @Parameters(paramLabel = "NAME", description = "Username.")
+    private String name = "";
+
+    @Override
+    int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
+      return setDeactivated(installation.stores(), name, false, out);
+    }
+  }
+
   /** Running servers apply the change within a second. */
   @Command(
       name = "set",
-      description = "Change whether a user is a guest, and when the account is deactivated.",
+      description =
+          "Change whether a user is a guest or a user manager, and when the account is deactivated.",
       sortOptions = false)
-  @Audited({Action.USER_CHANGED, Action.MEMBER_ROLE_CHANGED})
+  @Audited({
+    Action.USER_CHANGED,
+    Action.USER_MANAGER_GRANTED,
+    Action.USER_MANAGER_REVOKED,
+    Action.MEMBER_ROLE_CHANGED
+  })
   static final class Change extends InstallationCommand {
     @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";
@@ -209,6 +271,14 @@ final class UserCommand implements Runnable {
     private @Nullable Boolean guest;
 
     @Option(
+        names = "--user-manager",
+        order = 1,
+        arity = "1",
+        paramLabel = "true|false",
+        description = "A user manager can invite, deactivate and sign out members and guests.")
+    private @Nullable Boolean userManager;
+
+    @Option(
         names = "--expires",
         order = 1,
         paramLabel = "TIME",
@@ -218,8 +288,8 @@ final class UserCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
-      if (guest == null && expires == null) {
-        throw new StartupException("Nothing to change. Use --guest or --expires.");
+      if (guest == null && userManager == null && expires == null) {
+        throw new StartupException("Nothing to change. Use --guest, --user-manager or --expires.");
       }
       var change =
           new UserAdminStore.Update(
@@ -228,23 +298,28 @@ final class UserCommand implements Runnable {
               Optional.empty(),
               Optional.empty(),
               Optional.ofNullable(guest),
-              expiry());
+              expiry(),
+              Optional.ofNullable(userManager));
       CoreStores stores = installation.stores();
       UpdateResult result =
           new UserAdminStore(stores.database())
               .update(requireUser(stores, name).userId(), change, Actor.OPERATOR, CLOCK.instant());
       if (result instanceof UpdateResult.IsGuest) {
         throw new StartupException(
-            name + " is an administrator and cannot be a guest. Remove that role first.");
+            "A user who is an administrator or a user manager cannot be a guest. Remove one of the two roles.");
+      }
+      if (result instanceof UpdateResult.IsBot) {
+        throw new StartupException("A bot cannot be a user manager.");
       }
       if (!(result instanceof UpdateResult.Done(var user, _))) {
         throw new StartupException("The user was deleted while the command was running.");
       }
       out.printf(
-          "%s: guest=%s expires=%s%n",
+          "%s: guest=%s expires=%s%s%n",
           user.user().username(),
           user.access().guest(),
-          Objects.toString(user.access().expiresAt(), "never"));
+          Objects.toString(user.access().expiresAt(), "never"),
+          user.userManager() ? " user-manager=true" : "");
       return 0;
     }
 

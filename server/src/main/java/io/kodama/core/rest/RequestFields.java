@@ -17,6 +17,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -166,6 +167,18 @@ public final class RequestFields {
       throw ApiException.invalid(DeviceId.RULE);
     }
     return new DeviceId(text);
+  }
+
+  /** Returns the allowed constant with this lowercase name. */
+  public static <E extends Enum<E>> E oneOf(@Nullable String text, String name, Set<E> allowed) {
+    List<E> values = List.copyOf(allowed);
+    List<String> names =
+        values.stream().map(value -> value.name().toLowerCase(Locale.ROOT)).toList();
+    int index = names.indexOf(required(text, name));
+    if (index < 0) {
+      throw ApiException.invalid(name + " must be one of: " + String.join(", ", names));
+    }
+    return values.get(index);
   }
 
   public static UUID clientId(String text) {

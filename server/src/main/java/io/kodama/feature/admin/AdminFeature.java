@@ -100,7 +100,7 @@ public record AdminFeature(
             api.roomChanges(),
             core.ids(),
             clock));
-    api.add(
+    AdminUserRoutes userRoutes =
         new AdminUserRoutes(
             users.administration(api),
             signIn.resetCodes(),
@@ -108,7 +108,9 @@ public record AdminFeature(
             presence,
             api.membershipPublisher(),
             api.urls(),
-            clock));
+            clock);
+    api.add(userRoutes);
+    api.add(new BulkUserRoutes(userRoutes, signIn.credentials(), api.authentication()));
     api.add(
         new CredentialRoutes(
             signIn.credentials(),

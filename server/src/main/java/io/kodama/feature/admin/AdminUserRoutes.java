@@ -19,6 +19,7 @@ import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.store.Actor;
 import io.kodama.feature.email.EmailOutbox;
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.signin.password.PasswordResetCodes;
@@ -29,13 +30,14 @@ import io.kodama.feature.users.UserAdminStore.Departure;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
 import io.kodama.feature.users.UserAdminStore.UserDetails;
+import io.kodama.feature.users.UserSearchStore;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Slice;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -111,6 +113,8 @@ public record AdminUserRoutes(
       @Nullable String email,
       boolean admin,
       boolean deactivated,
+      boolean twoFactor,
+      String source,
       @Nullable Instant lastSeen,
       Instant createdAt,
       @Nullable Boolean bot,
@@ -118,9 +122,8 @@ public record AdminUserRoutes(
       @Nullable Instant expiresAt,
       @Nullable Boolean userManager) {}
 
-  record Page(
-      List<AdminUserView> users,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record Page(List<AdminUserView> users, @Nullable String nextCursor, @Nullable Long total) {}
 
   /**
    * @param sentTo the address to which a separate reset link was emailed
@@ -132,21 +135,24 @@ public record AdminUserRoutes(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String sentTo) {}
 
   private ApiResponse list(ApiRequest request) {
-    String query = request.queryText("query");
-    Slice<UserDetails> slice =
-        userService.page(
-            query == null ? "" : query.strip(),
+    UserSearchStore.Result found =
+        userService.search(
+            UserSearchParameters.parse(request),
             request.queryText("cursor"),
             request.limit(200, 50));
-    return ApiResponse.ok(new Page(views(slice.items()), slice.nextCursor()));
+    return ApiResponse.ok(new Page(views(found.users()), found.nextCursor(), found.total()));
   }
 
   private ApiResponse update(ApiRequest request) {
     Update change = request.body(UpdateUserRequest.class).toChange();
     requirePermittedFields(request);
-    return switch (userService.update(request.userInPath(), change, request.actor())) {
-      case UpdateResult.Done(UserDetails person, _) ->
-          ApiResponse.ok(views(List.of(person)).getFirst());
+    UserDetails changed = updateUser(request.userInPath(), change, request.actor());
+    return ApiResponse.ok(views(List.of(changed)).getFirst());
+  }
+
+  UserDetails updateUser(UserId user, Update change, Actor actor) {
+    return switch (userService.update(user, change, actor)) {
+      case UpdateResult.Done(UserDetails person, _) -> person;
       case UpdateResult.LastAdmin() -> throw lastAdmin();
       case UpdateResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot be an administrator or a user manager.");
@@ -174,19 +180,22 @@ public record AdminUserRoutes(
           case "delete" -> true;
           default -> throw ApiException.invalid("messages must be keep or delete");
         };
-    UserId user = request.userInPath();
-    return switch (userService.delete(user, request.actor())) {
+    deleteUser(request.userInPath(), deleteMessages, request.actor());
+    return ApiResponse.noContent();
+  }
+
+  void deleteUser(UserId user, boolean deleteMessages, Actor actor) {
+    switch (userService.delete(user, actor)) {
       case DeleteResult.Done(List<Departure> left, _) -> {
         left.forEach(one -> membershipPublisher.publishLeft(user, one.room(), one.outcome()));
         userService.eraseVoter(user);
         if (deleteMessages) {
           userService.deleteMessages(user);
         }
-        yield ApiResponse.noContent();
       }
       case DeleteResult.LastAdmin() -> throw lastAdmin();
       case DeleteResult.Unknown() -> throw ApiException.notFound("user");
-    };
+    }
   }
 
   private ApiResponse resetPassword(ApiRequest request) {
@@ -256,6 +265,8 @@ public record AdminUserRoutes(
         person.email(),
         person.user().admin(),
         person.deactivated(),
+        person.summary().twoFactor(),
+        person.summary().source().name().toLowerCase(Locale.ROOT),
         used == null || (seen != null && seen.isAfter(used)) ? seen : used,
         person.user().createdAt(),
         person.bot() ? true : null,

@@ -7,9 +7,7 @@ import io.kodama.feature.users.UserAdminStore.DeleteResult;
 import io.kodama.feature.users.UserAdminStore.EmailStatus;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
-import io.kodama.feature.users.UserAdminStore.UserDetails;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -28,9 +26,8 @@ public record UserAdminService(
     RevocationCache revocations,
     InstantSource clock) {
 
-  /** Searches by any part of a name or email address, newest first. */
-  public Slice<UserDetails> page(String query, @Nullable String cursor, int limit) {
-    return store.search(query, cursor, limit);
+  public UserSearchStore.Result search(UserSearch search, @Nullable String cursor, int limit) {
+    return new UserSearchStore(store.database()).search(search, cursor, limit);
   }
 
   /** Returns the addresses that are already in use, keyed in lowercase. */

@@ -14,14 +14,11 @@ import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.users.UserSummary.AccountRole;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.KeysetPagination;
-import io.kodama.platform.db.NameSearchKey;
-import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
-import io.kodama.platform.db.UnknownCursorException;
 import io.kodama.platform.version.GatedFeature;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -37,36 +34,25 @@ import org.jspecify.annotations.Nullable;
 /** User administration. Each write is one transaction. */
 public record UserAdminStore(ChatDatabase database) {
 
-  private static final Sql LIST_USERS = Sql.of("list_users");
+  private static final Sql FIND_USERS = Sql.of("find_users");
   private static final Sql ERASE_REPORTED_MESSAGES = Sql.of("erase_reported_messages");
   private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
   private static final Sql LOCK_USER_DETAILS = Sql.of("lock_user_details");
   private static final Sql UPDATE_USER = Sql.of("update_user");
   private static final Sql LOCK_USER = Sql.of("lock_user");
 
-  /**
-   * Lists users whose name or email address contains a text, ignoring case, newest first. Bots are
-   * found by name but omitted from the unfiltered list.
-   *
-   * @throws UnknownCursorException if the cursor did not come from an earlier page
-   */
-  public Slice<UserDetails> search(String query, @Nullable String cursor, int limit) {
-    long before = KeysetPagination.upperBound(cursor);
-    return KeysetPagination.slice(
-        database
-            .read(LIST_USERS)
-            .set("before", before)
-            .set("part", SqlValues.nameKey(query))
-            .set("folded", NameSearchKey.normalizeQuery(query))
-            .set("limit", limit + 1)
-            .all(UserAdminStore::readUserDetails),
-        limit,
-        user -> user.user().userId().value());
+  /** Returns these users in the same order. Omits unknown and deleted ones. */
+  public List<UserDetails> find(List<UserId> users) {
+    return database
+        .query(FIND_USERS)
+        .setLongs("user_ids", users, UserId::value)
+        .all(UserAdminStore::readUserDetails);
   }
 
   private static UserDetails readUserDetails(ResultSet row) throws SQLException {
     return new UserDetails(
         UserStore.readUser(row),
+        UserSummary.read(row),
         row.getString(6),
         row.getBoolean(7),
         SqlValues.instantOrNull(row, 8),
@@ -274,11 +260,12 @@ public record UserAdminStore(ChatDatabase database) {
    * A user as administrators see it.
    *
    * @param email null for none
-   * @param lastUsedAt the last sign-in or session refresh; null if unknown
+   * @param lastUsedAt the last sign-in, session refresh or recorded connection; null if unknown
    * @param bot whether it is a bot account
    */
   public record UserDetails(
       User user,
+      UserSummary summary,
       @Nullable String email,
       boolean deactivated,
       @Nullable Instant lastUsedAt,
@@ -330,6 +317,24 @@ public record UserAdminStore(ChatDatabase database) {
           Optional.empty(),
           Optional.empty(),
           Optional.of(granted));
+    }
+
+    /** Returns an update that deactivates or reactivates the account. */
+    public static Update ofDeactivated(boolean deactivated) {
+      return new Update(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(deactivated));
+    }
+
+    /** Returns an update that grants one role and removes the others. */
+    public static Update ofRole(AccountRole role) {
+      return new Update(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(role == AccountRole.ADMIN),
+          Optional.empty(),
+          Optional.of(role == AccountRole.GUEST),
+          Optional.empty(),
+          Optional.of(role == AccountRole.USER_MANAGER));
     }
 
     /** Reactivation removes a past expiry, which would deactivate the account again. */

@@ -1,14 +1,8 @@
--- name: list_users
--- Matches any part of a name or email address as typed, or of a folded name. Newest first. :before is the last ID of
--- the previous page, or the maximum value. Bots are returned only by a search.
+-- name: find_users
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
-  (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager
-FROM users u
-WHERE u.user_id < :before AND NOT u.former AND (NOT u.is_bot OR :part <> '')
-  AND (strpos(u.username_key, :part) > 0 OR strpos(u.display_key, :part) > 0 OR strpos(lower(u.email), :part) > 0
-    OR :folded::text <> '' AND strpos(u.search_key, :folded) > 0)
-ORDER BY u.user_id DESC LIMIT :limit
+  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
+FROM users u JOIN user_summaries s USING (user_id)
+WHERE u.user_id = ANY (:user_ids) AND NOT u.former ORDER BY array_position(:user_ids, u.user_id)
 
 -- name: find_email_statuses
 -- Addresses that have an invitation or an account. If an address has both, the account row comes last and wins.
@@ -21,9 +15,8 @@ ORDER BY 2
 
 -- name: lock_user_details
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
-  (SELECT max(greatest(f.created_at, (SELECT max(t.used_at) FROM refresh_tokens t WHERE t.family_id = f.family_id)))
-   FROM refresh_families f WHERE f.user_id = u.user_id) AS last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager
-FROM users u WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
+  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
+FROM users u JOIN user_summaries s USING (user_id) WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
 -- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.

@@ -18,6 +18,7 @@ import io.kodama.docs.WireExamples;
 import io.kodama.feature.admin.AdminRoomRoutes;
 import io.kodama.feature.admin.AdminRoutes;
 import io.kodama.feature.admin.AdminUserRoutes;
+import io.kodama.feature.admin.BulkUserRoutes;
 import io.kodama.feature.admin.ProvisioningRoutes;
 import io.kodama.feature.admin.ServerSettingsRoutes;
 import io.kodama.feature.attachments.FileRoutes;
@@ -135,6 +136,7 @@ class ApiWireExamplesTest {
           entry("askToJoin", EmailRoutes.RegistrationEmailRequest.class),
           entry("invite", InvitationRoutes.CreateInvitationRequest.class),
           entry("sendInvites", EmailRoutes.EmailInvitationRequest.class),
+          entry("applyUserAction", BulkUserRoutes.BulkRequest.class),
           entry("changePerson", AdminUserRoutes.UpdateUserRequest.class),
           entry("changeSettings", SettingsUpdate.class),
           entry("putRetention", RetentionRoutes.RetentionRequest.class),

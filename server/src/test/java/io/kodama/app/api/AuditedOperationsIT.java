@@ -151,6 +151,9 @@ class AuditedOperationsIT {
         "/auth/password",
         Map.of("password", ApiFixture.PASSWORD, "new_password", "staple in the rain"));
     admin.delete(account + "/sign-ins");
+    admin.post(
+        "/admin/user-actions",
+        Map.of("action", "deactivate", "user_ids", List.of(api.createUser().id())));
     post(
         "/auth/reset",
         Map.of(

@@ -34,6 +34,7 @@ class VersionGatingIT {
   /** New writing routes whose effects the previous release handles correctly. */
   private static final Set<String> SAFE_NEW_ROUTES =
       Set.of(
+          "POST /admin/user-actions",
           "PATCH /admin/config", // gated by key
           "POST /admin/email/test",
           "POST /admin/sso/test",

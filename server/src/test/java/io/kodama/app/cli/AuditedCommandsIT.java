@@ -97,6 +97,8 @@ apikey create shop
 apikey revoke shop
 user create ann
 user reset ann
+user deactivate ann
+user reactivate ann
 user set ann --guest=true
 team set name=Hanami
 config set mail.port=465

@@ -108,6 +108,14 @@ class UserCommandIT {
     await()
         .untilAsserted(
             () -> assertThatThrownBy(() -> guest.rooms(null, null)).hasMessageContaining("401"));
+
+    assertThat(kodama("user", "reactivate", "ken").out()).isEqualTo("ken: active\n");
+    assertThat(kodama("user", "set", "ken", "--guest=false", "--user-manager=true").out())
+        .contains("user-manager=true");
+    assertThat(kodama("user", "deactivate", "ken").out()).isEqualTo("ken: deactivated\n");
+    assertThat(kodama("user", "list", "--status=deactivated").out())
+        .matches("ken\tuser_manager\tdeactivated\toff\tlocal\t.*Z\t-\tken\n");
+    assertThat(kodama("user", "deactivate", "boss").err()).contains("last administrator");
   }
 
   private void sayWhatIsWrong() throws IOException {

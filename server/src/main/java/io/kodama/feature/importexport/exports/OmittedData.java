@@ -33,6 +33,7 @@ enum OmittedData {
   DEFAULT_CHANNELS("The choice of default channels", "default_channels"),
   RUNTIME_SETTINGS(
       "Policies, and the settings of email, single sign-on and LDAP", "runtime_settings"),
+  USAGE("Usage statistics and the days on which users were active", "usage_days user_activity"),
   REPORTS("Reports of messages", "reports"),
   HOLDS(
       "Legal holds and the data that only they preserve",

@@ -1,0 +1,64 @@
+package io.kodama.feature.usage;
+
+import io.kodama.core.feature.ApiContext;
+import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
+import io.kodama.core.feature.Feature;
+import io.kodama.core.feature.UserDataExport;
+import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.model.UserId;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Job;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Daily usage statistics. A background job records them, so sending a message costs nothing extra.
+ */
+@DependsOn(AttachmentsFeature.class)
+public record UsageFeature(CoreServices core) implements Feature {
+
+  private static final Job JOB = Job.delayed("usage-statistics", Duration.ofMinutes(10));
+
+  /** Limits the load of a run. This allows for 28 million messages a day per API server. */
+  private static final int MAX_MESSAGES_PER_RUN = 200_000;
+
+  @Override
+  public void start() throws StartupException {
+    if (core.hasRole(ServerRole.API)) {
+      UsageRecorder recorder = recorder(); core.jobs().schedule(JOB, () -> recorder.update(MAX_MESSAGES_PER_RUN));
+    }
+  }
+
+  @Override
+  public void registerRoutes(ApiContext api) throws StartupException {
+    api.add(new UsageRoutes(store(), recorder(), core.clock()));
+  }
+
+  @Override
+  public void exportUserData(UserId user, UserDataExport export) {
+    List<String> days = store().listActiveDays(user);
+    if (!days.isEmpty()) {
+      export.addField("activity.json", "active_days", days);
+    }
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(UsageStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return UsageStore.EXPIRE;
+  }
+
+  private UsageStore store() {
+    return new UsageStore(core.database());
+  }
+
+  private UsageRecorder recorder() throws StartupException {
+    return new UsageRecorder(store(), core.adapters().presence(), core.clock());
+  }
+}

@@ -1,0 +1,89 @@
+package io.kodama.feature.usage;
+
+import io.kodama.core.presence.Presence;
+import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.store.MessageFields;
+import io.kodama.core.store.Range;
+import io.kodama.feature.attachments.StorageUsageStore;
+import io.kodama.feature.usage.UsageStore.Activity;
+import io.kodama.model.Message;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.ReadBudget;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Derives the usage statistics from stored messages, sessions and presence. Everything counts for
+ * the day of its own timestamp, so a late run gives the same result. Thread-safe and blocking.
+ */
+record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
+
+  private static final int BATCH_SIZE = 1_000;
+  private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * Updates the statistics from about {@code maxMessages} messages, and returns whether none is
+   * left.
+   */
+  boolean update(int maxMessages) {
+    recordVisits();
+    store.sampleStorage(
+        new StorageUsageStore(store.database()).totalUsage().bytes(), clock.instant());
+    return countMessages(maxMessages);
+  }
+
+  private void recordVisits() {
+    boolean hasPresence = true;
+    List<UserId> users = store.listUsers(0, BATCH_SIZE);
+    while (!users.isEmpty()) {
+      List<Activity> visits = new ArrayList<>(store.listSessionUses(users));
+      if (hasPresence) {
+        Optional<List<Presence.Status>> statuses =
+            TimedWaits.await(presence.statuses(users), PRESENCE_TIMEOUT, "reading presence");
+        hasPresence = statuses.isPresent();
+        for (Presence.Status status : statuses.orElse(List.of())) {
+          if (status.lastSeen() != null) {
+            visits.add(new Activity(status.userId(), status.lastSeen()));
+          }
+        }
+      }
+      if (!visits.isEmpty()) {
+        store.addVisits(visits);
+      }
+      users = store.listUsers(users.getLast().value(), BATCH_SIZE);
+    }
+  }
+
+  private boolean countMessages(int maxMessages) {
+    Deque<Range> uncounted = new ArrayDeque<>(store.listUncounted(maxMessages + BATCH_SIZE));
+    for (int read = 0; read < maxMessages && !uncounted.isEmpty(); read += BATCH_SIZE) {
+      List<Range> batch = takeBatch(uncounted);
+      // The batch size bounds the read, because it loads no text.
+      List<Message> messages =
+          ReadBudget.exempt(() -> store.database().messages().read(batch, MessageFields.METADATA));
+      store.addMessages(batch, messages);
+    }
+    return uncounted.isEmpty();
+  }
+
+  /** Removes the first {@link #BATCH_SIZE} positions from the queue. */
+  private static List<Range> takeBatch(Deque<Range> queue) {
+    List<Range> batch = new ArrayList<>();
+    long free = BATCH_SIZE;
+    while (free > 0 && !queue.isEmpty()) {
+      Range range = queue.removeFirst();
+      long end = Math.min(range.upTo(), range.after() + free);
+      batch.add(new Range(range.roomId(), range.after(), end));
+      free -= end - range.after();
+      if (end < range.upTo()) {
+        queue.addFirst(new Range(range.roomId(), end, range.upTo()));
+      }
+    }
+    return batch;
+  }
+}

@@ -1,0 +1,20 @@
+usage_cursors:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job data-expiry. When the room is deleted.
+
+usage_days:
+  erasure: none
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job data-expiry. After 400 days.
+
+user_activity:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: limited. One per user, with the last 400 days.

@@ -1,0 +1,58 @@
+import type { UserAccount, UserAction } from "@kodama/client";
+import { ChevronDown, LogOut, Shield, Trash2, UserCheck, UserX } from "lucide-react";
+import { useState } from "react";
+import { useChatState } from "../../../chat/context";
+import { useT } from "../../../i18n/i18n";
+import { Button } from "../../../ui/Button";
+import { Menu, MenuItem } from "../../../ui/Menu";
+import { BulkActionDialog } from "./BulkActionDialog";
+
+const ACTIONS = [
+  { action: "deactivate", Icon: UserX, managers: true },
+  { action: "reactivate", Icon: UserCheck, managers: true },
+  { action: "sign_out", Icon: LogOut, managers: true },
+  { action: "set_role", Icon: Shield, managers: false },
+  { action: "delete", Icon: Trash2, managers: false },
+] as const;
+
+/** The menu of actions for the selected users. */
+export function BulkActions({
+  users,
+  onApplied,
+}: {
+  readonly users: readonly UserAccount[];
+  readonly onApplied: () => void;
+}) {
+  const t = useT();
+  const isAdmin = useChatState((state) => state.self.admin === true);
+  const [chosen, setChosen] = useState<{
+    readonly action: UserAction["action"];
+    readonly users: readonly UserAccount[];
+  }>();
+  return (
+    <>
+      <Menu
+        trigger={
+          <Button size="small" disabled={users.length === 0} className="ml-auto">
+            <span>{t("bulk.open")}</span>
+            <ChevronDown size={15} aria-hidden="true" />
+          </Button>
+        }
+      >
+        {ACTIONS.filter(({ managers }) => isAdmin || managers).map(({ action, Icon }) => (
+          <MenuItem
+            key={action}
+            danger={action === "delete"}
+            icon={<Icon size={16} aria-hidden="true" />}
+            onSelect={() => setChosen({ action, users })}
+          >
+            {t(`bulk.${action}`)}
+          </MenuItem>
+        ))}
+      </Menu>
+      {chosen && (
+        <BulkActionDialog {...chosen} onApplied={onApplied} onClose={() => setChosen(undefined)} />
+      )}
+    </>
+  );
+}

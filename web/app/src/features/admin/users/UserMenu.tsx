@@ -1,0 +1,227 @@
+import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
+import {
+  Bell,
+  Building2,
+  CalendarClock,
+  Download,
+  Ellipsis,
+  KeyRound,
+  MonitorSmartphone,
+  Scale,
+  Shield,
+  ShieldOff,
+  Trash2,
+  UserCheck,
+  UserCog,
+  UserX,
+} from "lucide-react";
+import { useState } from "react";
+import { downloadFile } from "../../../browser/download";
+import { useChat, useChatState } from "../../../chat/context";
+import { useLanguage, useT } from "../../../i18n/i18n";
+import { ConfirmDialog } from "../../../requests/ConfirmDialog";
+import { useAction } from "../../../requests/useAction";
+import { Button, IconButton } from "../../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
+import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
+import { ErrorNotice } from "../../../ui/Notice";
+import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { AccessDialog } from "./AccessDialog";
+import { DeliveriesDialog } from "./DeliveriesDialog";
+import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
+import { PasswordResetDialog } from "./PasswordResetDialog";
+import { RemoveUserDialog } from "./RemoveUserDialog";
+import { SessionsDialog } from "./SessionsDialog";
+
+/** The actions for one account. A user manager gets only those that the role allows. */
+export function UserMenu({
+  user,
+  providers,
+  onChanged,
+  onRemoved,
+}: {
+  readonly user: UserAccount;
+  /** The identity providers available for single sign-on. */
+  readonly providers: readonly IdentityProvider[];
+  readonly onChanged: (user: UserAccount) => void;
+  readonly onRemoved: () => void;
+}) {
+  const t = useT();
+  const { api } = useChat().client;
+  const { language } = useLanguage();
+  const isAdmin = useChatState((state) => state.self.admin === true);
+  const [dialog, setDialog] = useState<
+    "deactivate" | "remove" | "devices" | "deliveries" | "hold" | "company" | "access"
+  >();
+  const [link, setLink] = useState<ResetLink>();
+  const action = useAction();
+  const change = async (requested: UserAccountChange) =>
+    onChanged(await api.admin.changePerson(user.userId, requested));
+  const close = () => setDialog(undefined);
+  return (
+    <>
+      <Menu
+        trigger={
+          <IconButton label={t("members.actions", { name: user.displayName })}>
+            <Ellipsis size={18} aria-hidden="true" />
+          </IconButton>
+        }
+      >
+        {isAdmin && !user.bot && (
+          <>
+            <MenuItem
+              icon={<KeyRound size={16} aria-hidden="true" />}
+              onSelect={() =>
+                void action.run(async () =>
+                  setLink(await api.admin.resetPassword(user.userId, { language })),
+                )
+              }
+            >
+              {t("admin.reset")}
+            </MenuItem>
+            {!user.guest && (
+              <MenuItem
+                icon={
+                  user.admin ? (
+                    <ShieldOff size={16} aria-hidden="true" />
+                  ) : (
+                    <Shield size={16} aria-hidden="true" />
+                  )
+                }
+                onSelect={() => void action.run(() => change({ admin: !user.admin }))}
+              >
+                {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
+              </MenuItem>
+            )}
+            {!user.guest && (!user.admin || user.userManager) && (
+              <MenuItem
+                icon={<UserCog size={16} aria-hidden="true" />}
+                onSelect={() => void action.run(() => change({ userManager: !user.userManager }))}
+              >
+                {t(user.userManager ? "userTable.manager.revoke" : "userTable.manager.grant")}
+              </MenuItem>
+            )}
+          </>
+        )}
+        {!user.bot && (
+          <>
+            <MenuItem
+              icon={<CalendarClock size={16} aria-hidden="true" />}
+              onSelect={() => setDialog("access")}
+            >
+              {t(isAdmin ? "access.open" : "access.day")}
+            </MenuItem>
+            <MenuItem
+              icon={<MonitorSmartphone size={16} aria-hidden="true" />}
+              onSelect={() => setDialog("devices")}
+            >
+              {t("devices.open")}
+            </MenuItem>
+            {isAdmin && (
+              <MenuItem
+                icon={<Bell size={16} aria-hidden="true" />}
+                onSelect={() => setDialog("deliveries")}
+              >
+                {t("deliveries.open")}
+              </MenuItem>
+            )}
+          </>
+        )}
+        {isAdmin && (
+          <>
+            <MenuItem
+              icon={<Download size={16} aria-hidden="true" />}
+              onSelect={() =>
+                void action.run(async () =>
+                  downloadFile(`kodama-${user.username}.zip`, await api.admin.archive(user.userId)),
+                )
+              }
+            >
+              {t("data.save.person")}
+            </MenuItem>
+            <MenuItem
+              icon={<Scale size={16} aria-hidden="true" />}
+              onSelect={() => setDialog("hold")}
+            >
+              {t("hold.make")}
+            </MenuItem>
+          </>
+        )}
+        {isAdmin && providers.length > 0 && !user.bot && (
+          <MenuItem
+            icon={<Building2 size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("company")}
+          >
+            {t("identities.open")}
+          </MenuItem>
+        )}
+        <MenuSeparator />
+        {user.deactivated ? (
+          <MenuItem
+            icon={<UserCheck size={16} aria-hidden="true" />}
+            onSelect={() => void action.run(() => change({ deactivated: false }))}
+          >
+            {t("admin.return")}
+          </MenuItem>
+        ) : (
+          <MenuItem
+            icon={<UserX size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("deactivate")}
+          >
+            {t("admin.deactivate")}
+          </MenuItem>
+        )}
+        {isAdmin && (
+          <MenuItem
+            danger
+            icon={<Trash2 size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("remove")}
+          >
+            {t("admin.erase")}
+          </MenuItem>
+        )}
+      </Menu>
+      {action.error !== null && (
+        <Dialog open title={user.displayName} onClose={action.clear}>
+          <DialogBody>
+            <ErrorNotice>{action.error}</ErrorNotice>
+          </DialogBody>
+          <DialogActions>
+            <Button onClick={action.clear}>{t("app.close")}</Button>
+          </DialogActions>
+        </Dialog>
+      )}
+      {link && <PasswordResetDialog user={user} link={link} onClose={() => setLink(undefined)} />}
+      {dialog === "access" && (
+        <AccessDialog canChangeRole={isAdmin} user={user} onSave={change} onClose={close} />
+      )}
+      {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
+      {dialog === "deliveries" && <DeliveriesDialog user={user} onClose={close} />}
+      {dialog === "hold" && (
+        <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
+      )}
+      {dialog === "company" && (
+        <ExternalIdentitiesDialog user={user} providers={providers} onClose={close} />
+      )}
+      {dialog === "deactivate" && (
+        <ConfirmDialog
+          title={t("admin.deactivate.title", { name: user.displayName })}
+          hint={t("admin.deactivate.hint")}
+          action={t("admin.deactivate")}
+          onClose={close}
+          onConfirm={() => change({ deactivated: true })}
+        />
+      )}
+      {dialog === "remove" && (
+        <RemoveUserDialog
+          name={user.displayName}
+          onClose={close}
+          onRemove={async (messages) => {
+            await api.admin.removePerson(user.userId, messages);
+            onRemoved();
+          }}
+        />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,104 @@
+import { NetworkError, type UserAction } from "@kodama/client";
+import { screen, waitFor } from "@testing-library/react";
+import { userEvent } from "@testing-library/user-event";
+import { expect, it, vi } from "vitest";
+import { showInChat } from "../../../../test/show";
+import { member, SELF } from "../../../../test/values";
+import AdminPage from "../AdminPage";
+
+function account(userId: string, admin = false) {
+  return {
+    userId,
+    username: userId,
+    displayName: userId,
+    admin,
+    deactivated: false,
+    createdAt: "2026-01-01T00:00:00.000Z",
+  };
+}
+
+async function show(role: object, search = "") {
+  history.replaceState(null, "", `/manage/users${search}`);
+  const admin = {
+    health: vi.fn(async () => ({ problems: [] })),
+    people: vi.fn(async ({ cursor }: { readonly cursor?: string }) =>
+      cursor
+        ? { users: Array.from({ length: 28 }, (_, index) => account(`user${index}`)) }
+        : {
+            users: [account(SELF), account("boss", true), account("ann")],
+            nextCursor: "2",
+            total: 31,
+          },
+    ),
+    applyUserAction: vi.fn(async ({ userIds }: UserAction) =>
+      userIds.map((userId) => ({ userId, ok: userId !== "boss", code: "last_admin" })),
+    ),
+  };
+  showInChat(
+    <AdminPage sectionId="users" />,
+    { admin, access: { providers: async () => [] } },
+    { self: { ...member(SELF), ...role } },
+  );
+  await screen.findByText("@ann");
+  return admin;
+}
+
+const press = async (role: string, name: string) =>
+  userEvent.click(await screen.findByRole(role, { name }));
+const texts = (role: string) => screen.getAllByRole(role).map((item) => item.textContent);
+
+it("keeps filters and order in the URL, and drops the selection when they change", async () => {
+  const admin = await show({ admin: true }, "?role=guest&status=nonsense");
+  await press("checkbox", "Select ann");
+  await userEvent.selectOptions(screen.getByLabelText("Two-factor"), "Off");
+  await press("button", "Name");
+  await press("button", "Name");
+
+  expect(location.search).toBe("?role=guest&two_factor=off&sort=name&order=desc");
+  await waitFor(() =>
+    expect(admin.people.mock.lastCall?.[0]).toEqual({
+      role: "guest",
+      twoFactor: false,
+      sort: "name",
+      order: "desc",
+    }),
+  );
+  expect(await screen.findByText("31 users")).toBeVisible();
+});
+
+it("confirms a bulk action for all matches, resumes it, and names rejected users", async () => {
+  const { applyUserAction } = await show({ admin: true });
+  await press("checkbox", "Select all shown users");
+  await press("button", "Select all 31");
+  await screen.findByText("30 selected");
+  await press("button", "Bulk actions");
+  await press("menuitem", "Deactivate");
+  const dialog = await screen.findByRole("dialog", { name: "Deactivate 30 users?" });
+  expect(applyUserAction).not.toHaveBeenCalled();
+  applyUserAction
+    .mockImplementationOnce(applyUserAction.getMockImplementation() as never)
+    .mockRejectedValueOnce(new NetworkError("offline"));
+
+  await press("button", "Deactivate");
+  await screen.findByRole("alert");
+  await press("button", "Deactivate");
+
+  await screen.findByText("Completed for 29 of 30.");
+  expect(applyUserAction.mock.calls.map(([{ userIds }]) => userIds.length)).toEqual([25, 5, 5]);
+  expect(dialog.querySelector("ul")).toHaveTextContent(/^boss.*administrator/);
+});
+
+it("shows a user manager only what the role allows", async () => {
+  const admin = await show({ userManager: true });
+  expect(texts("link")).toContain("Users");
+  expect(texts("link")).not.toContain("Export");
+  expect(admin.health).not.toHaveBeenCalled();
+  expect(screen.queryByLabelText(/boss/)).toBeNull();
+
+  await press("button", "Actions for ann");
+  expect(texts("menuitem")).toEqual(["End date", "Sessions and tokens", "Deactivate"]);
+  await userEvent.keyboard("{Escape}");
+  await press("checkbox", "Select ann");
+  await press("button", "Bulk actions");
+  expect(texts("menuitem")).toEqual(["Deactivate", "Reactivate", "Sign out everywhere"]);
+});
