@@ -51,8 +51,7 @@ test("a bot handles slash commands and button presses", async () => {
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.openSignedIn(admin, "/manage");
-  await page.getByRole("radio", { name: "Settings" }).click();
+  await visitor.openSignedIn(admin, "/manage/bots");
   await page.getByRole("button", { name: "Add a bot" }).click();
   await dialog.getByLabel("Display name").fill("Builds");
   await dialog.getByLabel("Username").fill("builds");
@@ -131,8 +130,7 @@ test("an administrator sets up a Slack bot and sees its unsupported methods", as
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.openSignedIn({ username: inject("admin") }, "/manage");
-  await page.getByRole("radio", { name: "Settings" }).click();
+  await visitor.openSignedIn({ username: inject("admin") }, "/manage/bots");
   await page.getByRole("button", { name: "Add a bot" }).click();
   await dialog.getByLabel("Display name").fill("Standup");
   await dialog.getByLabel("Username").fill("standup-form");
@@ -154,8 +152,7 @@ test("an administrator sets up a Slack bot and sees its unsupported methods", as
   expect(await call("conversations.create")).toMatchObject({ error: "missing_scope" });
   expect(await call("views.open")).toMatchObject({ error: "unknown_method" });
 
-  await page.goto("/manage");
-  await page.getByRole("radio", { name: "Settings" }).click();
+  await page.goto("/manage/bots");
   const item = page.getByRole("listitem").filter({ hasText: "@standup-form" });
   await item.getByText("Calls to unsupported Slack methods").click();
   await item.getByText("views.open").waitFor();

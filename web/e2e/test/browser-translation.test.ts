@@ -53,7 +53,7 @@ test("keeps working correctly while the browser translates the page", async () =
     memberIds: [ann.userId],
   });
   await sidebar(page).getByRole("link", { name: "Tea" }).click();
-  await page.getByText("‹Private group · 2 members›").waitFor();
+  await page.getByText("‹Private channel · 2 members›").waitFor();
   const mei = await account(url, "Mei");
   await openDetails(page);
   // The panel's content loads lazily and then takes the focus, which would interrupt typing.
@@ -61,7 +61,7 @@ test("keeps working correctly while the browser translates the page", async () =
   await ken.api.putMember(group.roomId, mei.userId, "member");
   await ken.api.updateRoom(group.roomId, { name: "Coffee" });
   await page.getByRole("heading", { name: "Coffee", level: 1 }).waitFor();
-  await page.getByText("‹Private group · 3 members›").waitFor();
+  await page.getByText("‹Private channel · 3 members›").waitFor();
   await sendMessage(page, "A first word");
   await message(page, "A first word").waitFor();
   await ken.api.deleteRoom(group.roomId);

@@ -26,21 +26,21 @@ afterAll(() => server?.close());
 
 test("an administrator sets and removes the meeting link template", async () => {
   const page = await open(admin, "/manage", { baseURL: server.url });
-  const openTab = (name: string) => page.getByRole("radio", { name }).click();
+  const openSection = (name: string) => page.getByRole("link", { name }).click();
   const field = page.getByLabel("Meeting link template");
   const save = async (template: string, response: string) => {
     await field.fill(template);
     await field.press("Enter");
     await page.getByText(response).waitFor();
   };
-  await openTab("Calls");
+  await openSection("Calls");
   await save("https://meet.example.com/", "and contains {id}.");
   await save("https://meet.example.com/{id}", "Meeting links are on.");
   expect((await admin.api.server()).meetings).toBe(true);
 
-  await openTab("Audit log");
+  await openSection("Audit log");
   await page.getByText("Meeting link template: https://meet.example.com/{id}").waitFor();
-  await openTab("Calls");
+  await openSection("Calls");
   expect(await field.inputValue()).toBe("https://meet.example.com/{id}");
   await save("", "Meeting links are off.");
   expect((await admin.api.server()).meetings).toBeUndefined();

@@ -37,7 +37,7 @@ async function route(page: Page) {
 
 /** Runs the relay test and expects one result for each pattern. */
 async function expectResults(page: Page, ...patterns: RegExp[]): Promise<void> {
-  await page.getByRole("radio", { name: "Calls" }).click();
+  await page.getByRole("link", { name: "Calls", exact: true }).click();
   await button(page, "Test relay").click();
   const results = page.getByRole("list", { name: "Test results" });
   await results.waitFor({ timeout: 90_000 });

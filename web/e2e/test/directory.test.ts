@@ -14,8 +14,7 @@ const person = (uid: string, mail: string) =>
   `dn: uid=${uid},${BASE_DN}\nobjectClass: inetOrgPerson\ncn: ${uid}\nsn: ${uid}\nmail: ${mail}\nuserPassword: ${PASSWORD}`;
 
 test("without LDAP, the directory page shows a SCIM URL that works", async () => {
-  const page = await open({ username: inject("admin") }, "/manage");
-  await page.getByRole("radio", { name: "Directory" }).click();
+  const page = await open({ username: inject("admin") }, "/manage/directory");
   await page.getByText("LDAP is not set up.").waitFor();
   await checkScreen(page, "directory-off");
   const base = await page.getByLabel("SCIM base URL").inputValue();
@@ -48,7 +47,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   const admin = await account(server.url, "Ada");
   const page = await open(admin, "/manage", options);
   const lastSync = page.getByRole("region", { name: "Last sync" });
-  await page.getByRole("radio", { name: "Directory" }).click();
+  await page.getByRole("link", { name: "Directory", exact: true }).click();
   await button(page, "Test connection").click();
   await page.getByText("Group search").waitFor();
   await button(page, "Dry run").click();
@@ -64,7 +63,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await ken.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await button(ken, "Sign in").click();
   await sidebar(ken).waitFor();
-  await page.getByRole("radio", { name: "Groups" }).click();
+  await page.getByRole("link", { name: "User groups", exact: true }).click();
   await chooseFromMenu(page, "Actions for Sales", "Members");
   await page.getByText("ken sato").waitFor();
   expect(await button(page, "Remove").count()).toBe(0);
@@ -72,7 +71,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await closeDialog(page);
 
   await stop();
-  await page.getByRole("radio", { name: "Directory" }).click();
+  await page.getByRole("link", { name: "Directory", exact: true }).click();
   await button(page, "Test connection").click();
   await page.getByRole("img", { name: "Failed" }).waitFor();
   context.onTestFinished(await startOpenLdap(port, [person("noor", "noor@example.com")]));

@@ -90,7 +90,7 @@ test("an administrator makes a user a guest with an end date", async () => {
   const { username } = await account(url, "Noor");
   const page = await open(admin, "/manage");
   await page.getByRole("searchbox").fill(username);
-  const row = page.getByRole("main").getByRole("listitem");
+  const row = page.getByRole("rowheader");
   await expect.poll(() => row.count()).toBe(1);
   await chooseFromMenu(page, "Actions for Noor", "Guest and end date");
   await page.getByRole("switch", { name: "Guest" }).check();

@@ -10,8 +10,7 @@ const url = inject("url");
 test("exports all conversations with progress, then previews an import and runs it", async () => {
   const here = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = here;
-  await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage");
-  await page.getByRole("radio", { name: "Settings" }).click();
+  await here.openSignedIn(await registeredInBrowser(url, inject("admin")), "/manage/export");
   await page.getByRole("radio", { name: "HTML" }).click();
 
   const [download] = await Promise.all([
@@ -22,11 +21,11 @@ test("exports all conversations with progress, then previews an import and runs 
   expect(download.suggestedFilename()).toBe("kodama-html.zip");
   expect(await download.failure()).toBeNull();
   await page.getByText("Export complete").waitFor();
-  await page.getByRole("radio", { name: "Audit log" }).click();
+  await page.getByRole("link", { name: "Audit log", exact: true }).click();
   const told = page.getByText("All conversations exported").and(page.locator(":not(option)"));
   await told.first().waitFor();
 
-  await page.getByRole("radio", { name: "Settings" }).click();
+  await page.getByRole("link", { name: "Import", exact: true }).click();
 
   const choosing = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Choose a file" }).click();

@@ -99,8 +99,7 @@ test("a report from a phone reaches an administrator, who deletes the message", 
   await checkScreen(phone, "report-dialog");
   await closeDialog(phone, "Report");
 
-  const page = await open(admin, "/manage");
-  await page.getByRole("radio", { name: "Reports" }).click();
+  const page = await open(admin, "/manage/reports");
   const report = page.getByRole("listitem").filter({ hasText: name });
   await report.getByText("Phishing").waitFor();
   await checkScreen(page, "report-queue");
@@ -159,14 +158,13 @@ test("a blocked word rejects a message and an edit, and both keep their text", a
     async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })),
   );
   const { ann, path } = await channel();
-  const settings = await open(admin, "/manage");
-  await settings.getByRole("radio", { name: "Settings" }).click();
+  const settings = await open(admin, "/manage/settings");
   await button(settings, "Edit words").click();
   await settings.getByLabel("One word or phrase per line").fill("zorblat\n\n ぞるぶら \nzorblat");
   await checkScreen(settings, "words-dialog");
   await closeDialog(settings, "Save");
   await settings.getByText("2 words").waitFor();
-  await settings.getByRole("radio", { name: "Audit log" }).click();
+  await settings.getByRole("link", { name: "Audit log", exact: true }).click();
   await settings.getByText("Blocked words:").first().waitFor();
   await checkScreen(settings, "words-audit");
 

@@ -17,7 +17,7 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
-import { overflowing } from "../src/screens.js";
+import { adminSections, overflowing } from "../src/screens.js";
 
 const url = inject("url");
 const admin = { username: inject("admin") };
@@ -129,7 +129,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await dialog.waitFor();
   yield "keyboard shortcuts";
   await giveUp();
-  await choose("New conversation", "New private group");
+  await choose("New conversation", "New private channel");
   await dialog.getByLabel("Name", { exact: true }).fill("木霊 Tea");
   await dialog.getByRole("searchbox").fill(ken.username);
   await dialog.getByRole("button", { name: `@${ken.username}` }).click();
@@ -165,30 +165,14 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
 /** Visits the screens that only administrators see. */
 async function* offices(visitor: Visitor): AsyncGenerator<string> {
   const { page } = visitor;
-  await visitor.openSignedIn(admin, "/ops");
-  await page.getByRole("figure").first().waitFor();
-  yield "operations";
-  await page.goto("/start");
+  await visitor.openSignedIn(admin, "/start");
   await page.getByLabel("Name your team").waitFor();
   yield "first questions";
-  await page.goto("/manage");
-  await page
-    .getByRole("button", { name: /^Actions for/ })
-    .first()
-    .waitFor();
-  yield "manage people";
+  yield* adminSections(page);
+await page.goto("/manage/users");
   await page.getByRole("button", { name: "Invite", exact: true }).click();
   await page.getByRole("button", { name: "Revoke" }).first().waitFor();
   yield "invitations";
-  await page.keyboard.press("Escape");
-  await page.getByRole("dialog").waitFor({ state: "detached" });
-  await page.getByRole("radio", { name: "Settings" }).click();
-  await page.getByLabel("Team name").waitFor();
-  yield "settings of the server";
-  await page.getByRole("radio", { name: "Audit log" }).click();
-  const entry = /^(User registered|Conversation created|Member added)$/;
-  await page.getByRole("listitem").getByText(entry).first().waitFor();
-  yield "log";
 }
 
 test("has no serious axe violations on any screen in either theme", async () => {

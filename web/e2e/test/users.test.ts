@@ -98,21 +98,21 @@ test("lets an administrator deactivate, reactivate and remove a user", async () 
     await page.getByRole("menuitem", { name: item }).click();
   };
   await visitor.openSignedIn(ada, "/people");
-  await page.getByRole("link", { name: "Manage" }).click();
+  await page.getByRole("link", { name: "Administration" }).click();
   await page.getByRole("searchbox", { name: "Find people" }).fill(eve.username);
 
   await choose("Deactivate");
   await dialog.getByRole("button", { name: "Deactivate" }).click();
-  await page.getByText("Deactivated").waitFor();
+  await page.getByRole("table").getByText("Deactivated").waitFor();
   const asking = () => eve.api.me().catch((rejection) => rejection.status);
   await expect.poll(asking).toBe(401);
   await choose("Reactivate");
-  await page.getByText("Deactivated").waitFor({ state: "detached" });
+  await page.getByRole("table").getByText("Deactivated").waitFor({ state: "detached" });
 
   await choose("Delete permanently");
   await dialog.getByRole("button", { name: "Continue" }).click();
   await dialog.getByRole("button", { name: "Delete permanently" }).click();
-  await page.getByText("No results for").waitFor();
+  await page.getByText("No matching users").waitFor();
   expect(await ada.api.user(eve.userId)).toMatchObject({ username: "" });
 });
 

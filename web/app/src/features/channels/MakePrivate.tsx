@@ -7,7 +7,7 @@ import { useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { Button } from "../../ui/Button";
 
-/** Lets the owner of a channel turn it into a private group. */
+/** Lets the owner of a channel turn it into a private channel. */
 export function MakePrivate({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();

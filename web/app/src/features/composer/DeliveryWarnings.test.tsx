@@ -45,7 +45,7 @@ const direct = (peer = KEN) => room({ roomType: "direct", name: null, peer });
 
 test.each([
   [room({ role: "member" }), "Ask its owner or an admin to add them."],
-  [direct(), "To include them, create a group."],
+  [direct(), "To include them, create a private channel."],
 ])("a sender who cannot add the mentioned user gets an explanation (%#)", async (shown, text) => {
   show(shown).send("@mei");
   expect(await screen.findByRole("note")).toHaveTextContent(text);

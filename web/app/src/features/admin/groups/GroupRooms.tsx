@@ -11,7 +11,7 @@ const PAGE_SIZE = 200;
 /** A linked room that is not within this many pages is shown by its ID. */
 const MAX_PAGES = 25;
 
-/** Selects a group's rooms among all channels and private groups. The linked ones are listed first. */
+/** Selects a group's rooms among all channels and private channels. The linked ones are listed first. */
 export function GroupRooms({
   chosen,
   onChange,

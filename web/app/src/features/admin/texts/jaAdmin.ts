@@ -143,7 +143,7 @@ export const texts: Translated<typeof english> = {
   "audit.credential_revoked": "認証情報を無効化",
   "audit.bot_renewed": "ボットのトークンを再発行",
   "audit.bot_removed": "ボットを削除",
-  "adminRooms.search": "チャンネルとグループを検索",
+  "adminRooms.search": "チャンネルを検索",
   "adminRooms.none": "該当するものはありません",
   "adminRooms.state": "状態",
   "adminRooms.state.any": "すべて",

@@ -86,7 +86,7 @@ export const texts = {
   "warning.mention.askAdmin":
     "{name} is not in this conversation and was not notified. Ask its owner or an admin to add them.",
   "warning.mention.direct":
-    "{name} is not in this conversation and was not notified. To include them, create a group.",
+    "{name} is not in this conversation and was not notified. To include them, create a private channel.",
   "warning.mention.added":
     "{name} is now a member. Your earlier message did not notify them, so mention them again.",
   "warning.add": "Add to conversation",

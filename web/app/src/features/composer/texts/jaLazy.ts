@@ -88,7 +88,7 @@ export const texts: Translated<typeof english> = {
   "warning.mention.askAdmin":
     "{name}さんはこの会話に参加していないため、通知されませんでした。オーナーか管理者に追加を依頼してください。",
   "warning.mention.direct":
-    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すにはグループを作成してください。",
+    "{name}さんはこの会話に参加していないため、通知されませんでした。一緒に話すには非公開チャンネルを作成してください。",
   "warning.mention.added":
     "{name}さんがメンバーになりました。先ほどのメッセージは通知されていないため、もう一度メンションしてください。",
   "warning.add": "会話に追加",

@@ -19,7 +19,7 @@ export const texts = {
   "import.failed": "Failed",
   "import.named": "Skipped items",
   "export.hint":
-    "Download all messages and files as one archive, including private groups and direct messages. Anyone with the archive can read them. The export is recorded in the audit log.",
+    "Download all messages and files as one archive, including private channels and direct messages. Anyone with the archive can read them. The export is recorded in the audit log.",
   "export.format": "Format",
   "export.format.kodama": "Kodama",
   "export.format.mattermost": "Mattermost",

@@ -22,7 +22,7 @@ export const texts: Translated<typeof english> = {
   "import.failed": "失敗",
   "import.named": "スキップした項目",
   "export.hint":
-    "すべてのメッセージとファイルを1つのアーカイブでダウンロードします。非公開グループやダイレクトメッセージも含まれ、アーカイブを持つ人は誰でも読めます。エクスポートは監査ログに記録されます。",
+    "すべてのメッセージとファイルを1つのアーカイブでダウンロードします。非公開チャンネルやダイレクトメッセージも含まれ、アーカイブを持つ人は誰でも読めます。エクスポートは監査ログに記録されます。",
   "export.format": "形式",
   "export.format.kodama": "Kodama用",
   "export.format.mattermost": "Mattermost用",

@@ -63,7 +63,7 @@ export const texts = {
   "role.member": "Member",
   "create.channel.title": "Create a channel",
   "create.channel.hint": "Everyone on this server can find and join it.",
-  "create.group.title": "Create a private group",
+  "create.group.title": "Create a private channel",
   "create.group.hint": "Only the people you choose can see it.",
   "create.direct.title": "Start a direct message",
   "create.direct.hint": "Choose one or more people, or yourself for private notes.",
@@ -88,7 +88,7 @@ export const texts = {
   "room.makePrivate": "Make private",
   "room.makePrivate.title": "Make {name} private?",
   "room.makePrivate.hint":
-    "It becomes a private group that only its members can find and read. This cannot be undone.",
+    "It becomes a private channel that only its members can find and read. This cannot be undone.",
   "room.joining": "Joining…",
   "welcome.guest": "You are a guest. Conversations appear here when you are added to them.",
 } as const;

@@ -66,7 +66,7 @@ export const texts: Translated<typeof english> = {
   "role.member": "メンバー",
   "create.channel.title": "チャンネルを作成",
   "create.channel.hint": "このサーバーのだれもが見つけて参加できます。",
-  "create.group.title": "非公開グループを作成",
+  "create.group.title": "非公開チャンネルを作成",
   "create.group.hint": "選んだ人だけに見えます。",
   "create.direct.title": "ダイレクトメッセージを始める",
   "create.direct.hint": "相手を1人以上選びます。自分を選ぶと、自分用メモが開きます。",
@@ -91,7 +91,7 @@ export const texts: Translated<typeof english> = {
   "room.makePrivate": "非公開にする",
   "room.makePrivate.title": "{name}を非公開にしますか？",
   "room.makePrivate.hint":
-    "メンバーだけが検索・閲覧できる非公開グループになります。元に戻すことはできません。",
+    "メンバーだけが検索・閲覧できる非公開チャンネルになります。元に戻すことはできません。",
   "room.joining": "参加しています…",
   "welcome.guest": "ゲストとして参加しています。会話に追加されると、ここに表示されます。",
 };

@@ -10,6 +10,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Job;
+import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,7 +28,8 @@ public record UsageFeature(CoreServices core) implements Feature {
   @Override
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
-      UsageRecorder recorder = recorder(); core.jobs().schedule(JOB, () -> recorder.update(MAX_MESSAGES_PER_RUN));
+      UsageRecorder recorder = recorder();
+      core.jobs().schedule(JOB, () -> recorder.update(MAX_MESSAGES_PER_RUN));
     }
   }
 

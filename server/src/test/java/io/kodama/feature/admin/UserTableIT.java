@@ -74,7 +74,7 @@ class UserTableIT {
         .set("team", team)
         .update();
 
-    assertListed("", bob, ann, cai);
+    assertListed("sort=created", bob, ann, cai);
     assertListed("order=asc", cai, ann, bob);
     assertListed("sort=name", ann, bob, cai);
     assertListed("sort=name&order=desc", cai, bob, ann);

@@ -62,7 +62,7 @@ class UsageIT {
           .write(
               Sql.parse(
                   """
-    WITH session AS (INSERT INTO refresh_families (family_id, user_id, created_at) VALUES (1, :user_id, :signed_in))
+    WITH session AS (INSERT INTO refresh_families (family_id, user_id, device_id, created_at) VALUES (1, :user_id, 'phone', :signed_in))
     INSERT INTO refresh_tokens VALUES ('hash', 1, now(), :refreshed)"""))
           .set("user_id", bob)
           .set("signed_in", daysAgo(3))
