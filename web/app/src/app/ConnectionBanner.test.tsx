@@ -1,4 +1,4 @@
-import type { ConnectionState } from "@kodama/client";
+import { type ConnectionState, ProblemError } from "@kodama/client";
 import { act, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { SELF } from "../../test/values";
@@ -11,7 +11,11 @@ import { ConnectionBanner } from "./ConnectionBanner";
 const ONLINE: ConnectionState = { status: "online", sessionId: "s", serverId: "x" };
 
 function show() {
-  const client = { reconnectNow: vi.fn(), start: vi.fn() };
+  const client = {
+    reconnectNow: vi.fn(),
+    start: vi.fn(),
+    api: { server: vi.fn(() => new Promise(() => {})) },
+  };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   const chat = { client, store } as unknown as Chat;
   store.setState({ connection: ONLINE, wasOnline: true });
@@ -65,6 +69,19 @@ describe("ConnectionBanner", () => {
     expect(screen.getByRole("status")).not.toHaveTextContent("Retrying");
     fireEvent.click(screen.getByRole("button", { name: "Connect now" }));
     expect(client.reconnectNow).toHaveBeenCalledOnce();
+  });
+
+  it("explains a refused network, also during the next attempt", async () => {
+    const { client, become, pass } = show();
+    client.api.server.mockRejectedValue(
+      new ProblemError(403, "", "not in this server's allowed networks", undefined),
+    );
+    become(waiting(9_000));
+    pass(1_000);
+    await act(async () => {});
+    expect(screen.getByTestId("connection")).toHaveTextContent("VPN");
+    become({ status: "connecting", attempt: 2 });
+    expect(screen.getByRole("status")).toHaveTextContent("VPN");
   });
 
   it("announces the reconnect", () => {

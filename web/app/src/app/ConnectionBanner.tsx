@@ -3,6 +3,8 @@ import { useEffect, useState } from "react";
 import { useHasNetwork } from "../browser/page";
 import { useChat, useChatState } from "../chat/context";
 import { useT } from "../i18n/i18n";
+import { isNetworkRefused } from "../requests/errors";
+import { useLoad } from "../requests/useLoad";
 import { Button } from "../ui/Button";
 import { Mascot } from "../ui/Mascot";
 
@@ -28,13 +30,25 @@ export function ConnectionBanner() {
   const wasShown = useEverTrue(shown);
   const stopped = connection.status === "stopped" && connection.reason === "replaced";
   const isOverDeviceLimit = useDeviceLimitReached(connection);
+  // A browser hides the response to a failed WebSocket handshake, so a request finds the reason.
+  const isRefused = useLoad(
+    (signal) => chat.client.api.server({ signal }).then(() => false, isNetworkRefused),
+    [chat],
+    {
+      enabled: shown && hasNetwork && connection.status === "waiting",
+      keepPrevious: true,
+      refresh: false,
+    },
+  ).value;
   const text = stopped
     ? t("connection.replaced")
     : !hasNetwork
       ? t("connection.offline")
       : isOverDeviceLimit
         ? t("connection.tooMany")
-        : t(wasOnline ? "connection.reconnecting" : "connection.connecting");
+        : isRefused
+          ? t("error.network_refused")
+          : t(wasOnline ? "connection.reconnecting" : "connection.connecting");
   const spoken = shown ? text : wasShown && !away ? t("connection.back") : "";
   return (
     <>
@@ -49,7 +63,12 @@ export function ConnectionBanner() {
            * every second.
            */}
           <p data-testid="connection" className="phrases leading-snug">
-            {hasNetwork && !stopped && !isOverDeviceLimit && seconds !== null && seconds > 0
+            {hasNetwork &&
+            !stopped &&
+            !isOverDeviceLimit &&
+            !isRefused &&
+            seconds !== null &&
+            seconds > 0
               ? t("connection.reconnecting.in", { seconds })
               : text}
           </p>

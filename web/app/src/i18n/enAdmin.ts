@@ -1,3 +1,4 @@
+import { texts as access } from "../features/admin/texts/enAccess";
 import { texts as admin } from "../features/admin/texts/enAdmin";
 import { texts as calls } from "../features/admin/texts/enCalls";
 import { texts as config } from "../features/admin/texts/enConfig";
@@ -23,4 +24,5 @@ export const enAdmin = {
   ...usage,
   ...users,
   ...sections,
+  ...access,
 } as const;

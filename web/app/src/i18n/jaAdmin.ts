@@ -1,3 +1,4 @@
+import { texts as access } from "../features/admin/texts/jaAccess";
 import { texts as admin } from "../features/admin/texts/jaAdmin";
 import { texts as calls } from "../features/admin/texts/jaCalls";
 import { texts as config } from "../features/admin/texts/jaConfig";
@@ -23,4 +24,5 @@ export const jaAdmin = {
   ...usage,
   ...users,
   ...sections,
+  ...access,
 } as const;

@@ -10,6 +10,9 @@ import type { Translate } from "../i18n/i18n";
 
 /** Returns a user-facing message for a failed request. */
 export function describeError(error: unknown, t: Translate): string {
+  if (isNetworkRefused(error)) {
+    return t("error.network_refused");
+  }
   if (error instanceof ProblemError) {
     switch (error.code) {
       case "wrong_credentials":
@@ -109,6 +112,11 @@ export function rejectionKey({
     default:
       return "message.refused.other";
   }
+}
+
+/** This refusal has no error code, so that all clients keep their state and retry. */
+export function isNetworkRefused(error: unknown): boolean {
+  return error instanceof ProblemError && !error.code && error.detail.includes("allowed networks");
 }
 
 /** A full disk has the code `busy`, so that all clients retry. Only the text identifies it. */

@@ -8,6 +8,8 @@
 
 export { AdminApi } from "./api/admin/admin-api.js";
 export type * from "./api/admin/types.js";
+export { AdminKeysApi } from "./api/apikeys/admin-keys-api.js";
+export type * from "./api/apikeys/types.js";
 export { FilesApi } from "./api/attachments/files-api.js";
 export type * from "./api/attachments/types.js";
 export { CallsApi } from "./api/calls/calls-api.js";

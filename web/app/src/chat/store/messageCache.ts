@@ -112,8 +112,8 @@ export class MessageCache {
         .message(roomId, seq, { preview: true })
         .then(
           (message) => this.#put(roomId, seq, message),
-          (error: { readonly status?: number }) => {
-            if ([403, 404, 422].includes(error.status ?? 0)) {
+          (error: { readonly status?: number; readonly code?: string }) => {
+            if (error.code !== "" && [403, 404, 422].includes(error.status ?? 0)) {
               this.#put(roomId, seq, null);
             } else {
               this.#failed.add(keyOf(roomId, seq));

@@ -50,6 +50,8 @@ export const SECTION_GROUPS = [
     title: "sections.integrations",
     sections: [
       section("bots", () => import("../integrations/bots/Bots")),
+      section("api-keys", () => import("./access/ApiKeysPage")),
+      section("assistants", () => import("./access/McpSettings")),
       section("calls", () => import("./calls/CallsPage")),
     ],
   },

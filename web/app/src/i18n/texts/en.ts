@@ -26,6 +26,8 @@ export const texts = {
   "error.busy": "The server is busy. Try again in a moment.",
   "error.wrong_password": "The current password is incorrect.",
   "error.invalid": "The server rejected the request. Check your input.",
+  "error.network_refused":
+    "Access from this network is not allowed. Connect to your organization's network or VPN.",
   "error.not_allowed": "You do not have permission to do this.",
   "error.not_found": "This does not exist, or you do not have access.",
   "error.too_large": "This exceeds the size limit.",

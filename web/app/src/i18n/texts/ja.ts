@@ -29,6 +29,8 @@ export const texts: Translated<typeof english> = {
   "error.busy": "サーバーが混み合っています。少し待ってから、もう一度お試しください。",
   "error.wrong_password": "現在のパスワードが違います。",
   "error.invalid": "サーバーが受け付けませんでした。入力した内容をご確認ください。",
+  "error.network_refused":
+    "このネットワークからは利用できません。社内ネットワークやVPNに接続してください。",
   "error.not_allowed": "この操作を行う権限がありません。",
   "error.not_found": "存在しないか、表示する権限がありません。",
   "error.too_large": "サイズの上限を超えています。",

@@ -120,6 +120,9 @@ export const CALLS = {
   putRetention: (api, { retentionDays }: { retentionDays: number }) =>
     api.setRetention("5", retentionDays),
   deleteRetention: (api) => api.setRetention("5", undefined),
+  listApiKeys: (api) => api.admin.apiKeys.list(),
+  createApiKey: (api, body: Parameters<Api["admin"]["apiKeys"]["create"]>[0]) =>
+    api.admin.apiKeys.create(body),
   makeHold: (api, body: Parameters<Api["admin"]["hold"]>[0]) => api.admin.hold(body),
   listHolds: (api) => api.admin.holds(),
   listAudit: (api) => api.admin.audit(),

@@ -11,6 +11,7 @@ import { Button } from "../../../ui/Button";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 import { AuditFilter, DEFAULT_QUERY, rangeOf } from "./AuditFilter";
 import { AuditItem, actionLabel, ownDetail } from "./AuditItem";
+import { AuditStreamSetting } from "./AuditStreamSetting";
 
 /** The server's maximum page size, and the maximum number of entries per export. */
 const PAGE_SIZE = 200;
@@ -92,6 +93,7 @@ export default function AuditLog() {
   };
   return (
     <>
+      <AuditStreamSetting />
       <AuditFilter filter={filter} onChange={setFilter} />
       <div className="flex justify-end">
         <Button kind="quiet" busy={saving.busy} onClick={() => void saving.run(save)}>

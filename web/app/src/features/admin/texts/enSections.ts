@@ -18,6 +18,7 @@ export const texts = {
   "section.uploads": "Uploads",
   "section.audit": "Audit log",
   "section.bots": "Bots",
+  "section.assistants": "AI assistants",
   "section.api-keys": "API keys",
   "section.calls": "Calls",
   "section.import": "Import",

@@ -21,6 +21,7 @@ export const texts: Translated<typeof english> = {
   "section.uploads": "アップロード",
   "section.audit": "監査ログ",
   "section.bots": "ボット",
+  "section.assistants": "AIアシスタント",
   "section.api-keys": "APIキー",
   "section.calls": "通話",
   "section.import": "インポート",

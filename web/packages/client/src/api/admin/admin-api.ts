@@ -3,6 +3,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import type { NewEvent } from "../../live-events/types.js";
 import { ApiBase, applyMixins } from "../api-base.js";
+import { AdminKeysApi } from "../apikeys/admin-keys-api.js";
 import type { StoredFiles } from "../attachments/types.js";
 import type { IceServer } from "../calls/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
@@ -42,6 +43,8 @@ export class AdminApi extends ApiBase {
   readonly rooms: AdminRoomsApi;
   /** Manages bot accounts. */
   readonly bots: AdminBotsApi;
+  /** Manages API keys. */
+  readonly apiKeys: AdminKeysApi;
   /** Manages user groups. */
   readonly groups: AdminGroupsApi;
   /** The moderation queue. */
@@ -56,6 +59,7 @@ export class AdminApi extends ApiBase {
     super(http);
     this.rooms = new AdminRoomsApi(http);
     this.bots = new AdminBotsApi(http);
+    this.apiKeys = new AdminKeysApi(http);
     this.groups = new AdminGroupsApi(http);
     this.reports = new AdminReportsApi(http);
     this.ldap = new AdminLdapApi(http);

@@ -66,7 +66,7 @@ final class ChangeFetcher implements Runnable {
     } catch (ProblemException e) {
       if (e.code().equals("unknown_rev")) {
         clientThread.executeAndWait(() -> callback.onUnknownRevision(request));
-      } else if (e.status() == 404 || e.status() == 403) {
+      } else if (e.status() == 404 || (e.status() == 403 && !Rejections.isNetworkRefusal(e))) {
         tracker.onRoomUnavailable(request);
       } else {
         retryLater(request, e, e.retryAfter());

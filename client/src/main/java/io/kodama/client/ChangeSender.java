@@ -70,7 +70,7 @@ final class ChangeSender implements Runnable {
               : updated;
       clientThread.executeAndWait(() -> callback.onChangeApplied(entry, current));
     } catch (ProblemException e) {
-      if (isTemporary(e.status())) {
+      if (isTemporary(e.status()) || Rejections.isNetworkRefusal(e)) {
         retryLater(entry, e, e.retryAfter());
       } else {
         clientThread.executeAndWait(() -> callback.onChangeRejected(entry, e));

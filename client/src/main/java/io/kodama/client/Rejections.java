@@ -2,6 +2,7 @@ package io.kodama.client;
 
 import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.http.ProblemException;
 import java.time.Duration;
 
 /** Interprets the server's {@code error} frames. */
@@ -26,5 +27,10 @@ final class Rejections {
     Long millis = rejection.retryAfterMs();
     return new RefusedException(
         rejection.code(), message, millis == null ? null : Duration.ofMillis(millis));
+  }
+
+  /** A 403 without a code refuses the client's network, not the request, so a retry can succeed. */
+  static boolean isNetworkRefusal(ProblemException problem) {
+    return problem.status() == 403 && problem.code().isEmpty();
   }
 }

@@ -10,6 +10,7 @@ import io.kodama.core.gateway.Gateway;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.core.worker.Worker;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.platform.config.Composition;
@@ -110,7 +111,7 @@ record RoleStarter(CoreServices core, ServerPorts ports) {
   Api createApi(Features features, SystemSampler samples) throws StartupException {
     RequestExecutor threads = new RequestExecutor("request", REQUEST_THREADS);
     core.lifecycle().onStop("requests", threads::close);
-    new ApiKeyMonitor(core.stores().tokens()).start(core.jobs());
+    new ApiKeyMonitor(new ApiKeyStore(core.database())).start(core.jobs());
     return ApiContext.createApi(
         core,
         features.all(),

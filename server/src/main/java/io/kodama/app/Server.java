@@ -25,6 +25,8 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.HttpFrontend;
+import io.kodama.platform.http.NetworkGate;
+import io.kodama.platform.http.NetworkSettings;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
@@ -39,8 +41,6 @@ import io.kodama.platform.telemetry.MessageTracer;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.tls.AcmeCertificateManager;
 import io.kodama.platform.tls.CertificateReloader;
-import io.vertx.core.Handler;
-import io.vertx.core.http.HttpServerRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -170,13 +170,17 @@ public final class Server implements AutoCloseable {
       }
       lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);
-      SiteRouter site =
-          hasRole(ServerRole.API)
-              ? createSite(core, features, startupTasks, roles.createApi(features, samples))
-              : null;
+      Api api = hasRole(ServerRole.API) ? roles.createApi(features, samples) : null;
+      HttpFrontend.Handlers handlers =
+          new HttpFrontend.Handlers(
+              gateway == null ? null : gateway::handle,
+              api == null ? null : createSite(core, features, startupTasks, api),
+              new NetworkGate.Rules(
+                  core.settings().supplier(NetworkSettings.GROUP),
+                  api == null ? _ -> Set.of() : api.integrationRequests()));
       ServerHealth health = new ServerHealth(core, features, maintenance);
       health.start();
-      http = listen(startupTasks, gateway == null ? null : gateway::handle, site);
+      http = listen(startupTasks, handlers);
       if (gateway != null) {
         lifecycle.onStop("connections", gateway::drain);
         roles.startRebalancing(gateway);
@@ -349,10 +353,7 @@ public final class Server implements AutoCloseable {
     return renewal;
   }
 
-  private HttpFrontend listen(
-      StartupTasks startupTasks,
-      @Nullable Handler<HttpServerRequest> gateway,
-      @Nullable Handler<HttpServerRequest> site)
+  private HttpFrontend listen(StartupTasks startupTasks, HttpFrontend.Handlers handlers)
       throws StartupException {
     HttpFrontend front =
         new HttpFrontend(
@@ -361,7 +362,7 @@ public final class Server implements AutoCloseable {
             certificate == null ? null : certificate.keyManager(),
             readiness,
             metrics,
-            new HttpFrontend.Handlers(gateway, site),
+            handlers,
             new MemoryRateLimiter(System::nanoTime),
             shutdownGracePeriod());
     lifecycle.onStop("the HTTP server", front::stop);

@@ -39,6 +39,7 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
     Map<HealthCheck, HealthProbe> probes = maintenance.probes();
     probes.put(HealthCheck.JOBS, (now, previous) -> HealthProbes.jobs(jobs()).run(now, previous));
     if (core.hasRole(ServerRole.API)) {
+      probes.put(HealthCheck.API_KEYS, HealthProbes.apiKeys(core.newApiKeyService()::list));
       probes.put(HealthCheck.SEARCH, (_, _) -> search());
       probes.put(HealthCheck.DIRECTORY, (_, _) -> directory());
       Supplier<Optional<HealthProbe>> email =

@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import io.kodama.app.backup.BackupSettings;
+import io.kodama.core.auth.ApiKeySettings;
 import io.kodama.core.balance.RebalanceSettings;
 import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.live.LiveSettings;
@@ -11,6 +12,7 @@ import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.calls.CallSettings;
 import io.kodama.feature.health.HealthSettings;
 import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.mcp.McpSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
@@ -27,8 +29,10 @@ import io.kodama.platform.config.ServiceSettings;
 import io.kodama.platform.config.Setting;
 import io.kodama.platform.config.SettingsSection;
 import io.kodama.platform.config.TeamSettings;
+import io.kodama.platform.http.NetworkSettings;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.outbound.OutboundSettings;
+import io.kodama.platform.telemetry.LogSettings;
 import java.util.List;
 
 /** The list of all settings, in the order in which the documentation lists them. */
@@ -40,11 +44,14 @@ public final class SettingsCatalog {
           AttachmentSettings.HEIF_DECODERS,
           SearchSettings.GROUP,
           AttachmentSettings.REMOVED_TTL,
+          LogSettings.LEVEL,
+          LogSettings.AUDIT,
           ProcessSettings.TELEMETRY,
           HealthSettings.GROUP,
           BackupSettings.GROUP,
           S3Settings.GROUP,
           HttpSettings.SECTION,
+          NetworkSettings.GROUP,
           ServiceSettings.SECTION,
           CassandraSettings.GROUP,
           IngestSettings.GROUP,
@@ -53,12 +60,14 @@ public final class SettingsCatalog {
           RebalanceSettings.GROUP,
           LiveSettings.GROUP,
           StreamSettings.GROUP,
+          McpSettings.GROUP,
           CallSettings.GROUP,
           PushSettings.GROUP,
           OutboundSettings.ALLOWED_NETWORKS,
           OutboundSettings.PROXY,
           AuthSettings.SECTION,
           SignInPolicySettings.GROUP,
+          ApiKeySettings.MAX_LIFETIME,
           LimitSettings.SECTION,
           MailSettings.GROUP,
           TeamSettings.SECTION,

@@ -39,6 +39,11 @@ public final class AdminApi {
     return new AdminGroupApi(transport);
   }
 
+  /** Returns the API for managing API keys. */
+  public AdminKeyApi apiKeys() {
+    return new AdminKeyApi(transport);
+  }
+
   /** Returns the API for the moderation queue. */
   public AdminReportApi reports() {
     return new AdminReportApi(transport);

@@ -276,6 +276,13 @@ final class ExampleCalls {
               "testSso",
               (api, b) ->
                   api.admin().config().testSso(b.get("provider").asText(), configValues(b))),
+          entry("listApiKeys", (api, b) -> api.admin().apiKeys().list()),
+          entry(
+              "createApiKey",
+              (api, b) ->
+                  api.admin()
+                      .apiKeys()
+                      .create("provisioning", List.of("manage"), Duration.ofDays(90))),
           entry(
               "startLdapSync",
               (api, b) -> {

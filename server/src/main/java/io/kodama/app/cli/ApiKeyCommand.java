@@ -5,11 +5,17 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.auth.ApiKeyService.CreationResult;
+import io.kodama.core.auth.ApiKeySettings;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.Right;
-import io.kodama.core.user.TokenStore.ApiKey;
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.ApiKey;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -64,9 +70,14 @@ final class ApiKeyCommand implements Runnable {
       var commandLine = Objects.requireNonNull(spec).commandLine();
       Config config = ConfigFlags.load(commandLine.getParseResult(), System.getenv());
       try (Installation installation = Installation.open(config)) {
+        ChatDatabase database = installation.stores().database();
+        InstantSource clock = InstantSource.system();
         ApiKeyService keys =
             new ApiKeyService(
-                installation.stores().tokens(), Optional.empty(), InstantSource.system());
+                new ApiKeyStore(database),
+                Optional.empty(),
+                new RuntimeSettings(config, database, clock).supplier(ApiKeySettings.MAX_LIFETIME),
+                clock);
         return execute(keys, commandLine.getOut());
       } finally {
         commandLine.getOut().flush();
@@ -83,7 +94,7 @@ final class ApiKeyCommand implements Runnable {
             + " Authorization: Bearer kdm_…"
       },
       sortOptions = false)
-  @Audited(Action.API_KEY_MADE)
+  @Audited({Action.API_KEY_MADE, Action.API_KEY_REVOKED})
   static final class Create extends ApiKeySubcommand {
 
     @Parameters(
@@ -102,13 +113,34 @@ final class ApiKeyCommand implements Runnable {
         })
     private Set<Right> rights = EnumSet.allOf(Right.class);
 
+    @Option(
+        names = "--expires-in",
+        paramLabel = "DURATION",
+        description = {
+          "Lifetime of the key, such as 90d or 12h.",
+          "Default: api-keys.max-lifetime, or unlimited."
+        })
+    private @Nullable String expiresIn;
+
+    private @Nullable Duration lifetime() throws StartupException {
+      try {
+        return expiresIn == null ? null : ApiKeySettings.LIFETIME.parser().apply(expiresIn);
+      } catch (IllegalArgumentException e) {
+        throw new StartupException(
+            "--expires-in must be " + ApiKeySettings.LIFETIME.allowed() + ".", e);
+      }
+    }
+
     @Override
     int execute(ApiKeyService keys, PrintWriter out) throws StartupException {
-      return switch (keys.create(name, rights)) {
+      return switch (keys.create(name, rights, lifetime())) {
         case CreationResult.Created created -> {
           out.println(created.key());
           yield 0;
         }
+        case CreationResult.LifetimeTooLong _ ->
+            throw new StartupException(
+                "--expires-in exceeds api-keys.max-lifetime. Omit it to use the maximum.");
         case CreationResult.NameTaken() ->
             throw new StartupException(
                 "An API key named %s already exists. Revoke it first, or choose another name."
@@ -123,13 +155,25 @@ final class ApiKeyCommand implements Runnable {
 
   @Command(
       name = "list",
-      description = "List API keys with their permissions and their creation and revocation times.",
+      description =
+          "List API keys with their permissions and their creation, expiry and revocation times.",
       sortOptions = false)
   @NotAudited(Exemption.READ_ONLY)
   static final class ListAll extends ApiKeySubcommand {
 
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'").withZone(ZoneOffset.UTC);
+
+    private static String describeEnd(ApiKey key) {
+      String label =
+          switch (key.stateAt(Instant.now())) {
+            case ACTIVE -> ", expires ";
+            case EXPIRED -> ", expired ";
+            case REVOKED -> ", revoked ";
+          };
+      Instant end = key.revokedAt() == null ? key.expiresAt() : key.revokedAt();
+      return end == null ? "" : label + TIME.format(end);
+    }
 
     @Override
     int execute(ApiKeyService keys, PrintWriter out) {
@@ -144,7 +188,7 @@ final class ApiKeyCommand implements Runnable {
             "%-" + width + "s  created %s%s%s%n",
             key.name(),
             TIME.format(key.createdAt()),
-            key.revokedAt().map(at -> ", revoked " + TIME.format(at)).orElse(""),
+            describeEnd(key),
             describeRights(key.rights()));
       }
       return 0;

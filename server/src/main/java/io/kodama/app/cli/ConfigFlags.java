@@ -7,6 +7,7 @@ import io.kodama.platform.config.ConfigSources;
 import io.kodama.platform.config.Setting;
 import io.kodama.platform.outbound.OutboundProxy;
 import io.kodama.platform.outbound.OutboundSettings;
+import io.kodama.platform.telemetry.LogSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +110,7 @@ final class ConfigFlags {
     ConfigSources sources = SettingsCatalog.sources().flags(defaults);
     Config config = add(sources, parsed, environment).flags(overrides).load();
     Logging.configure(config.logFormat());
+    Logging.setLevel(config.get(LogSettings.LEVEL));
     config.get(OutboundSettings.PROXY).ifPresent(OutboundProxy::install);
     sources
         .warnings()

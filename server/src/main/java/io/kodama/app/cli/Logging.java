@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import io.kodama.platform.config.LogFormat;
+import io.kodama.platform.telemetry.LogSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,7 @@ final class Logging {
     context.reset();
     context.putProperty(FORMAT_PROPERTY, format.name());
     ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-    root.setLevel(Level.WARN);
+
     // Includes the UTC offset, because a log file may be read in another time zone.
     root.addAppender(
         console(
@@ -40,13 +41,24 @@ final class Logging {
             "System.err",
             format,
             "%d{yyyy-MM-dd HH:mm:ss.SSSXXX} %-5level %-18logger{0} %msg %kvp%n%ex"));
-    context.getLogger("io.kodama").setLevel(Level.INFO);
+    setLevel(org.slf4j.event.Level.INFO);
     // Lettuce logs every reconnect attempt. The Redis adapters log each outage once.
     context.getLogger("io.lettuce.core.protocol").setLevel(Level.ERROR);
     ch.qos.logback.classic.Logger announcements = context.getLogger(ANNOUNCEMENTS.getName());
     announcements.setLevel(Level.INFO);
     announcements.setAdditive(false);
     announcements.addAppender(console(context, "System.out", format, "%msg%n"));
+  }
+
+  /** Sets the level of all loggers, except those of announcements and audit entries. */
+  static void setLevel(org.slf4j.event.Level configured) {
+    LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+    Level level = Level.convertAnSLF4JLevel(configured);
+    context
+        .getLogger(Logger.ROOT_LOGGER_NAME)
+        .setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN);
+    context.getLogger("io.kodama").setLevel(level);
+    context.getLogger(LogSettings.AUDIT_LOGGER).setLevel(Level.INFO);
   }
 
   /** Returns whether every line must be a JSON object. */

@@ -224,7 +224,7 @@ public final class Doctor {
           config.http().tls().isEmpty() ? notConfigured : Optional.of("Not checked.");
       case EMAIL -> notConfigured;
       case DIRECTORY -> config.get(LdapSettings.GROUP).isEmpty() ? notConfigured : needsServer;
-      case CONFIG, DISK, JOBS, SEARCH -> needsServer;
+      case API_KEYS, CONFIG, DISK, JOBS, SEARCH -> needsServer;
     };
   }
 }

@@ -34,6 +34,7 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
   private static final Set<Action> GRANTS_ACCESS =
       Set.of(
           Action.TOKEN_ISSUED,
+          Action.API_KEY_MADE,
           Action.ASSISTANT_ADDED,
           Action.INVITE_MADE,
           Action.RESET_MADE,

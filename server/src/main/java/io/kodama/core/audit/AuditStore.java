@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ public record AuditStore(ChatDatabase database) {
   public static final Sql DELETE_EXPIRED = Sql.of("delete_expired_entries");
 
   private static final Sql LIST_AUDIT_ENTRIES = Sql.of("list_audit_entries");
+  private static final Sql TAKE_QUEUED = Sql.of("take_queued_entries");
+  private static final Sql DISCARD_QUEUED = Sql.of("discard_queued_entries");
+  private static final int QUEUE_BATCH = 200;
 
   /** Time bounds that include all entries. */
   private static final Instant MIN_TIME = Instant.EPOCH;
@@ -83,6 +87,29 @@ public record AuditStore(ChatDatabase database) {
             }),
         limit,
         Entry::number);
+  }
+
+  /**
+   * Passes a batch of queued entries to a consumer, and returns whether there were any. Concurrent
+   * callers get different entries. If the consumer or the commit fails, the batch stays queued.
+   */
+  public boolean consumeQueued(Consumer<Entry> consumer) {
+    return ReadBudget.fit(
+        QUEUE_BATCH,
+        limit ->
+            database.transact(
+                "take queued audit entries",
+                connection -> {
+                  List<Entry> entries =
+                      TAKE_QUEUED.on(connection).set("limit", limit).all(AuditStore::readEntry);
+                  entries.forEach(consumer);
+                  return !entries.isEmpty();
+                }));
+  }
+
+  /** Removes entries from the queue. They remain in the audit log. */
+  public void discardQueuedBefore(Instant time) {
+    database.query(DISCARD_QUEUED).set("time", time).update();
   }
 
   private static Entry readEntry(ResultSet row) throws SQLException {

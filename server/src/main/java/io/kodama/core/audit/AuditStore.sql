@@ -11,6 +11,19 @@ WHERE number < :before AND at >= :since AND at < :until AND (:action::text IS NU
   AND action <> ALL (:excluded::text[])
 ORDER BY number DESC LIMIT :limit
 
+-- name: take_queued_entries
+-- Has the columns of list_audit_entries.
+WITH taken AS (
+  DELETE FROM audit_log_queue WHERE id = ANY (ARRAY(SELECT id FROM audit_log_queue ORDER BY id LIMIT :limit FOR UPDATE SKIP LOCKED))
+  RETURNING number)
+SELECT number, at, user_id, application, action, target, address, detail, operation, issuer_id,
+       (SELECT json_agg(json_build_object('roomId', id::text, 'name', (SELECT name FROM rooms WHERE room_id = id))) FROM unnest(room_ids) AS id),
+       changes, repeats, last_repeated_at
+FROM audit_log WHERE number = ANY (ARRAY(SELECT number FROM taken)) ORDER BY number
+
+-- name: discard_queued_entries
+DELETE FROM audit_log_queue WHERE queued_at < :time
+
 -- name: erase_user
 -- Removes a user's names, email addresses and IP addresses, and keeps the user's ID. Entries that have a name instead of the
 -- ID are found through the account's current names and the former ones that the log recorded. The detail of an entry about the

@@ -6,3 +6,10 @@ audit_log:
   hold: preserved. Except rejected sign-ins, and the names of a deleted user.
   export: omitted
   expiry: grows. Job `data-expiry` applies `audit_retention_days`, if an administrator sets it. Rejected sign-ins expire after 90 days.
+
+audit_log_queue:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job audit-log-stream. When logged, or after 10 to 20 minutes if `log.audit` is off.

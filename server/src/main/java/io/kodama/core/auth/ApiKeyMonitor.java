@@ -1,6 +1,7 @@
 package io.kodama.core.auth;
 
-import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.ApiKey;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
@@ -20,10 +21,10 @@ public final class ApiKeyMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(ApiKeyMonitor.class);
   private static final Job JOB = Job.of("api-key-log", Duration.ofSeconds(10)).formerly("api-keys");
 
-  private final TokenStore store;
+  private final ApiKeyStore store;
   private @Nullable Set<String> previous;
 
-  public ApiKeyMonitor(TokenStore store) {
+  public ApiKeyMonitor(ApiKeyStore store) {
     this.store = store;
   }
 
@@ -35,9 +36,9 @@ public final class ApiKeyMonitor {
   /** Logs the changes since the previous poll. Must not be called concurrently. */
   public void poll() {
     Set<String> current =
-        store.listApiKeys().stream()
-            .filter(key -> key.revokedAt().isEmpty())
-            .map(TokenStore.ApiKey::name)
+        store.list().stream()
+            .filter(key -> key.revokedAt() == null)
+            .map(ApiKey::name)
             .collect(Collectors.toSet());
     if (previous != null) {
       difference(current, previous).forEach(name -> LOG.info("New API key {}", name));

@@ -2,18 +2,25 @@ package io.kodama.core.auth;
 
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
-import io.kodama.core.user.TokenStore;
+import io.kodama.core.user.ApiKey;
+import io.kodama.core.user.ApiKeyStore;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.runtime.ChangeSignal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the API keys of applications that embed chat. Only hashes are stored. Thread-safe. Blocks
@@ -25,51 +32,80 @@ public final class ApiKeyService {
   /** The name shown for the key that is set in the configuration. */
   public static final String CONFIGURED_NAME = "configured";
 
+  /** Runs {@link #revokeExpired}. */
+  public static final Job EXPIRY_JOB = Job.of("api-key-expiry", Duration.ofSeconds(1));
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
   private static final Duration CACHE_TTL = Duration.ofSeconds(2);
   private static final int MAX_CACHE_SIZE = 1024;
 
-  private final TokenStore store;
+  private final ApiKeyStore store;
+  private final Supplier<Optional<Duration>> maxLifetime;
   private final Optional<String> configured;
   private final InstantSource clock;
   private final Secrets secrets = new Secrets();
   private final ConcurrentHashMap<TokenHash, CacheEntry> cache = new ConcurrentHashMap<>();
 
-  public ApiKeyService(TokenStore store, Optional<String> configured, InstantSource clock) {
+  public ApiKeyService(
+      ApiKeyStore store,
+      Optional<String> configured,
+      Supplier<Optional<Duration>> maxLifetime,
+      InstantSource clock) {
+    this.maxLifetime = maxLifetime;
     this.store = store;
     this.configured = configured.map(key -> Secrets.hash(key).value());
     this.clock = clock;
   }
 
-  /** Returns the active key that matches, or empty. */
-  public Optional<VerifiedKey> verify(String key) {
-    if (configured.isEmpty() && !key.startsWith(Secrets.API_KEY_PREFIX)) {
-      return Optional.empty();
-    }
-    TokenHash hash = Secrets.hash(key);
-    if (configured.isPresent()
+  /** Returns whether a token can be valid only as an API key. Does not block. */
+  public boolean hasKeyFormat(String token) {
+    return token.startsWith(Secrets.API_KEY_PREFIX) || isConfigured(token);
+  }
+
+  public boolean hasConfiguredKey() {
+    return configured.isPresent();
+  }
+
+  private boolean isConfigured(String key) {
+    return configured.isPresent()
         && MessageDigest.isEqual(
             configured.get().getBytes(StandardCharsets.US_ASCII),
-            hash.value().getBytes(StandardCharsets.US_ASCII))) {
+            Secrets.hash(key).value().getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Returns the active key that matches, or empty. */
+  public Optional<VerifiedKey> verify(String key) {
+    if (isConfigured(key)) {
       return Optional.of(new VerifiedKey(0, CONFIGURED_NAME, EnumSet.allOf(Right.class)));
     }
     if (!key.startsWith(Secrets.API_KEY_PREFIX)) {
       return Optional.empty();
     }
     Instant now = clock.instant();
+    return find(Secrets.hash(key), now)
+        .filter(found -> !limited(found).expiresBy(now))
+        .map(found -> new VerifiedKey(found.id(), found.name(), found.rights()));
+  }
+
+  private Optional<ApiKey> find(TokenHash hash, Instant now) {
     CacheEntry cached = cache.get(hash);
     if (cached != null && now.isBefore(cached.expiresAt)) {
-      return cached.holder;
+      return cached.key;
     }
-    Optional<VerifiedKey> holder =
-        store
-            .findApiKey(hash)
-            .map(found -> new VerifiedKey(found.id(), found.name(), found.rights()));
+    Optional<ApiKey> key = store.find(hash);
     if (cache.size() >= MAX_CACHE_SIZE) {
       cache.clear();
     }
-    cache.put(hash, new CacheEntry(holder, now.plus(CACHE_TTL)));
-    return holder;
+    cache.put(hash, new CacheEntry(key, now.plus(CACHE_TTL)));
+    return key;
+  }
+
+  public Optional<Duration> maxLifetime() {
+    return maxLifetime.get();
+  }
+
+  private ApiKey limited(ApiKey key) {
+    return maxLifetime().map(key::limitedTo).orElse(key);
   }
 
   /**
@@ -79,42 +115,72 @@ public final class ApiKeyService {
    */
   public record VerifiedKey(long id, String name, Set<Right> rights) {}
 
-  /** Creates a key with all rights. The key is returned only here. */
-  public CreationResult create(String name) {
-    return create(name, EnumSet.allOf(Right.class));
-  }
-
-  /** Creates a key with the given rights. */
-  public CreationResult create(String name, Set<Right> rights) {
+  /**
+   * Creates a key. Its secret is returned only here.
+   *
+   * @param lifetime null for the longest that the policy allows
+   */
+  public CreationResult create(String name, Set<Right> rights, @Nullable Duration lifetime) {
     if (!NAME.matcher(name).matches() || name.equals(CONFIGURED_NAME)) {
       return new CreationResult.InvalidName();
     }
-    boolean taken =
-        store.listApiKeys().stream()
-            .anyMatch(key -> key.name().equals(name) && key.revokedAt().isEmpty());
-    if (taken) {
-      return new CreationResult.NameTaken();
+    Optional<Duration> max = maxLifetime();
+    if (lifetime != null && max.isPresent() && lifetime.compareTo(max.get()) > 0) {
+      return new CreationResult.LifetimeTooLong(max.get());
     }
+    revokeExpired(); // Frees their names if no server is running.
     String key = secrets.newApiKey();
-    store.addApiKey(name, Secrets.hash(key), rights, clock.instant());
-    return new CreationResult.Created(key);
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    Instant expiresAt = Optional.ofNullable(lifetime).or(() -> max).map(now::plus).orElse(null);
+    return store
+        .add(name, Secrets.hash(key), rights, expiresAt, now)
+        .<CreationResult>map(stored -> new CreationResult.Created(key, stored))
+        .orElseGet(CreationResult.NameTaken::new);
   }
 
-  public List<TokenStore.ApiKey> list() {
-    return store.listApiKeys();
+  /** Returns all stored keys, oldest first, with the expiry that results from the policy. */
+  public List<ApiKey> list() {
+    return store.list().stream().map(this::limited).toList();
   }
 
   /** Revokes the active key with this name. Returns false if there is none. */
   public boolean revoke(String name) {
-    boolean revoked = store.revokeApiKey(name, clock.instant());
+    return store.list().stream()
+        .filter(key -> key.name().equals(name) && key.revokedAt() == null)
+        .findAny()
+        .map(key -> revoke(key.id()))
+        .orElse(false);
+  }
+
+  /** Revokes a key. Returns false if it is unknown or already revoked. */
+  public boolean revoke(long id) {
+    boolean revoked = store.revoke(id, clock.instant());
     cache.clear();
     return revoked;
+  }
+
+  /**
+   * Revokes the expired keys, which ends the credentials that they issued. Returns whether another
+   * key expires within {@link ChangeSignal#LOOKAHEAD}.
+   */
+  public boolean revokeExpired() {
+    Instant now = clock.instant();
+    boolean dueSoon = false;
+    for (ApiKey key : list()) {
+      if (key.expiresBy(now)) {
+        store.expire(key.id(), Objects.requireNonNull(key.expiresAt()), now);
+        cache.clear();
+      } else if (key.expiresBy(now.plus(ChangeSignal.LOOKAHEAD))) {
+        dueSoon = true;
+      }
+    }
+    return dueSoon;
   }
 
   /** The result of {@link #create}. */
   public sealed interface CreationResult {
 
-    record Created(String key) implements CreationResult {
+    record Created(String key, ApiKey stored) implements CreationResult {
 
       /** Omits the key. */
       @Override
@@ -126,6 +192,9 @@ public final class ApiKeyService {
     /** An active key already has this name. */
     record NameTaken() implements CreationResult {}
 
+    /** The lifetime exceeds {@code api-keys.max-lifetime}. */
+    record LifetimeTooLong(Duration max) implements CreationResult {}
+
     /**
      * A name must have 1 to 64 characters from {@code A-Z a-z 0-9 . _ -} and must not be {@link
      * #CONFIGURED_NAME}.
@@ -133,5 +202,5 @@ public final class ApiKeyService {
     record InvalidName() implements CreationResult {}
   }
 
-  private record CacheEntry(Optional<VerifiedKey> holder, Instant expiresAt) {}
+  private record CacheEntry(Optional<ApiKey> key, Instant expiresAt) {}
 }

@@ -3,6 +3,8 @@ package io.kodama.core.auth;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Credential.Holder;
+import io.kodama.core.user.ApiKey;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.TokenStore.RevokedSession;
 import io.kodama.core.user.UserStore;
@@ -170,10 +172,11 @@ public final class RevocationCache {
           .forEach(RevocationCache.this::applyStatus);
       changedUntil = now;
       revokedApiKeys =
-          tokens.listApiKeys().stream()
-              .filter(key -> key.revokedAt().isPresent())
-              .map(TokenStore.ApiKey::id)
-              .collect(Collectors.toUnmodifiableSet());
+          new ApiKeyStore(tokens.database())
+              .list().stream()
+                  .filter(key -> key.revokedAt() != null)
+                  .map(ApiKey::id)
+                  .collect(Collectors.toUnmodifiableSet());
     }
   }
 }

@@ -21,6 +21,8 @@ public final class Secrets {
   /** The prefix that distinguishes an API key from an access token. */
   public static final String API_KEY_PREFIX = "kdm_";
 
+  public static final String BOT_TOKEN_PREFIX = "kdb_";
+
   private static final String REFRESH_PREFIX = "kdr_";
   private static final int SECRET_BYTES = 32;
   private static final int CODE_BITS = 160;

@@ -83,8 +83,7 @@ public record ApiContext(
       throws StartupException {
     CoreStores stores = core.stores();
     RoomStore rooms = stores.rooms();
-    ApiKeyService apiKeys =
-        new ApiKeyService(stores.tokens(), core.config().auth().apiKey(), core.clock());
+    ApiKeyService apiKeys = core.newApiKeyService();
     RequestAuthenticator authentication =
         new RequestAuthenticator(core.accessTokens(), apiKeys, stores.users());
     ApiRateLimits limits =

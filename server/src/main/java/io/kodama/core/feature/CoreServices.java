@@ -2,11 +2,14 @@ package io.kodama.core.feature;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.AccessTokens;
+import io.kodama.core.auth.ApiKeyService;
+import io.kodama.core.auth.ApiKeySettings;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.http.Readiness;
@@ -47,6 +50,15 @@ public record CoreServices(
 
   public ChatDatabase database() {
     return stores.database();
+  }
+
+  /** Returns a new service for API keys, with its own cache. */
+  public ApiKeyService newApiKeyService() {
+    return new ApiKeyService(
+        new ApiKeyStore(database()),
+        config().auth().apiKey(),
+        settings.supplier(ApiKeySettings.MAX_LIFETIME),
+        clock);
   }
 
   public boolean hasRole(ServerRole role) {

@@ -1,6 +1,7 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.audit.AuditDeclaration;
+import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.EndpointTable.Match;
 import io.kodama.platform.http.ClientAddress;
@@ -47,6 +48,7 @@ public final class Api {
   private final RequestAuthenticator authentication;
   private final RequestDispatcher front;
   private final PartRegistry parts;
+  private final ApiKeyService apiKeys;
   private final ClusterVersions versions;
   private final CorsHandler crossOrigin;
   private final Buffer description = Buffer.buffer(description());
@@ -64,6 +66,7 @@ public final class Api {
       BooleanSupplier diskFull,
       ClusterVersions versions) {
     this.versions = versions;
+    this.apiKeys = authentication.apiKeys();
     this.authentication = authentication;
     this.front =
         new RequestDispatcher(
@@ -158,6 +161,11 @@ public final class Api {
   /** Returns the audit declarations of all protocols, by operation. */
   public Map<String, AuditDeclaration> auditDeclarations() {
     return Collections.unmodifiableMap(auditDeclarations);
+  }
+
+  /** Returns the classifier for the network policy. Call it after all routes are added. */
+  public IntegrationRequests integrationRequests() {
+    return new IntegrationRequests(new EndpointTable(BASE, endpoints), apiKeys);
   }
 
   /** Returns all endpoints. */

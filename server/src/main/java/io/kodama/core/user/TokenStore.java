@@ -4,27 +4,21 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.store.AccountStatus;
-import io.kodama.core.store.Actor;
-import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Refresh tokens and API keys. Only their hashes are stored. */
+/** Refresh tokens. Only their hashes are stored. */
 public record TokenStore(ChatDatabase database) {
 
   private static final Sql INSERT_SESSION = Sql.of("insert_session");
@@ -35,11 +29,7 @@ public record TokenStore(ChatDatabase database) {
   private static final Sql SIGNED_IN_FROM = Sql.of("has_signed_in_from");
   private static final Sql SIGNED_IN_ON = Sql.of("has_signed_in_on");
   private static final Sql LIST_REVOKED_SINCE = Sql.of("list_revoked_since");
-  private static final Sql CONSUME_TICKET = Sql.of("consume_ticket");
-  private static final Sql INSERT_KEY = Sql.of("insert_api_key");
-  private static final Sql FIND_KEY = Sql.of("find_api_key");
-  private static final Sql LIST_KEYS = Sql.of("list_api_keys");
-  private static final Sql REVOKE_KEY = Sql.of("revoke_api_key");
+  static final Sql CONSUME_TICKET = Sql.of("consume_ticket");
 
   /**
    * Starts a refresh token family, which is one session on one device. Returns false if the user is
@@ -206,59 +196,6 @@ public record TokenStore(ChatDatabase database) {
         .updateAny();
   }
 
-  /** Stores a new API key and audits that. Only the command line creates keys. */
-  public void addApiKey(String name, TokenHash hash, Set<Right> rights, Instant now) {
-    database.transact(
-        "add API key",
-        connection -> {
-          INSERT_KEY
-              .on(connection)
-              .set("hash", hash.value())
-              .set("name", name)
-              .setTexts("rights", rights, TokenStore::toColumnValue)
-              .set("now", now)
-              .update();
-          new AuditLogWriter(connection, Actor.OPERATOR, now)
-              .add(Action.API_KEY_MADE.on(name).with("rights", rights));
-          return true;
-        });
-  }
-
-  /** Returns the active API key with this hash. */
-  public Optional<ApiKey> findApiKey(TokenHash hash) {
-    return database.query(FIND_KEY).set("hash", hash.value()).one(TokenStore::readApiKey);
-  }
-
-  private static ApiKey readApiKey(ResultSet row) throws SQLException {
-    return new ApiKey(
-        row.getLong(5),
-        row.getString(1),
-        Rows.parsePermissions(row.getArray(2)),
-        SqlValues.instant(row, 3),
-        Optional.ofNullable(SqlValues.instantOrNull(row, 4)));
-  }
-
-  private static String toColumnValue(Right right) {
-    return right.name().toLowerCase(Locale.ROOT);
-  }
-
-  public List<ApiKey> listApiKeys() {
-    return database.query(LIST_KEYS).all(TokenStore::readApiKey);
-  }
-
-  /** Revokes an API key by name. Returns false if no active key has that name. */
-  public boolean revokeApiKey(String name, Instant now) {
-    return database.transact(
-        "revoke API key",
-        connection -> {
-          boolean revoked = REVOKE_KEY.on(connection).set("now", now).set("name", name).updateAny();
-          if (revoked) {
-            new AuditLogWriter(connection, Actor.OPERATOR, now).add(Action.API_KEY_REVOKED, name);
-          }
-          return revoked;
-        });
-  }
-
   /**
    * A new session with its first refresh token.
    *
@@ -295,9 +232,6 @@ public record TokenStore(ChatDatabase database) {
       Instant lastUsedAt) {}
 
   public record RevokedSession(long id, Instant revokedAt) {}
-
-  public record ApiKey(
-      long id, String name, Set<Right> rights, Instant createdAt, Optional<Instant> revokedAt) {}
 
   /** The result of {@link #rotate}. */
   public sealed interface RotationResult {

@@ -47,7 +47,7 @@ api_keys:
   retention: none
   hold: none
   export: omitted
-  expiry: grows. Only the operator adds keys.
+  expiry: grows. Only administrators add keys.
 
 codes:
   erasure: deleted. Also invitations to the user's address.

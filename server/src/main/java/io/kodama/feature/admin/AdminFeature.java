@@ -2,6 +2,8 @@ package io.kodama.feature.admin;
 
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.AuditStore;
+import io.kodama.core.auth.ApiKeyService;
+import io.kodama.core.auth.ApiKeySettings;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
@@ -19,6 +21,8 @@ import io.kodama.platform.config.AuthConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.config.TeamSettings;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.http.NetworkSettings;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
 import java.util.List;
@@ -46,7 +50,17 @@ public record AdminFeature(
 
   @Override
   public void start() {
+    if (core.hasRole(ServerRole.API) || core.hasRole(ServerRole.GATEWAY)) {
+      ScheduledJob expiry =
+          core.jobs()
+              .poll(
+                  ApiKeyService.EXPIRY_JOB,
+                  core.database().changes("credentials"),
+                  core.newApiKeyService()::revokeExpired);
+      core.settings().onChange(ApiKeySettings.MAX_LIFETIME, _ -> expiry.wake());
+    }
     if (core.hasRole(ServerRole.API)) {
+      AuditLogStream.start(core);
       appointAdmins(core.config().auth());
       // Stored, because the statement that commits a message reads it.
       core.config()
@@ -88,6 +102,13 @@ public record AdminFeature(
             core.config().get(TeamSettings.LINK_PREVIEWS).isPresent()));
     api.add(new ConfigRoutes(core.settings()));
     api.add(new AuditRoutes(stores.audit()));
+    api.add(new ApiKeyRoutes(api.authentication().apiKeys(), core.revocations(), clock));
+    core.settings()
+        .guard(
+            ApiKeySettings.MAX_LIFETIME, (_, _, request) -> ApiKeyRoutes.requireKeyIssuer(request));
+    core.settings()
+        .guard(
+            NetworkSettings.GROUP, (_, after, request) -> NetworkPolicyGuard.check(after, request));
     api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
     api.add(
         new AdminRoutes(stores.users(), signIn.credentials(), api.settings().accessTtl(), clock));

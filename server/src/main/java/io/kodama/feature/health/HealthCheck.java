@@ -8,6 +8,7 @@ public enum HealthCheck {
   BACKUP,
   CERTIFICATE,
   CONFIG,
+  API_KEYS,
   JOBS,
   EMAIL,
   DIRECTORY,

@@ -1,5 +1,6 @@
 package io.kodama.feature.health;
 
+import io.kodama.core.user.ApiKey;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobStatus;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class HealthProbes {
 
   private static final Duration MAX_BACKUP_AGE = Duration.ofDays(2);
+  private static final Duration KEY_EXPIRY_NOTICE = Duration.ofDays(14);
+  private static final int MAX_NAMED_KEYS = 10;
   private static final Duration MAX_QUEUE_DELAY = Duration.ofHours(1);
   private static final Duration MAX_EMAIL_AGE = Duration.ofMinutes(30);
 
@@ -94,6 +98,23 @@ public final class HealthProbes {
       return now.isAfter(overdueAt)
           ? Optional.of(new Symptom(problem, HealthTexts.time(expiresAt)))
           : Optional.empty();
+    };
+  }
+
+  /** Names the API keys that expire next. */
+  public static HealthProbe apiKeys(Supplier<List<ApiKey>> keys) {
+    return (now, _) -> {
+      String expiring =
+          keys.get().stream()
+              .filter(key -> key.expiresBy(now.plus(KEY_EXPIRY_NOTICE)))
+              .map(key -> Map.entry(key.name(), Objects.requireNonNull(key.expiresAt())))
+              .sorted(Map.Entry.comparingByValue())
+              .limit(MAX_NAMED_KEYS)
+              .map(key -> "%s (%s)".formatted(key.getKey(), HealthTexts.time(key.getValue())))
+              .collect(Collectors.joining(", "));
+      return expiring.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Symptom(HealthProblem.API_KEY_EXPIRING, expiring));
     };
   }
 

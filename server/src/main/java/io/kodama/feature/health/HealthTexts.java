@@ -66,6 +66,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
               "A stored setting is not in effect",
               "Settings:",
               "Correct it in Administration, or with `kodama config list` and `kodama config set`. Until then, a policy uses its fallback value, and a connection uses only the configuration file.");
+      case API_KEY_EXPIRING ->
+          new HealthTexts(
+              "An API key expires soon",
+              "Keys:",
+              "Create a new key under Administration > API keys, enter it in the application, and revoke the old key. The tokens that a key issued end with it.");
       case JOB_STUCK ->
           new HealthTexts(
               "A background job is stuck",
@@ -125,6 +130,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
               "保存済みの設定が適用されていません",
               "設定:",
               "管理画面、または `kodama config list` と `kodama config set` で修正してください。修正するまで、ポリシーには代替値が、接続には設定ファイルの値だけが使われます。");
+      case API_KEY_EXPIRING ->
+          new HealthTexts(
+              "APIキーの有効期限が近づいています",
+              "キー:",
+              "管理画面の「APIキー」で新しいキーを作成してアプリケーションに設定し、古いキーを失効させてください。キーが発行したトークンも同時に無効になります。");
       case JOB_STUCK ->
           new HealthTexts(
               "バックグラウンドジョブが停滞しています",

@@ -12,10 +12,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import net.minidev.json.JSONObject;
@@ -26,21 +28,37 @@ import net.minidev.json.JSONObject;
  */
 final class ClientMetadataDocuments {
 
-  private static final int MAX_CACHED = 256;
+  private static final int MAX_CACHED_CHARS = 2 << 20;
   private static final long MAX_CACHE_SECONDS = 3_600;
   private static final Pattern MAX_AGE = Pattern.compile("\\bmax-age=(\\d{1,18})");
 
-  private record Cached(OAuthClient client, Instant expiresAt) {}
+  /** How long an expired document is used while it cannot be downloaded. */
+  private static final Duration MAX_STALENESS = Duration.ofDays(7);
 
-  private final BoundedHttpClient http;
-  private final EgressPolicy egress;
+  private record Cached(String document, Instant expiresAt) {}
+
+  record Response(int status, String cacheControl, String body) {}
+
+  /** Sends the request for a document. */
+  interface Downloader {
+    Response get(URI url) throws IOException;
+  }
+
+  private final Downloader downloader;
   private final InstantSource clock;
   private final Cache<String, Cached> cache =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED).executor(Runnable::run).build();
+      Caffeine.newBuilder()
+          .maximumWeight(MAX_CACHED_CHARS)
+          .weigher((String id, Cached cached) -> id.length() + cached.document().length())
+          .executor(Runnable::run)
+          .build();
 
   ClientMetadataDocuments(BoundedHttpClient http, EgressPolicy egress, InstantSource clock) {
-    this.http = http;
-    this.egress = egress;
+    this(url -> download(http, egress, url), clock);
+  }
+
+  ClientMetadataDocuments(Downloader downloader, InstantSource clock) {
+    this.downloader = downloader;
     this.clock = clock;
   }
 
@@ -48,22 +66,48 @@ final class ClientMetadataDocuments {
     return clientId.startsWith("https://");
   }
 
-  /** Returns the client that a document describes. Failures are not cached. */
-  OAuthClient load(String clientId) {
+  /**
+   * Returns the client that a document describes. If the download fails, uses the last valid one.
+   */
+  OAuthClient load(String clientId, List<URI> customUris) {
     Cached cached = cache.getIfPresent(clientId);
     if (cached != null && clock.instant().isBefore(cached.expiresAt())) {
-      return cached.client();
+      return parse(clientId, cached.document(), customUris);
     }
-    HttpResponse<String> response = download(parseUrl(clientId));
-    if (response.statusCode() != 200) {
-      throw invalid("returned status " + response.statusCode());
+    URI url = parseUrl(clientId);
+    Response response;
+    try {
+      response = downloader.get(url);
+    } catch (IOException e) {
+      return loadStale(
+          clientId,
+          customUris,
+          "could not be downloaded. Check that the server can reach " + url.getHost());
     }
-    OAuthClient client = parse(clientId, response.body());
-    long seconds = cacheSeconds(String.join(",", response.headers().allValues("Cache-Control")));
-    if (seconds > 0) {
-      cache.put(clientId, new Cached(client, clock.instant().plusSeconds(seconds)));
+    if (Set.of(200, 404, 410).contains(response.status())) {
+      cache.invalidate(clientId); // The publisher has replaced or withdrawn it.
+    }
+    if (response.status() != 200) {
+      return loadStale(clientId, customUris, "returned status " + response.status());
+    }
+    OAuthClient client = parse(clientId, response.body(), customUris);
+    if (!response.cacheControl().toLowerCase(Locale.ROOT).contains("no-store")) {
+      cache.put(
+          clientId,
+          new Cached(
+              response.body(), clock.instant().plusSeconds(cacheSeconds(response.cacheControl()))));
     }
     return client;
+  }
+
+  private OAuthClient loadStale(String clientId, List<URI> customUris, String problem) {
+    Cached cached = cache.getIfPresent(clientId);
+    if (cached == null || clock.instant().isAfter(cached.expiresAt().plus(MAX_STALENESS))) {
+      throw invalid(
+          problem
+              + ". An administrator can set mcp.client-metadata-documents to false, so that clients register instead");
+    }
+    return parse(clientId, cached.document(), customUris);
   }
 
   private static URI parseUrl(String clientId) {
@@ -76,18 +120,22 @@ final class ClientMetadataDocuments {
     return url;
   }
 
-  private HttpResponse<String> download(URI url) {
+  private static Response download(BoundedHttpClient http, EgressPolicy egress, URI url)
+      throws IOException {
     try {
       if (!egress.allows(url)) {
         throw invalid("has a private address that is not in outbound.allowed-networks");
       }
-      return http.call(
-          HttpRequest.newBuilder(url)
-              .header("Accept", "application/json")
-              .header("User-Agent", "Kodama")
-              .build());
-    } catch (IOException e) {
-      throw invalid("could not be downloaded. Check that the server can reach " + url.getHost());
+      HttpResponse<String> response =
+          http.call(
+              HttpRequest.newBuilder(url)
+                  .header("Accept", "application/json")
+                  .header("User-Agent", "Kodama")
+                  .build());
+      return new Response(
+          response.statusCode(),
+          String.join(",", response.headers().allValues("Cache-Control")),
+          response.body());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw invalid("was not downloaded because the server is stopping");
@@ -95,7 +143,7 @@ final class ClientMetadataDocuments {
   }
 
   /** Errors never quote the document, which may come from a private network. */
-  static OAuthClient parse(String clientId, String document) {
+  static OAuthClient parse(String clientId, String document, List<URI> customUris) {
     if (Json.isTooComplex(document)) {
       throw invalid("has too many values or levels");
     }
@@ -107,7 +155,7 @@ final class ClientMetadataDocuments {
       if (!canBePublicClient(json)) {
         throw invalid("must support the token endpoint authentication method none");
       }
-      return OAuthClient.of(clientId, OAuthClient.parseMetadata(json), null);
+      return OAuthClient.of(clientId, OAuthClient.parseMetadata(json), null, customUris);
     } catch (ParseException | IllegalArgumentException e) {
       throw invalid("is malformed");
     }

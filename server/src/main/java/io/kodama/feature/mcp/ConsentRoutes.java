@@ -72,8 +72,9 @@ public record ConsentRoutes(
         new ConsentView(
             consent.client().name(),
             ClientMetadataDocuments.isDocumentUrl(id) ? URI.create(id).getHost() : null,
-            consent.redirectUri().getHost(),
-            RedirectUris.isLoopback(consent.redirectUri()),
+            RedirectUris.displayHost(consent.redirectUri()),
+            RedirectUris.isCustom(consent.redirectUri())
+                || RedirectUris.isLoopback(consent.redirectUri()),
             error.isPresent() ? null : consent.scope(),
             error.map(ErrorObject::getDescription).orElse(null),
             consent.errorUrl(error.orElse(OAuth2Error.ACCESS_DENIED)).toString()));

@@ -41,7 +41,9 @@ public record McpFeature(CoreServices core) implements Feature {
             api.urls()));
     api.add(new ConsentRoutes(clients, grants, core.permissions(), api.limits(), api.urls()));
     Routes oauth = new OAuthRoutes(clients, grants, api.limits(), api.urls());
-    Routes discovery = new OAuthDiscoveryRoutes(api.urls(), api.settings().basePath());
+    Routes discovery =
+        new OAuthDiscoveryRoutes(
+            api.urls(), api.settings().basePath(), core.settings().supplier(McpSettings.GROUP));
     api.api().mount(OAuthUrls.OAUTH, OAuthRoutes::format, oauth);
     api.api().mount(OAuthUrls.WELL_KNOWN, OAuthRoutes::format, discovery);
   }
@@ -64,6 +66,7 @@ public record McpFeature(CoreServices core) implements Feature {
     return new OAuthClients(
         new OAuthClientStore(core.database(), MAX_UNUSED_CLIENTS),
         new ClientMetadataDocuments(http, egress, core.clock()),
+        core.settings().supplier(McpSettings.GROUP),
         core.clock());
   }
 }

@@ -134,7 +134,7 @@ public record McpTokenStore(ChatDatabase database) {
     }
 
     @Nullable String redirectHost() {
-      return redirectUri == null ? null : redirectUri.getHost();
+      return redirectUri == null ? null : RedirectUris.displayHost(redirectUri);
     }
 
     String auditDetail() {

@@ -45,24 +45,36 @@ record OAuthClient(String id, String name, List<URI> redirectUris, @Nullable Tok
    * Validates metadata. Redirect URIs that are not allowed are dropped, because a client may list a
    * custom scheme as one of several alternatives.
    */
-  static OAuthClient of(String id, ClientMetadata metadata, @Nullable TokenHash secret) {
+  static OAuthClient of(
+      String id, ClientMetadata metadata, @Nullable TokenHash secret, List<URI> customUris) {
     List<URI> uris =
         Stream.ofNullable(metadata.getRedirectionURIs())
             .flatMap(Set::stream)
-            .filter(RedirectUris::isAllowed)
+            .filter(uri -> RedirectUris.isAllowed(uri) || customUris.contains(uri))
             .toList();
     if (uris.isEmpty() || uris.size() > MAX_REDIRECT_URIS) {
       throw new OAuthException(
           RegistrationError.INVALID_REDIRECT_URI,
-          "redirect_uris must have 1 to %d URIs that use HTTPS, or HTTP on localhost."
+          "redirect_uris must have 1 to %d URIs that use HTTPS, or HTTP on localhost. An administrator can allow a custom scheme in mcp.custom-redirect-uris."
               .formatted(MAX_REDIRECT_URIS));
     }
     String name =
         Optional.ofNullable(metadata.getName())
             .filter(ApiJson::isText)
             .flatMap(AccountRules::displayName)
-            .orElseGet(uris.getFirst()::getHost);
+            .orElseGet(() -> RedirectUris.displayHost(uris.getFirst()));
     return new OAuthClient(id, name, uris, secret);
+  }
+
+  /** Drops the custom redirect URIs that are no longer allowed. */
+  OAuthClient restrictedTo(List<URI> customUris) {
+    return new OAuthClient(
+        id,
+        name,
+        redirectUris.stream()
+            .filter(uri -> !RedirectUris.isCustom(uri) || customUris.contains(uri))
+            .toList(),
+        secret);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.kodama.core.auth.Secrets;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.TokenHash;
 import io.kodama.platform.runtime.Json;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,10 +24,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Registers, finds and authenticates OAuth clients. Thread-safe; blocks. */
 record OAuthClients(
-    OAuthClientStore store, ClientMetadataDocuments documents, InstantSource clock) {
+    OAuthClientStore store,
+    ClientMetadataDocuments documents,
+    Supplier<McpSettings> settings,
+    InstantSource clock) {
 
   static final List<GrantType> GRANT_TYPES =
       List.of(GrantType.AUTHORIZATION_CODE, GrantType.REFRESH_TOKEN);
@@ -64,7 +69,10 @@ record OAuthClients(
     Secret secret = method.equals(ClientAuthenticationMethod.NONE) ? null : new Secret();
     OAuthClient client =
         OAuthClient.of(
-            SECRETS.newCode(), metadata, secret == null ? null : Secrets.hash(secret.getValue()));
+            SECRETS.newCode(),
+            metadata,
+            secret == null ? null : Secrets.hash(secret.getValue()),
+            settings.get().customRedirectUris());
     Instant now = clock.instant();
     store.add(client, now.plus(UNUSED_TTL), now);
     metadata.setName(client.name());
@@ -74,12 +82,14 @@ record OAuthClients(
 
   /** Finds a client. This may download a document, so call it only for signed-in users. */
   OAuthClient find(String id) {
+    List<URI> customUris = settings.get().customRedirectUris();
     if (ClientMetadataDocuments.isDocumentUrl(id)) {
-      return documents.load(id);
+      return documents.load(id, customUris);
     }
     return Optional.of(id)
         .filter(ApiJson::isText)
         .flatMap(key -> store.find(key, clock.instant()))
+        .map(client -> client.restrictedTo(customUris))
         .orElseThrow(
             () -> invalid("The client is not registered, or its registration has expired."));
   }

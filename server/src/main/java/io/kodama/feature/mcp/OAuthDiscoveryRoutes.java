@@ -12,13 +12,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import net.minidev.json.JSONObject;
 
 /**
  * Serves protected resource metadata (RFC 9728) and authorization server metadata (RFC 8414), below
  * {@link OAuthUrls#WELL_KNOWN}.
  */
-record OAuthDiscoveryRoutes(PublicUrls urls, String basePath) implements Routes {
+record OAuthDiscoveryRoutes(PublicUrls urls, String basePath, Supplier<McpSettings> settings)
+    implements Routes {
 
   private static final String SERVER_METADATA = "/oauth-authorization-server";
 
@@ -27,15 +29,15 @@ record OAuthDiscoveryRoutes(PublicUrls urls, String basePath) implements Routes 
     List<Endpoint> all = new ArrayList<>();
     all.add(get(OAuthUrls.RESOURCE_METADATA, OAuthDiscoveryRoutes::resource));
     all.add(get(OAuthUrls.RESOURCE_METADATA + OAuthUrls.RESOURCE, OAuthDiscoveryRoutes::resource));
-    all.add(get(SERVER_METADATA, OAuthDiscoveryRoutes::server));
+    all.add(get(SERVER_METADATA, this::server));
     if (!basePath.isEmpty()) {
       // Both RFCs put the base path after the well-known name.
       all.add(
           get(
               OAuthUrls.RESOURCE_METADATA + basePath + OAuthUrls.RESOURCE,
               OAuthDiscoveryRoutes::resource));
-      all.add(get(SERVER_METADATA + basePath, OAuthDiscoveryRoutes::server));
-      all.add(get("/openid-configuration", OAuthDiscoveryRoutes::serverInOpenIdFormat));
+      all.add(get(SERVER_METADATA + basePath, this::server));
+      all.add(get("/openid-configuration", this::serverInOpenIdFormat));
     }
     return all;
   }
@@ -54,7 +56,7 @@ record OAuthDiscoveryRoutes(PublicUrls urls, String basePath) implements Routes 
         "bearer_methods_supported", List.of("header"));
   }
 
-  private static JSONObject server(OAuthUrls urls) {
+  private JSONObject server(OAuthUrls urls) {
     AuthorizationServerMetadata metadata = new AuthorizationServerMetadata(urls.issuer());
     metadata.setAuthorizationEndpointURI(urls.endpoint("/authorize"));
     metadata.setTokenEndpointURI(urls.endpoint("/token"));
@@ -68,7 +70,10 @@ record OAuthDiscoveryRoutes(PublicUrls urls, String basePath) implements Routes 
     metadata.setTokenEndpointAuthMethods(OAuthClients.AUTHENTICATION_METHODS);
     metadata.setRevocationEndpointAuthMethods(OAuthClients.AUTHENTICATION_METHODS);
     metadata.setSupportsAuthorizationResponseIssuerParam(true);
-    return metadata.toJSONObject().appendField("client_id_metadata_document_supported", true);
+    return metadata
+        .toJSONObject()
+        .appendField(
+            "client_id_metadata_document_supported", settings.get().advertisesMetadataDocuments());
   }
 
   /**
@@ -76,7 +81,7 @@ record OAuthDiscoveryRoutes(PublicUrls urls, String basePath) implements Routes 
    * a reverse proxy forwards. Its format requires three more fields. The server issues no ID
    * tokens, so the key set is empty.
    */
-  private static JSONObject serverInOpenIdFormat(OAuthUrls urls) {
+  private JSONObject serverInOpenIdFormat(OAuthUrls urls) {
     return server(urls)
         .appendField("jwks_uri", urls.endpoint("/jwks").toString())
         .appendField("subject_types_supported", List.of("public"))

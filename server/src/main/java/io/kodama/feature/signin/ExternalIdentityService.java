@@ -48,6 +48,7 @@ final class ExternalIdentityService {
   private static final String PROVIDER = "provider";
   private static final String ISSUER = "issuer";
   private static final String SUBJECT = "subject";
+  private static final String SESSION = "provider_sid";
   private static final String LABEL = "label";
   private static final String EMAIL = "email";
   private static final String ROOMS = "rooms";
@@ -109,6 +110,9 @@ final class ExternalIdentityService {
         claims.put(GROUPS, names);
       }
     }
+    if (external.sessionId() != null) {
+      claims.put(SESSION, external.sessionId());
+    }
     return owner == null
         ? tickets.issue(Purpose.IDENTITY, claims)
         : tickets.issue(Purpose.IDENTITY, claims, owner);
@@ -138,7 +142,8 @@ final class ExternalIdentityService {
                                 ? names.stream().map(String::valueOf).toList()
                                 : null)
                         : null,
-                    null));
+                    null,
+                    claims.get(SESSION) instanceof String sid ? sid : null));
   }
 
   /** Consumes a ticket. Returns false if it was already used. */
@@ -183,7 +188,9 @@ final class ExternalIdentityService {
   /** Starts a session. Returns empty if the user is deactivated. */
   Optional<SessionTokens> signIn(UserId user, ExternalIdentity external, SignInOrigin origin) {
     return sessions.start(
-        user, origin, Authentication.singleSignOn(external.provider(), null, clock.instant()));
+        user,
+        origin,
+        Authentication.singleSignOn(external.provider(), external.sessionId(), clock.instant()));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
+import io.kodama.core.user.ProviderLogoutStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.groups.DirectoryGroups;
 import io.kodama.feature.groups.GroupSource;
@@ -48,6 +49,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -294,6 +296,16 @@ public final class SignInFeature implements Feature {
         .guard(
             OpenIdProviderSettings.GROUP,
             new IssuerChangeGuard(new ExternalIdentityStore(core.database())));
+    api.api()
+        .mount(
+            BackChannelLogoutRoutes.BASE,
+            UnaryOperator.identity(),
+            new BackChannelLogoutRoutes(
+                providers,
+                new ProviderLogoutStore(core.database()),
+                core.accessTokens(),
+                api.limits(),
+                clock));
     api.add(new AdminExternalIdentityRoutes(identities, groups, providers, users));
   }
 

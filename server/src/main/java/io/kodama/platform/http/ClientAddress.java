@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClientAddress {
 
   private static final int MAX_LENGTH = 64;
+
+  /** Some proxies, such as Azure Application Gateway, append the client's port. */
+  private static final Pattern WITH_PORT =
+      Pattern.compile("^(?:([\\d.]+):\\d+|\\[([^]]+)](?::\\d+)?)$");
 
   private final Predicate<String> trustedProxy;
 
@@ -58,7 +63,7 @@ public final class ClientAddress {
     }
     List<String> hops = List.of(String.join(",", forwardedFor).split(",", -1));
     for (String hop : hops.reversed()) {
-      String address = hop.strip();
+      String address = WITH_PORT.matcher(hop.strip()).replaceFirst("$1$2");
       if (!address.isEmpty() && !trustedProxy.test(address)) {
         return truncate(address);
       }

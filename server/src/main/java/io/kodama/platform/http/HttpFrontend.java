@@ -51,14 +51,19 @@ public final class HttpFrontend {
   /** How long in-flight requests may take after the port closes. */
   private static final Duration SHUTDOWN_GRACE_PERIOD = Duration.ofSeconds(5);
 
-  /** How often to check for connections that have not sent a request. */
+  /** How often to check for connections that have not sent a request, or are no longer allowed. */
   private static final long TIMEOUT_CHECK_INTERVAL_MILLIS = 1_000;
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
-  /** The handlers of the gateway and API roles. Null if this process does not have the role. */
+  /**
+   * The handlers of the gateway and API roles, each null if this process does not have the role,
+   * and the rules for reaching them.
+   */
   public record Handlers(
-      @Nullable Handler<HttpServerRequest> gateway, @Nullable Handler<HttpServerRequest> api) {}
+      @Nullable Handler<HttpServerRequest> gateway,
+      @Nullable Handler<HttpServerRequest> api,
+      NetworkGate.Rules networks) {}
 
   /** Blocks for as long as a stopping server keeps answering requests. */
   @FunctionalInterface
@@ -217,7 +222,8 @@ public final class HttpFrontend {
         .setCompressionSupported(false);
   }
 
-  private void handle(HttpServerRequest original, RequestHeaderTimeout headerTimeout) {
+  private void handle(
+      HttpServerRequest original, RequestHeaderTimeout headerTimeout, NetworkGate gate) {
     if (base.isBare(original)) {
       original.response().setStatusCode(308).putHeader("Location", base.text() + "/").end();
       return;
@@ -238,11 +244,11 @@ public final class HttpFrontend {
     proxyWarnings.checkRequest(request);
     String path = request.path() == null ? "" : request.path();
     switch (path) {
-      case "/ws" -> connect(request);
+      case "/ws" -> gate.handle(request, this::connect);
       case "/health/live" -> text(request, 200, "live\n");
       case "/health/ready" -> ready(request);
       case "/metrics" -> scrape(request);
-      default -> delegate(handlers.api(), request);
+      default -> gate.handle(request, allowed -> delegate(handlers.api(), allowed));
     }
   }
 
@@ -311,10 +317,17 @@ public final class HttpFrontend {
       HttpServer created = vertx.createHttpServer(options());
       server = created;
       RequestHeaderTimeout headerTimeout = new RequestHeaderTimeout(config.idleTimeout());
-      vertx.setPeriodic(TIMEOUT_CHECK_INTERVAL_MILLIS, timerId -> headerTimeout.closeExpired());
+      NetworkGate gate =
+          new NetworkGate(handlers.networks(), new ClientAddress(config::isTrustedProxy));
+      vertx.setPeriodic(
+          TIMEOUT_CHECK_INTERVAL_MILLIS,
+          _ -> {
+            headerTimeout.closeExpired();
+            gate.refresh();
+          });
       return created
           .connectionHandler(headerTimeout::onConnect)
-          .requestHandler(request -> handle(request, headerTimeout))
+          .requestHandler(request -> handle(request, headerTimeout, gate))
           .listen()
           .onSuccess(listening -> port.set(listening.actualPort()));
     }

@@ -41,6 +41,7 @@ public enum GatedFeature {
       "Keeps the hold's responses, and deletes names that other holds need."),
   DEFAULT_CHANNELS(V0_4_0, "Choosing default channels", "Does not add new accounts to them."),
   PRIVATE_CHANNELS(V0_4_0, "Making a channel private", "Keeps sending live events to non-members."),
+  API_KEY_EXPIRY(V0_4_0, "Creating an API key that expires", "Does not expire the key."),
   NOTES_TO_SELF(V0_4_0, "Opening notes to self", "Expects two members in a direct room."),
   DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
   RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),

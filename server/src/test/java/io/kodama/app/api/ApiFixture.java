@@ -12,6 +12,7 @@ import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.ApiKeyMonitor;
 import io.kodama.core.auth.ApiKeyService;
+import io.kodama.core.auth.ApiKeySettings;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.SigningKeys;
@@ -49,6 +50,7 @@ import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.PostgresMessageStore;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.ApiKeyStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
@@ -208,8 +210,12 @@ public final class ApiFixture {
 
   public final AccessTokens tokens = new AccessTokens(SigningKeys.ephemeral(), revocations, CLOCK);
   public final ApiKeyService apiKeys =
-      new ApiKeyService(tokenStore, Optional.of(CONFIGURED_KEY), CLOCK);
-  public final ApiKeyMonitor apiKeyWatch = new ApiKeyMonitor(tokenStore);
+      new ApiKeyService(
+          new ApiKeyStore(database),
+          Optional.of(CONFIGURED_KEY),
+          () -> runtimeSettings().get(ApiKeySettings.MAX_LIFETIME),
+          CLOCK);
+  public final ApiKeyMonitor apiKeyWatch = new ApiKeyMonitor(new ApiKeyStore(database));
   public final MemoryStreamBuffers streams = new MemoryStreamBuffers();
   public final MemoryCallBus calls = new MemoryCallBus();
   public final MemoryLiveEventBus live =
@@ -248,7 +254,7 @@ public final class ApiFixture {
 
   private final SearchService searchService = createSearchService();
 
-  ApiFixture() {
+  public ApiFixture() {
     Options defaults = new Options();
     Features features = features(core(defaults), defaults);
     registrations = features.get(SignInFeature.class).registrations();
@@ -567,6 +573,11 @@ public final class ApiFixture {
     return api(new Options()).endpoints();
   }
 
+  /** Returns a new API on the same backend, for a test that serves it itself. */
+  public Api createApi() {
+    return api(new Options());
+  }
+
   /** Starts a mailer for the queued email. The caller must close it. */
   public JobRunner startMailer(MailTransport transport, InstantSource clock) {
     JobRunner runner = TestJobs.running(clock);
@@ -637,9 +648,7 @@ public final class ApiFixture {
   /** Returns an API key that has been revoked. */
   String revokedApiKey() {
     String name = "revoked-" + newUsername();
-    if (!(apiKeys.create(name) instanceof ApiKeyService.CreationResult.Created(String key))) {
-      throw new AssertionError(name);
-    }
+    String key = createApiKey(name, Right.values());
     apiKeys.revoke(name);
     return key;
   }
@@ -693,8 +702,8 @@ public final class ApiFixture {
 
   /** Creates an API key with these permissions. */
   public String createApiKey(String name, Right... rights) {
-    if (apiKeys.create(name, Set.of(rights))
-        instanceof ApiKeyService.CreationResult.Created(String key)) {
+    if (apiKeys.create(name, Set.of(rights), null)
+        instanceof ApiKeyService.CreationResult.Created(String key, _)) {
       return key;
     }
     throw new AssertionError(name);

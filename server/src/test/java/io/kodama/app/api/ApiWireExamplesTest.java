@@ -18,6 +18,7 @@ import io.kodama.docs.WireExamples;
 import io.kodama.feature.admin.AdminRoomRoutes;
 import io.kodama.feature.admin.AdminRoutes;
 import io.kodama.feature.admin.AdminUserRoutes;
+import io.kodama.feature.admin.ApiKeyRoutes;
 import io.kodama.feature.admin.BulkUserRoutes;
 import io.kodama.feature.admin.ProvisioningRoutes;
 import io.kodama.feature.admin.ServerSettingsRoutes;
@@ -140,6 +141,7 @@ class ApiWireExamplesTest {
           entry("changePerson", AdminUserRoutes.UpdateUserRequest.class),
           entry("changeSettings", SettingsUpdate.class),
           entry("putRetention", RetentionRoutes.RetentionRequest.class),
+          entry("createApiKey", ApiKeyRoutes.CreateKeyRequest.class),
           entry("makeHold", LegalHoldRoutes.CreateHoldRequest.class),
           entry("putDefaultChannels", DefaultChannelRoutes.ReplaceRequest.class),
           entry("createRoom", RoomRoutes.CreateRoomRequest.class),

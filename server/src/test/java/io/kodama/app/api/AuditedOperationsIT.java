@@ -42,10 +42,10 @@ class AuditedOperationsIT {
 
   /**
    * {@code AuditedCommandsIT} has the empty server, and {@code DirectorySyncIT} the directory, that
-   * these need.
+   * these need. {@code BackChannelLogoutIT} has the logout tokens.
    */
   private static final Set<String> TESTED_ELSEWHERE =
-      Set.of("POST /server", "POST /admin/ldap/sync");
+      Set.of("POST /server", "POST /admin/ldap/sync", "POST /:provider_id/backchannel-logout");
 
   private static final Map<String, String> PASSWORD = Map.of("password", ApiFixture.PASSWORD);
 
@@ -364,6 +364,9 @@ class AuditedOperationsIT {
 
   private void manageRooms() {
     String channel = api.createChannel(api.newUsername(), ann).toString();
+    admin.delete(
+        "/admin/api-keys/"
+            + admin.post("/admin/api-keys", Map.of("name", api.newUsername())).text("key_id"));
     admin.put("/admin/default-channels", Map.of("room_ids", List.of(channel)));
     ann.patch("/rooms/" + channel, Map.of("make_private", true));
     ann.patch(room, Map.of("name", "Renamed"));

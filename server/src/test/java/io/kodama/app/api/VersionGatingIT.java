@@ -43,6 +43,8 @@ class VersionGatingIT {
           "POST /auth/enrollment/two-factor",
           "POST /auth/enrollment/passkey/new",
           "POST /auth/enrollment/passkey",
+          "POST /admin/api-keys", // gated if the key expires
+          "DELETE /admin/api-keys/:key_id",
           "POST /inbox/read",
           "POST /inbox/unread");
 
@@ -119,6 +121,12 @@ class VersionGatingIT {
           List.of(() -> admin.patch("/rooms/" + room, Map.of("posts_from", "admins")));
       case PRIVATE_CHANNELS ->
           List.of(() -> admin.patch("/rooms/" + room, Map.of("make_private", true)));
+      case API_KEY_EXPIRY ->
+          List.of(
+              () ->
+                  admin.post(
+                      "/admin/api-keys",
+                      Map.of("name", api.newUsername(), "expires_in", 31_536_000)));
       case NOTES_TO_SELF ->
           List.of(
               () ->

@@ -36,7 +36,7 @@ class ApiKeyCommandIT {
     assertThat(before.status()).isZero();
     assertThat(before.out()).matches("kdm_[A-Za-z0-9_-]{43}\\R");
     try (Server server = TestServers.start(folder)) {
-      Result during = apikey("create", "made-during");
+      Result during = apikey("create", "made-during", "--expires-in", "90d");
 
       assertThat(canCreateUsers(server, before.out().strip())).isTrue();
       assertThat(canCreateUsers(server, during.out().strip())).isTrue();
@@ -50,7 +50,10 @@ class ApiKeyCommandIT {
           .satisfiesExactly(
               first -> assertThat(first).startsWith("made-before  created ").contains(", revoked "),
               second ->
-                  assertThat(second).startsWith("made-during  created ").doesNotContain("revoked"));
+                  assertThat(second)
+                      .startsWith("made-during  created ")
+                      .contains(", expires ")
+                      .doesNotContain("revoked"));
       assertThat(apikey("list").out()).doesNotContain("kdm_");
     }
   }

@@ -8,13 +8,11 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
-import io.kodama.core.auth.ApiKeyService.CreationResult;
 import io.kodama.core.store.Right;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -25,10 +23,7 @@ class ApiKeysIT {
   private final ApiFixture api = ApiFixture.shared();
 
   private String createKey(String name) {
-    if (api.apiKeys.create(name) instanceof CreationResult.Created(String key)) {
-      return key;
-    }
-    throw new AssertionError(name);
+    return api.createApiKey(name, Right.values());
   }
 
   @Test
@@ -133,10 +128,7 @@ class ApiKeysIT {
   @Test
   void shouldEnforceKeyPermissions() {
     String name = "reader-" + api.newUsername();
-    if (!(api.apiKeys.create(name, Set.of(Right.READ))
-        instanceof CreationResult.Created(String key))) {
-      throw new AssertionError(name);
-    }
+    String key = api.createApiKey(name, Right.READ);
     ApiUser person = api.createUser();
     Object users = Map.of("users", List.of(Map.of("username", api.newUsername())));
 

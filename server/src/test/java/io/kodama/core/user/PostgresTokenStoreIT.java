@@ -10,7 +10,6 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.StoreFixture;
-import io.kodama.core.user.TokenStore.ApiKey;
 import io.kodama.core.user.TokenStore.NewSession;
 import io.kodama.core.user.TokenStore.RevokedSession;
 import io.kodama.core.user.TokenStore.RotationRequest;
@@ -25,7 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -259,22 +257,21 @@ class PostgresTokenStoreIT {
   @Test
   void shouldFindApiKeyUntilRevoked() {
     TokenHash hash = hash();
-    store.tokens.addApiKey("shop", hash, Set.of(Right.READ), NOW);
+    ApiKeyStore keys = new ApiKeyStore(store.tokens.database());
+    Set<Right> all = EnumSet.allOf(Right.class);
+    assertThat(keys.add("shop", hash, Set.of(Right.READ), null, NOW)).isPresent();
 
-    assertThat(store.tokens.findApiKey(hash))
-        .contains(new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.empty()));
-    assertThat(store.tokens.findApiKey(hash())).isEmpty();
-    assertThatThrownBy(
-            () -> store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW))
-        .isInstanceOf(UnstorableException.class);
-    assertThat(store.tokens.revokeApiKey("shop", NOW.plusSeconds(1))).isTrue();
-    assertThat(store.tokens.revokeApiKey("shop", NOW)).isFalse();
-    assertThat(store.tokens.findApiKey(hash)).isEmpty();
-    store.tokens.addApiKey("shop", hash(), EnumSet.allOf(Right.class), NOW.plusSeconds(2));
-    assertThat(store.tokens.listApiKeys())
+    assertThat(keys.find(hash))
+        .contains(new ApiKey(1, "shop", Set.of(Right.READ), NOW, null, null));
+    assertThat(keys.find(hash())).isEmpty();
+    assertThat(keys.add("shop", hash(), all, null, NOW)).isEmpty();
+    assertThat(keys.revoke(1, NOW.plusSeconds(1))).isTrue();
+    assertThat(keys.revoke(1, NOW)).isFalse();
+    assertThat(keys.find(hash)).isEmpty();
+    assertThat(keys.add("shop", hash(), all, null, NOW.plusSeconds(2))).isPresent();
+    assertThat(keys.list())
         .containsExactly(
-            new ApiKey(1, "shop", Set.of(Right.READ), NOW, Optional.of(NOW.plusSeconds(1))),
-            new ApiKey(
-                3, "shop", EnumSet.allOf(Right.class), NOW.plusSeconds(2), Optional.empty()));
+            new ApiKey(1, "shop", Set.of(Right.READ), NOW, null, NOW.plusSeconds(1)),
+            new ApiKey(3, "shop", all, NOW.plusSeconds(2), null, null));
   }
 }

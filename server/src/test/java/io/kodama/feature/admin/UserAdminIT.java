@@ -8,6 +8,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Right;
 import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
@@ -137,7 +138,7 @@ class UserAdminIT {
     Map<String, String> wrong = Map.of("username", ann.username(), "password", "guessed wrong");
     api.client.call(null, "POST", "/auth/login", wrong);
     String key = api.newUsername();
-    api.apiKeys.create(key);
+    api.createApiKey(key, Right.values());
     api.apiKeys.revoke(key);
 
     List<String> entries = new ArrayList<>();

@@ -1,11 +1,17 @@
 package io.kodama.feature.mcp;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,9 +26,42 @@ class ClientMetadataDocumentsTest {
        "token_endpoint_auth_method": "private_key_jwt",
        "token_endpoint_auth_methods_supported": ["private_key_jwt", "none"]}""";
 
+  private Instant now = Instant.EPOCH;
+  private ClientMetadataDocuments.@Nullable Response response;
+  private final ClientMetadataDocuments documents =
+      new ClientMetadataDocuments(
+          _ -> Optional.ofNullable(response).orElseThrow(IOException::new), () -> now);
+
+  /** Status 0 is a network error. */
+  private OAuthClient load(int status, String cacheControl) {
+    response =
+        status == 0 ? null : new ClientMetadataDocuments.Response(status, cacheControl, DOCUMENT);
+    return documents.load(ID, List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0", "403", "503"})
+  void shouldUseTheLastDocumentForAWeekIfTheDownloadFails(int status) {
+    OAuthClient client = load(200, "");
+    now = now.plus(Duration.ofDays(7));
+    assertThat(load(status, "")).isEqualTo(client);
+    now = now.plusSeconds(1);
+    assertThatThrownBy(() -> load(status, ""))
+        .hasMessageContaining("mcp.client-metadata-documents");
+  }
+
+  @Test
+  void shouldNotReuseAWithdrawnOrUncacheableDocument() {
+    load(200, "");
+    assertThatThrownBy(() -> load(404, "")).hasMessageContaining("404");
+    assertThatThrownBy(() -> load(503, "")).hasMessageContaining("503");
+    load(200, "no-store");
+    assertThatThrownBy(() -> load(503, "")).hasMessageContaining("503");
+  }
+
   @Test
   void shouldUseTheSupportedAlternatives() {
-    assertThat(ClientMetadataDocuments.parse(ID, DOCUMENT))
+    assertThat(ClientMetadataDocuments.parse(ID, DOCUMENT, List.of()))
         .isEqualTo(new OAuthClient(ID, "Desk", List.of(URI.create("https://a.example/cb")), null));
   }
 
@@ -35,7 +74,8 @@ class ClientMetadataDocumentsTest {
     "{, malformed"
   })
   void shouldRejectDocumentWithout(String part, String reason) {
-    assertThatThrownBy(() -> ClientMetadataDocuments.parse(ID, DOCUMENT.replace(part, "x")))
+    assertThatThrownBy(
+            () -> ClientMetadataDocuments.parse(ID, DOCUMENT.replace(part, "x"), List.of()))
         .hasMessageContaining(reason);
   }
 
@@ -46,7 +86,7 @@ class ClientMetadataDocumentsTest {
       StringBuilder text = new StringBuilder(DOCUMENT);
       text.setCharAt(random.nextInt(text.length()), (char) random.nextInt(128));
       try {
-        assertThat(ClientMetadataDocuments.parse(ID, text.toString()).redirectUris())
+        assertThat(ClientMetadataDocuments.parse(ID, text.toString(), List.of()).redirectUris())
             .isNotEmpty()
             .allMatch(RedirectUris::isAllowed);
       } catch (OAuthException e) {

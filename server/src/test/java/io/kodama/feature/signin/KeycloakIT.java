@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
-import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
 import io.kodama.model.RoomId;
-import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -23,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,44 +43,46 @@ class KeycloakIT {
 
   private static final Path UNPACKED = Path.of("target", "keycloak");
   private static final String SECRET = "between the two of us";
+  private static final Pattern SESSION_CODE =
+      Pattern.compile("name=\"session_code\" value=\"([^\"]+)\"");
   private static final Pattern FORM = Pattern.compile("<form[^>]* action=\"([^\"]+)\"");
 
-  private final ApiFixture api = ApiFixture.shared();
+  /** The sign-in policy ends the password sessions that other tests would share. */
+  private final ApiFixture api = new ApiFixture();
+
   private final HttpClient browser = HttpClient.newHttpClient();
+  private final Map<String, String> cookies = new HashMap<>();
 
   @Test
-  void shouldSignInThroughKeycloak() throws Exception {
+  void shouldSignInEnforceSingleSignOnAndLogOut() throws Exception {
     int port = freePort();
     String issuer = "http://127.0.0.1:" + port + "/realms/staff";
     RoomId garden = api.createGroup(api.createUser());
-    ValidatingApiClient server =
-        api.serve(
-            TeamOverrides.NONE,
-            new OpenIdProviderConfig(
-                "company",
-                "Morino",
-                issuer,
-                "kodama",
-                SECRET,
-                List.of("openid", "profile", "email"),
-                List.of("morino.example"),
-                "groups",
-                Map.of("garden", List.of(garden.value())),
-                "",
-                List.of("*"),
-                "email"));
+    ValidatingApiClient server = api.client;
+    configure(
+        api.admin().token(),
+        Map.of(
+            "openid.company.name",
+            "Morino",
+            "openid.company.issuer",
+            issuer,
+            "openid.company.client-id",
+            "kodama",
+            "openid.company.client-secret",
+            SECRET,
+            "openid.company.domains",
+            "morino.example",
+            "openid.company.groups-claim",
+            "groups",
+            "openid.company.rooms",
+            "garden=" + garden));
     Process keycloak = start(port, server.base());
     try {
       Awaitility.await()
           .atMost(Duration.ofMinutes(8))
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> server.call(null, "POST", "/auth/providers/company", "").status() == 200);
-      TestResponse way = server.call(null, "POST", "/auth/providers/company", "");
-
-      Map<String, String> back = signIn(URI.create(way.text("url")));
-      back.put("ticket", way.text("ticket"));
-      back.put("issuer", Objects.requireNonNull(back.remove("iss")));
-      TestResponse who = server.call(null, "POST", "/auth/providers/company/identity", back);
+      TestResponse who = authenticate();
 
       assertThat(who.text("username")).isEqualTo("sakura");
       assertThat(who.text("display_name")).isEqualTo("さくら 森野");
@@ -93,12 +95,106 @@ class KeycloakIT {
                   .call(session.text("access_token"), "GET", "/rooms")
                   .fieldValues("rooms", "room_id"))
           .containsExactly(garden.toString());
+
+      String token = session.text("access_token");
+      api.admin()
+          .patch(
+              "/admin/users/" + session.json().at("/user/user_id").asText(), Map.of("admin", true));
+      checkSingleSignOnOnly(token);
+      checkBackChannelLogout(issuer, token);
     } finally {
       keycloak
           .descendants()
           .forEach(ProcessHandle::destroy); // the start script waits for its child process
       keycloak.waitFor();
     }
+  }
+
+  private void configure(String token, Map<String, String> values) {
+    TestResponse response =
+        api.client.call(token, "PATCH", "/admin/config", Map.of("values", values));
+    assertThat(response.status()).as(response.body()).isEqualTo(200);
+  }
+
+  private int statusWith(String token) {
+    return api.client.call(token, "GET", "/users/me").status();
+  }
+
+  private void checkSingleSignOnOnly(String ssoAdmin) {
+    ApiUser local = api.registerUser();
+    Map<String, String> policy = Map.of("sign-in.sso-only", "true");
+    assertThat(api.admin().patch("/admin/config", Map.of("values", policy)).status())
+        .as("its author has a password session")
+        .isEqualTo(422);
+
+    configure(ssoAdmin, policy);
+
+    Awaitility.await().until(() -> statusWith(local.token()) == 401);
+    assertThat(
+            api.client
+                .call(
+                    null,
+                    "POST",
+                    "/auth/login",
+                    Map.of("username", local.username(), "password", ApiFixture.PASSWORD))
+                .status())
+        .isEqualTo(401);
+    assertThat(statusWith(ssoAdmin)).isEqualTo(200);
+  }
+
+  /** Signs in with a second browser, and signs that one out at Keycloak. */
+  private void checkBackChannelLogout(String issuer, String firstBrowser)
+      throws IOException, InterruptedException {
+    String token =
+        api.client
+            .call(
+                null, "POST", "/auth/identity", Map.of("identity", authenticate().text("identity")))
+            .text("access_token");
+    assertThat(statusWith(token)).isEqualTo(200);
+
+    HttpResponse<String> page =
+        browse(HttpRequest.newBuilder(URI.create(issuer + "/protocol/openid-connect/logout")));
+    submit(page, "session_code=" + find(SESSION_CODE, page));
+
+    Awaitility.await().until(() -> statusWith(token) == 401);
+    assertThat(statusWith(firstBrowser)).isEqualTo(200);
+  }
+
+  private TestResponse authenticate() throws IOException, InterruptedException {
+    TestResponse flow = api.client.call(null, "POST", "/auth/providers/company", "");
+    Map<String, String> callback = signIn(URI.create(flow.text("url")));
+    callback.put("ticket", flow.text("ticket"));
+    callback.put("issuer", Objects.requireNonNull(callback.remove("iss")));
+    return api.client.call(null, "POST", "/auth/providers/company/identity", callback);
+  }
+
+  /** The cookies are Secure. Browsers also send them to localhost, but Java does not. */
+  private HttpResponse<String> browse(HttpRequest.Builder request)
+      throws IOException, InterruptedException {
+    HttpResponse<String> response =
+        browser.send(
+            request.header("Cookie", String.join("; ", cookies.values())).build(),
+            BodyHandlers.ofString());
+    response
+        .headers()
+        .allValues("Set-Cookie")
+        .forEach(
+            cookie -> cookies.put(cookie.replaceFirst("=.*", ""), cookie.replaceFirst(";.*", "")));
+    return response;
+  }
+
+  private HttpResponse<String> submit(HttpResponse<String> page, String form)
+      throws IOException, InterruptedException {
+    return browse(
+        HttpRequest.newBuilder(page.uri().resolve(find(FORM, page).replace("&amp;", "&")))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(BodyPublishers.ofString(form)));
+  }
+
+  private static String find(Pattern pattern, HttpResponse<String> page) {
+    Matcher match = pattern.matcher(page.body());
+    assertThat(match.find()).as(page.body()).isTrue();
+    return match.group(1);
   }
 
   private static int freePort() throws IOException {
@@ -109,26 +205,11 @@ class KeycloakIT {
 
   /** Submits Keycloak's login form and returns the parameters of the redirect. */
   private Map<String, String> signIn(URI url) throws IOException, InterruptedException {
-    HttpResponse<String> page =
-        browser.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString());
-    Matcher form = FORM.matcher(page.body());
-    assertThat(form.find()).as(page.body()).isTrue();
-    // The cookies are Secure. Browsers also send them to localhost, but Java does not.
-    String cookies =
-        page.headers().allValues("Set-Cookie").stream()
-            .map(cookie -> cookie.replaceFirst(";.*", ""))
-            .collect(Collectors.joining("; "));
-    HttpResponse<Void> sent =
-        browser.send(
-            HttpRequest.newBuilder(URI.create(form.group(1).replace("&amp;", "&")))
-                .header("Cookie", cookies)
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(
-                    BodyPublishers.ofString(
-                        "username=sakura&password="
-                            + URLEncoder.encode(SECRET, StandardCharsets.UTF_8)))
-                .build(),
-            BodyHandlers.discarding());
+    cookies.clear();
+    HttpResponse<String> sent =
+        submit(
+            browse(HttpRequest.newBuilder(url)),
+            "username=sakura&password=" + URLEncoder.encode(SECRET, StandardCharsets.UTF_8));
     URI back = URI.create(sent.headers().firstValue("Location").orElseThrow());
     assertThat(back.getPath()).isEqualTo("/sign-in/company");
     return Stream.of(back.getQuery().split("&"))
@@ -176,6 +257,12 @@ class KeycloakIT {
             SECRET,
             "redirectUris",
             List.of(server + "/sign-in/company"),
+            "attributes",
+            Map.of(
+                "backchannel.logout.url",
+                server + "/openid/company/backchannel-logout",
+                "backchannel.logout.session.required",
+                "true"),
             "protocolMappers",
             List.of(mapper));
     Map<String, Object> person =

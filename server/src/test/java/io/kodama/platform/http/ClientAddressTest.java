@@ -34,6 +34,15 @@ class ClientAddressTest {
   }
 
   @Test
+  void shouldDropThePortOfAForwardedAddress() {
+    assertThat(addresses.of("10.0.0.1", List.of("192.0.2.1:5000, 10.0.0.2:80"), null))
+        .isEqualTo("192.0.2.1");
+    assertThat(addresses.of("10.0.0.1", List.of("[2001:db8::1]:5000"), null))
+        .isEqualTo("2001:db8::1");
+    assertThat(addresses.of("10.0.0.1", List.of("2001:1::5000"), null)).isEqualTo("2001:1::5000");
+  }
+
+  @Test
   void shouldLimitAddressLength() {
     assertThat(addresses.of("10.0.0.1", List.of("x".repeat(1000)), null)).hasSize(64);
   }

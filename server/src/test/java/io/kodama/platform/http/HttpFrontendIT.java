@@ -29,7 +29,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -67,7 +69,10 @@ class HttpFrontendIT {
           null,
           new Readiness(),
           metrics,
-          new HttpFrontend.Handlers(GATEWAY, API),
+          new HttpFrontend.Handlers(
+              GATEWAY,
+              API,
+              new NetworkGate.Rules(() -> new NetworkPolicy(List.of(), Map.of()), _ -> Set.of())),
           new MemoryRateLimiter(System::nanoTime),
           stopDelay::await);
 

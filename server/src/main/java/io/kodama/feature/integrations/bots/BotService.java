@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BotService implements AccessTokens.TokenVerifier {
 
-  private static final String PREFIX = "kdb_";
+  private static final String PREFIX = Secrets.BOT_TOKEN_PREFIX;
   private static final Duration USAGE_UPDATE_INTERVAL = Duration.ofHours(1);
 
   private final BotStore store;

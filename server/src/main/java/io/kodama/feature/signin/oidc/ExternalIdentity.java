@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups the access that the user's groups grant; null if the provider does not report
  *     groups
  * @param scimKey null if the identity must not be linked to a SCIM user
+ * @param sessionId the {@code sid} claim, by which a back-channel logout names the session
  */
 public record ExternalIdentity(
     String provider,
@@ -26,7 +27,8 @@ public record ExternalIdentity(
     String displayName,
     @Nullable String email,
     @Nullable Groups groups,
-    @Nullable ScimKey scimKey) {
+    @Nullable ScimKey scimKey,
+    @Nullable String sessionId) {
 
   /**
    * @param rooms the rooms that the groups grant

@@ -30,6 +30,7 @@ import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.SignInTickets.Purpose;
+import io.kodama.core.user.ProviderLogoutStore;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -51,7 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class OpenIdProvider {
 
   /** Allowed clock skew. ID tokens are valid for minutes. */
-  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(2);
+  static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(2);
 
   /**
    * How long the discovery document is cached. Providers rarely change their endpoints, and
@@ -158,6 +159,16 @@ public final class OpenIdProvider {
             ? new TokenRequest.Builder(endpoint, new ClientID(config.clientId()), grant).build()
             : new TokenRequest.Builder(endpoint, clientAuthentication(provider), grant).build();
     return request.toHTTPRequest().send(http);
+  }
+
+  /**
+   * Verifies the token of a back-channel logout.
+   *
+   * @throws IOException if the provider is unreachable
+   */
+  public ProviderLogoutStore.Logout verifyLogoutToken(String token)
+      throws IOException, BadJOSEException {
+    return new LogoutTokenVerifier(config, discovery()).verify(token, clock.instant());
   }
 
   private OIDCTokenResponse exchangeCode(

@@ -25,6 +25,9 @@ record ProviderClaims(Map<String, Object> all) {
 
   private static final int MAX_LABEL_LENGTH = 100;
 
+  /** A longer session ID is dropped, so that the sign-in ticket stays small. */
+  private static final int MAX_SID_LENGTH = 255;
+
   String text(String name) {
     return all.get(name) instanceof String text ? text.strip() : "";
   }
@@ -120,7 +123,10 @@ record ProviderClaims(Map<String, Object> all) {
         AccountRules.displayName(text("name")).orElse(""),
         verifiedEmail().orElse(null),
         groups(config),
-        scimKey(config.scimClaim()));
+        scimKey(config.scimClaim()),
+        find("sid") instanceof String sid && !sid.isEmpty() && sid.length() <= MAX_SID_LENGTH
+            ? sid
+            : null);
   }
 
   private ExternalIdentity.@Nullable ScimKey scimKey(String claim) {

@@ -234,6 +234,26 @@ public final class FakeIdentityProvider implements AutoCloseable {
             .expirationTime(Date.from(now.plus(Duration.ofMinutes(5))))
             .claim("nonce", grant.asked("nonce"));
     grant.change().accept(claims);
+    return sign(claims);
+  }
+
+  /** Returns a logout token, to which the change must add a subject or a session ID. */
+  public String logoutToken(Consumer<JWTClaimsSet.Builder> change) {
+    Instant now = Instant.now();
+    JWTClaimsSet.Builder claims =
+        new JWTClaimsSet.Builder()
+            .issuer(issuer)
+            .audience(CLIENT)
+            .issueTime(Date.from(now))
+            .expirationTime(Date.from(now.plus(Duration.ofMinutes(5))))
+            .jwtID(UUID.randomUUID().toString())
+            .claim(
+                "events", Map.of("http://schemas.openid.net/event/backchannel-logout", Map.of()));
+    change.accept(claims);
+    return sign(claims);
+  }
+
+  private String sign(JWTClaimsSet.Builder claims) {
     ECKey signing = key;
     String hmac = hmacKey;
     SignedJWT token =

@@ -1,0 +1,53 @@
+package io.kodama.feature.signin.oidc;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.openid.connect.sdk.validators.LogoutTokenValidator;
+import io.kodama.core.auth.Secrets;
+import io.kodama.core.user.ProviderLogoutStore.Logout;
+import java.text.ParseException;
+import java.time.Instant;
+import java.util.Objects;
+
+/** Validates logout tokens (OpenID Connect Back-Channel Logout 1.0, section 2.6). */
+record LogoutTokenVerifier(OpenIdProviderConfig config, OpenIdDiscovery provider) {
+
+  /** May download the provider's keys. */
+  Logout verify(String text, Instant now) throws BadJOSEException {
+    try {
+      SignedJWT token = SignedJWT.parse(text);
+      JWTClaimsSet claims = token.getJWTClaimsSet();
+      String issuer =
+          provider
+              .issuers()
+              .expected(
+                  Objects.toString(claims.getIssuer(), ""),
+                  claims.getClaim("tid") instanceof String tenant ? tenant : "");
+      // The typ header is only recommended. The events claim excludes ID tokens.
+      new LogoutTokenValidator(
+              new Issuer(issuer),
+              new ClientID(config.clientId()),
+              false,
+              new IdTokenKeys(provider, config.clientSecret()),
+              null)
+          .validate(token);
+      if (claims.getIssueTime().toInstant().isAfter(now.plus(OpenIdProvider.MAX_CLOCK_SKEW))) {
+        throw new BadJOSEException("the token was issued in the future");
+      }
+      return new Logout(
+          config.id(),
+          provider.issuers().canonical(issuer),
+          claims.getSubject(),
+          claims.getStringClaim("sid"),
+          Secrets.hash("logout " + config.id() + " " + claims.getJWTID()),
+          claims.getExpirationTime().toInstant().plus(OpenIdProvider.MAX_CLOCK_SKEW));
+    } catch (ParseException | JOSEException | RuntimeException e) {
+      // Nimbus throws unchecked exceptions for some malformed headers and claims.
+      throw new BadJOSEException(String.valueOf(e.getMessage()), e);
+    }
+  }
+}

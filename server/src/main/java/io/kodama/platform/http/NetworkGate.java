@@ -1,0 +1,145 @@
+package io.kodama.platform.http;
+
+import io.netty.channel.Channel;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enforces the {@link NetworkPolicy} before any routing, and on open WebSockets. Confined to one
+ * event loop.
+ */
+public final class NetworkGate {
+
+  private static final Logger LOG = LoggerFactory.getLogger(NetworkGate.class);
+
+  /** Refusing a signed logout token would keep sessions alive, so any address can send one. */
+  private static final Pattern BACK_CHANNEL_LOGOUT =
+      Pattern.compile("/openid/[\\w-]+/backchannel-logout");
+
+  private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /**
+   * Has no {@code code}, like the response of a proxy. Clients therefore keep their session and
+   * their queued changes, and retry.
+   */
+  private static final String PROBLEM =
+      """
+      {"type":"about:blank","status":403,"title":"Network not allowed","detail":"%s"}
+      """;
+
+  private static final String PAGE =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <meta name="color-scheme" content="light dark">
+      <title>Network not allowed</title>
+      <main style="font: 1rem/1.6 system-ui; max-width: 36em; margin: 15vh auto; padding: 1em; overflow-wrap: anywhere">
+      <h1>Network not allowed</h1>
+      <p>%s</p>
+      <p lang="ja">このネットワークからの接続は許可されていません。社内ネットワークやVPNに接続するか、管理者に問い合わせてください。</p>
+      </main>
+      """;
+
+  /**
+   * The inputs of the decision. Neither may block.
+   *
+   * @param integrations returns the integrations to which a request belongs
+   */
+  public record Rules(
+      Supplier<NetworkPolicy> policy,
+      Function<HttpServerRequest, Set<IntegrationType>> integrations) {}
+
+  private record Admission(String address, Set<IntegrationType> types) {}
+
+  private final Rules rules;
+  private final ClientAddress addresses;
+  private final Map<Channel, Admission> sockets = new HashMap<>();
+  private NetworkPolicy policy;
+  private long nextLogNanos = System.nanoTime();
+
+  NetworkGate(Rules rules, ClientAddress addresses) {
+    this.rules = rules;
+    this.addresses = addresses;
+    this.policy = rules.policy().get();
+  }
+
+  /** Passes an allowed request to the handler, and responds to any other with 403. */
+  void handle(HttpServerRequest request, Handler<HttpServerRequest> next) {
+    refresh();
+    if (!isAllowed(request)) {
+      refuse(request);
+      return;
+    }
+    if (request.headers().contains("Upgrade")) {
+      track(request);
+    }
+    next.handle(request);
+  }
+
+  /** Reads the current policy, and closes the WebSockets that a change has excluded. */
+  void refresh() {
+    NetworkPolicy current = rules.policy().get();
+    boolean changed = !current.equals(policy);
+    policy = current;
+    if (changed) {
+      new HashMap<>(sockets)
+          .forEach(
+              (channel, admission) -> {
+                if (!current.allows(admission.address(), admission.types())) {
+                  var _ = channel.close();
+                }
+              });
+    }
+  }
+
+  private boolean isAllowed(HttpServerRequest request) {
+    if (policy.allowed().isEmpty()) {
+      return true;
+    }
+    String address = addresses.of(request);
+    return policy.allows(address)
+        || policy.allows(address, rules.integrations().apply(request))
+        || (HttpMethod.POST.equals(request.method())
+            && BACK_CHANNEL_LOGOUT.matcher(String.valueOf(request.path())).matches());
+  }
+
+  private void track(HttpServerRequest request) {
+    Channel channel = ((ConnectionBase) request.connection()).channelHandlerContext().channel();
+    Admission admission = new Admission(addresses.of(request), rules.integrations().apply(request));
+    if (sockets.put(channel, admission) == null) {
+      var _ = channel.closeFuture().addListener(_ -> sockets.remove(channel));
+    }
+  }
+
+  private void refuse(HttpServerRequest request) {
+    String forwarded = addresses.of(request);
+    String address = forwarded.matches("[\\p{XDigit}.:]+") ? forwarded : "unknown";
+    if (System.nanoTime() - nextLogNanos >= 0) {
+      nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
+      LOG.info("Refused a request from {}, which is not in network.allowed", address);
+    }
+    // The web app recognizes the refusal by the words "allowed networks".
+    String message =
+        "Your IP address (%s) is not in this server's allowed networks. Connect to your organization's network or VPN, or contact an administrator."
+            .formatted(address);
+    boolean isPage = String.valueOf(request.getHeader("Accept")).contains("text/html");
+    request
+        .response()
+        .setStatusCode(403)
+        .putHeader("Cache-Control", "no-store")
+        .putHeader("Content-Type", isPage ? "text/html; charset=utf-8" : "application/problem+json")
+        .end((isPage ? PAGE : PROBLEM).formatted(message));
+  }
+}
