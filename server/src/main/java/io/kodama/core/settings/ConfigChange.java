@@ -17,16 +17,6 @@ public record ConfigChange(@Nullable Map<String, @Nullable String> values) {
     return values;
   }
 
-  /** Like {@link #read}, but accepts a request without a body or without values. */
-  public static Map<String, ? extends @Nullable String> readOptional(ApiRequest request) {
-    Map<String, @Nullable String> values =
-        request.body().length() == 0 ? null : request.body(ConfigChange.class).values();
-    if (values == null) {
-      return Map.of();
-    }
-    return values;
-  }
-
   /** Omits the values, which can be secrets. */
   @Override
   public String toString() {

@@ -14,6 +14,7 @@ import io.kodama.core.settings.ConfigChange;
 import io.kodama.core.settings.RuntimeSettings;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +63,11 @@ public record LdapRoutes(
   }
 
   private ApiResponse test(ApiRequest request) {
+    Map<String, @Nullable String> unsaved =
+        request.body().length() == 0 ? null : request.body(ConfigChange.class).values();
     Optional<LdapConfig> config =
-        settings.preview(ConfigChange.readOptional(request)).get(LdapSettings.GROUP);
+        (unsaved == null ? settings.current().config() : settings.preview(unsaved))
+            .get(LdapSettings.GROUP);
     return ApiResponse.ok(
         ConnectionCheck.run(config.orElseThrow(LdapRoutes::notConfigured), clock.instant()));
   }
