@@ -61,7 +61,7 @@ export function App({ session }: { readonly session: Session }) {
   if (state.status !== "restoring" && route.page === "qr") {
     return <QrSignInPage session={session} />;
   }
-  if (serverInfo?.first && state.status !== "restoring") {
+  if (serverInfo?.first && !serverInfo.signIn?.ssoOnly && state.status !== "restoring") {
     // The first administrator is signed in during setup and stays on this page until it is
     // complete.
     return (
@@ -91,6 +91,7 @@ export function App({ session }: { readonly session: Session }) {
           <ForgotPasswordPage
             baseUrl={session.api.baseUrl}
             sendsMail={serverInfo?.email === true}
+            ssoOnly={serverInfo?.signIn?.ssoOnly}
           />
         );
       }

@@ -5,6 +5,7 @@ import { texts as config } from "../features/admin/texts/enConfig";
 import { texts as directory } from "../features/admin/texts/enDirectory";
 import { texts as permissions } from "../features/admin/texts/enPermissions";
 import { texts as sections } from "../features/admin/texts/enSections";
+import { texts as signIn } from "../features/admin/texts/enSignIn";
 import { texts as usage } from "../features/admin/texts/enUsage";
 import { texts as users } from "../features/admin/texts/enUsers";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
@@ -24,5 +25,6 @@ export const enAdmin = {
   ...usage,
   ...users,
   ...sections,
+  ...signIn,
   ...access,
 } as const;

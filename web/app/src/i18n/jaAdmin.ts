@@ -5,6 +5,7 @@ import { texts as config } from "../features/admin/texts/jaConfig";
 import { texts as directory } from "../features/admin/texts/jaDirectory";
 import { texts as permissions } from "../features/admin/texts/jaPermissions";
 import { texts as sections } from "../features/admin/texts/jaSections";
+import { texts as signIn } from "../features/admin/texts/jaSignIn";
 import { texts as usage } from "../features/admin/texts/jaUsage";
 import { texts as users } from "../features/admin/texts/jaUsers";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
@@ -24,5 +25,6 @@ export const jaAdmin = {
   ...usage,
   ...users,
   ...sections,
+  ...signIn,
   ...access,
 } as const;

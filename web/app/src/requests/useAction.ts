@@ -6,7 +6,7 @@ import { describeError } from "./errors";
  * Tracks a user-triggered request: whether it is in progress, and its last error. Calls are ignored
  * while one is in progress. `run` resolves to whether the task succeeded.
  */
-export function useAction(): {
+export function useAction(describe = describeError): {
   readonly busy: boolean;
   readonly error: string | null;
   readonly run: (task: () => Promise<unknown>) => Promise<boolean>;
@@ -35,5 +35,5 @@ export function useAction(): {
     }
   }, []);
   const clear = useCallback(() => setFailure(null), []);
-  return { busy, error: failure && describeError(failure.cause, t), run, clear };
+  return { busy, error: failure && describe(failure.cause, t), run, clear };
 }

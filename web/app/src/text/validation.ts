@@ -14,8 +14,8 @@ export function isUsername(text: string): boolean {
   return USERNAME.test(text.normalize("NFKC"));
 }
 
-export function isPassword(text: string): boolean {
-  return hasLength(text, 8, 256);
+export function isPassword(text: string, minLength = 8): boolean {
+  return hasLength(text, minLength, 256);
 }
 
 export function isDisplayName(text: string): boolean {

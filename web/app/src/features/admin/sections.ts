@@ -40,6 +40,7 @@ export const SECTION_GROUPS = [
   {
     title: "sections.security",
     sections: [
+      section("sign-in", () => import("./signin/SignInPolicySection")),
       section("sso", () => import("./config/SsoPage")),
       section("directory", () => import("./directory/DirectoryPage")),
       section("permissions", () => import("./permissions/PermissionsPage")),

@@ -8,16 +8,19 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 import { PasswordField } from "./PasswordField";
+import { DEFAULT_OPTIONS, describeSignInError } from "./policy";
 
 /** The sign-in form, or the registration form if `register` is set. */
 export function AccountForm({
   register,
   title,
+  minPasswordLength = DEFAULT_OPTIONS.minPasswordLength,
   onEnter,
   onPasskey,
 }: {
   readonly register: boolean;
   readonly title?: string;
+  readonly minPasswordLength?: number | undefined;
   readonly onEnter: (account: Registration) => Promise<unknown>;
   /** Set if a new user may register with a passkey instead of a password. */
   readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
@@ -29,7 +32,7 @@ export function AccountForm({
   const [password, setPassword] = useState("");
   const [displayName, setDisplayName] = useState("");
   const [tried, setTried] = useState(false);
-  const signing = useAction();
+  const signing = useAction(describeSignInError);
   const first = useRef<HTMLInputElement>(null);
   useEffect(() => first.current?.focus(), []);
 
@@ -43,8 +46,8 @@ export function AccountForm({
     password:
       password === ""
         ? t("error.required")
-        : register && !isPassword(password)
-          ? t("error.password.form")
+        : register && !isPassword(password, minPasswordLength)
+          ? t("error.password.form", { min: minPasswordLength })
           : undefined,
     displayName:
       register && displayName.trim() !== "" && !isDisplayName(displayName)
@@ -102,7 +105,7 @@ export function AccountForm({
         value={password}
         onChange={(event) => setPassword(event.target.value)}
         autoComplete={register ? "new-password" : "current-password"}
-        hint={register ? t("auth.password.hint") : undefined}
+        hint={register ? t("auth.password.hint", { min: minPasswordLength }) : undefined}
         error={tried && !withPasskey ? problems.password : undefined}
       />
       {signing.error !== null && <ErrorNotice>{signing.error}</ErrorNotice>}

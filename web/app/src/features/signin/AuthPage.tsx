@@ -8,6 +8,8 @@ import { lazyComponent } from "../../ui/lazy";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
+import { DEFAULT_OPTIONS } from "./policy";
+import { SsoOnlySignIn } from "./SsoOnlySignIn";
 import { useTwoFactor } from "./useTwoFactor";
 
 const RequestInvitationForm = lazyComponent(() => import("./RequestInvitationForm"));
@@ -32,11 +34,13 @@ export default function AuthPage({
   const t = useT();
   const [refused, setRefused] = useState(false);
   const second = useTwoFactor(session);
+  const [isException, setException] = useState(false);
+  const { ssoOnly, ssoRegistration, minPasswordLength } = serverInfo?.signIn ?? DEFAULT_OPTIONS;
   const domains = serverInfo?.emailDomains ?? [];
   const closed = refused || (serverInfo !== null && serverInfo.registration !== "open");
   const enter = async (account: Registration) => {
     try {
-      await (register ? session.register(account) : second.enter(() => session.login(account)));
+      await second.enter(() => (register ? session.register(account) : session.login(account)));
     } catch (rejection) {
       if (rejection instanceof ProblemError && rejection.code === "registration_closed") {
         setRefused(true);
@@ -44,6 +48,24 @@ export default function AuthPage({
       throw rejection;
     }
   };
+  const endedNotice = ended && !register && (
+    <p role="status" className="mb-4 rounded-lg bg-warn-soft px-3 py-2.5 text-sm text-warn-ink">
+      {t("auth.ended")}
+    </p>
+  );
+  if (ssoOnly && (register || !isException)) {
+    return (
+      <AuthLayout>
+        {endedNotice}
+        <SsoOnlySignIn
+          title={t(register ? "auth.register.title" : "auth.signIn")}
+          session={session}
+          path={pathOf(destination)}
+          onException={register ? undefined : () => setException(true)}
+        />
+      </AuthLayout>
+    );
+  }
   return (
     <AuthLayout
       belowSlot={
@@ -60,7 +82,7 @@ export default function AuthPage({
           )}
           <p className="phrases mt-3 text-center text-sm text-ink-soft">
             {closed && !register ? (
-              <span>{t("auth.closed.short")}</span>
+              <span>{t(ssoRegistration ? "policy.register" : "auth.closed.short")}</span>
             ) : (
               <>
                 <span>{`${t(register ? "auth.toSignIn" : "auth.toRegister")} `}</span>
@@ -78,18 +100,15 @@ export default function AuthPage({
     >
       {second.form !== null && <div>{second.form}</div>}
       <div hidden={second.form !== null}>
-        {ended && !register && (
-          <p
-            role="status"
-            className="mb-4 rounded-lg bg-warn-soft px-3 py-2.5 text-sm text-warn-ink"
-          >
-            {t("auth.ended")}
-          </p>
-        )}
+        {endedNotice}
         {closed && register ? (
           <div role="status">
-            <h1 className="text-lg font-bold">{t("auth.closed")}</h1>
-            <p className="phrases mt-2 text-ink-soft">{t("auth.closed.hint")}</p>
+            <h1 className="text-lg font-bold">
+              {t(ssoRegistration ? "auth.register.title" : "auth.closed")}
+            </h1>
+            <p className="phrases mt-2 text-ink-soft">
+              {t(ssoRegistration ? "policy.register" : "auth.closed.hint")}
+            </p>
           </div>
         ) : register && domains.length > 0 ? (
           <Suspense fallback={<Loading />}>
@@ -100,6 +119,7 @@ export default function AuthPage({
             key={String(register)}
             register={register}
             title={t(register ? "auth.register.title" : "auth.signIn.title")}
+            minPasswordLength={minPasswordLength}
             onEnter={enter}
           />
         )}

@@ -15,11 +15,14 @@ import { AuthLayout } from "./AuthLayout";
 export default function ForgotPasswordPage({
   baseUrl,
   sendsMail,
+  ssoOnly,
 }: {
   readonly baseUrl: string;
   readonly sendsMail: boolean;
+  readonly ssoOnly?: boolean | undefined;
 }) {
   const t = useT();
+
   const [requested, setRequested] = useState(false);
   return (
     <AuthLayout
@@ -34,6 +37,11 @@ export default function ForgotPasswordPage({
         </p>
       }
     >
+      {ssoOnly && (
+        <p className="phrases mb-4 rounded-lg bg-wash px-3 py-2.5 text-sm">
+          {t("policy.forgotten")}
+        </p>
+      )}
       {requested || !sendsMail ? (
         <div role="status">
           <h1 className="text-lg font-bold">

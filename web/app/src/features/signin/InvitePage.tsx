@@ -4,6 +4,7 @@ import {
   ProblemError,
   type Registration,
   type Session,
+  type SignInOptions,
 } from "@kodama/client";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
@@ -14,12 +15,15 @@ import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
 import { Button } from "../../ui/Button";
+import { Loading } from "../../ui/Loading";
 import { ErrorNotice } from "../../ui/Notice";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 import { canUsePasskeys, createPasskey } from "./passkeys";
+import { useSignInOptions } from "./policy";
+import { SsoOnlySignIn } from "./SsoOnlySignIn";
 import { useTwoFactor } from "./useTwoFactor";
 
 /** The landing page of an invitation link: who invited the user to what, and a form to join. */
@@ -36,15 +40,14 @@ export default function InvitePage({
     (signal) => new KodamaApi({ baseUrl }).invitation(code, { signal }),
     [baseUrl, code],
   );
-  if (loaded.value) {
-    return <Welcome session={session} code={code} invitation={loaded.value} />;
+  const options = useSignInOptions(baseUrl);
+  if (loaded.value && options) {
+    return <Welcome session={session} code={code} invitation={loaded.value} options={options} />;
   }
   return isNotFound(loaded.failure) ? (
     <InvalidLink title={t("invited.over")} hint={t("invited.over.hint")} />
   ) : (
-    <AuthLayout>
-      <LoadStatus of={loaded} />
-    </AuthLayout>
+    <AuthLayout>{loaded.value ? <Loading /> : <LoadStatus of={loaded} />}</AuthLayout>
   );
 }
 
@@ -56,16 +59,21 @@ function Welcome({
   session,
   code,
   invitation: { name, invitedBy, asked, rooms, guest, guestExpiresIn },
+  options,
 }: {
   readonly session: Session;
   readonly code: string;
   readonly invitation: Invitation;
+  readonly options: SignInOptions;
 }) {
   const t = useT();
   // The user at the time the link was opened. Signing in changes the session before the flow
   // completes.
   const [self] = useState(session.user);
   const [hasAccount, setHasAccount] = useState(false);
+  const [isException, setException] = useState(false);
+  const ssoOnly =
+    options.ssoOnly && !(guest && options.exemptGuests) && !(hasAccount && isException);
   const language = useCurrentLanguage();
   const second = useTwoFactor(session);
   const join = async () => {
@@ -78,7 +86,7 @@ function Welcome({
       await second.enter(() => session.login(account));
       await join();
     } else {
-      await session.register({ ...account, invite: code });
+      await second.enter(() => session.register({ ...account, invite: code }));
     }
     open();
   };
@@ -146,6 +154,13 @@ function Welcome({
       <div className="mt-5">
         {self ? (
           <Join name={self.displayName} onJoin={() => join().then(open)} />
+        ) : ssoOnly ? (
+          <SsoOnlySignIn
+            session={session}
+            path="/"
+            invite={code}
+            onException={hasAccount ? () => setException(true) : undefined}
+          />
         ) : (
           <>
             {second.form !== null && <div>{second.form}</div>}
@@ -153,6 +168,7 @@ function Welcome({
               <AccountForm
                 key={String(hasAccount)}
                 register={!hasAccount}
+                minPasswordLength={options.minPasswordLength}
                 onEnter={enter}
                 onPasskey={hasAccount || !canUsePasskeys() ? undefined : enterByPasskey}
               />

@@ -5,6 +5,7 @@ import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { getPasskey } from "./passkeys";
+import { describeSignInError } from "./policy";
 
 /** Signs in with a discoverable passkey, so no username is needed. */
 export function PasskeyButton({
@@ -15,7 +16,7 @@ export function PasskeyButton({
   readonly onEntered?: (() => void) | undefined;
 }) {
   const t = useT();
-  const entering = useAction();
+  const entering = useAction(describeSignInError);
   const enter = () =>
     entering.run(async () => {
       const open = new KodamaApi({ baseUrl: session.api.baseUrl }); // No user is signed in yet.

@@ -22,6 +22,7 @@ export function PasswordlessSignIn({
   path,
   invite,
   onPasskey,
+  providersOnly = false,
 }: {
   readonly session: Session;
   /** The page to open afterwards. */
@@ -29,6 +30,7 @@ export function PasswordlessSignIn({
   readonly invite?: string;
   /** Called after a sign-in with a passkey. */
   readonly onPasskey?: () => void;
+  readonly providersOnly?: boolean;
 }) {
   const t = useT();
   const { baseUrl } = session.api;
@@ -41,9 +43,12 @@ export function PasswordlessSignIn({
   );
   const providers = loaded.value ?? [];
   const leaving = useAction();
-  const passkeys = canUsePasskeys();
+  const passkeys = !providersOnly && canUsePasskeys();
   const canScan =
-    invite === undefined && navigator.maxTouchPoints > 0 && "mediaDevices" in navigator;
+    !providersOnly &&
+    invite === undefined &&
+    navigator.maxTouchPoints > 0 &&
+    "mediaDevices" in navigator;
   if (providers.length === 0 && !passkeys && !canScan) {
     return <LoadStatus of={loaded} quiet />;
   }
@@ -57,18 +62,21 @@ export function PasswordlessSignIn({
     );
   return (
     <div className="mt-5 space-y-3">
-      <p className="flex items-center gap-3 text-fine text-ink-faint before:h-px before:flex-1 before:bg-line after:h-px after:flex-1 after:bg-line">
-        {t("sso.or")}
-      </p>
+      {!providersOnly && (
+        <p className="flex items-center gap-3 text-fine text-ink-faint before:h-px before:flex-1 before:bg-line after:h-px after:flex-1 after:bg-line">
+          {t("sso.or")}
+        </p>
+      )}
       {passkeys && <PasskeyButton session={session} onEntered={onPasskey} />}
       {providers.map((provider) => (
         <Button
           key={provider.providerId}
+          {...(providersOnly && { kind: "primary" })}
           busy={leaving.busy}
           onClick={() => void leave(provider)}
           className="w-full py-2 whitespace-normal md:min-h-11"
         >
-          <Building2 size={18} aria-hidden="true" className="shrink-0 text-ink-soft" />
+          <Building2 size={18} aria-hidden="true" className="shrink-0 opacity-75" />
           <Sentence text={t("sso.with", { name: isolateName(provider.name) })} />
         </Button>
       ))}

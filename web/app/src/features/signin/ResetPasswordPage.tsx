@@ -9,6 +9,8 @@ import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";
 import { PasswordField } from "./PasswordField";
+import { DEFAULT_OPTIONS, describeSignInError, useSignInOptions } from "./policy";
+import { SsoOnlySignIn } from "./SsoOnlySignIn";
 import { useTwoFactor } from "./useTwoFactor";
 
 /** The landing page of a password reset link. */
@@ -23,11 +25,21 @@ export default function ResetPasswordPage({
   const [password, setPassword] = useState("");
   const [tried, setTried] = useState(false);
   const [over, setOver] = useState(false);
-  const saving = useAction();
+  const saving = useAction(describeSignInError);
   const second = useTwoFactor(session);
   const first = useRef<HTMLInputElement>(null);
-  useEffect(() => first.current?.focus(), []);
-  const problem = isPassword(password) ? undefined : t("error.password.form");
+
+  const { ssoOnly, minPasswordLength } = useSignInOptions(session.api.baseUrl) ?? DEFAULT_OPTIONS;
+  const [isException, setException] = useState(false);
+  const showsForm = !ssoOnly || isException;
+  useEffect(() => {
+    if (showsForm) {
+      first.current?.focus();
+    }
+  }, [showsForm]);
+  const problem = isPassword(password, minPasswordLength)
+    ? undefined
+    : t("error.password.form", { min: minPasswordLength });
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setTried(true);
@@ -43,6 +55,18 @@ export default function ResetPasswordPage({
       });
     }
   };
+  if (!showsForm) {
+    return (
+      <AuthLayout>
+        <SsoOnlySignIn
+          title={t("auth.signIn")}
+          session={session}
+          path="/"
+          onException={() => setException(true)}
+        />
+      </AuthLayout>
+    );
+  }
   if (over) {
     return <InvalidLink title={t("reset.over")} hint={t("reset.over.hint")} />;
   }
@@ -57,7 +81,7 @@ export default function ResetPasswordPage({
           value={password}
           onChange={(event) => setPassword(event.target.value)}
           autoComplete="new-password"
-          hint={t("auth.password.hint")}
+          hint={t("auth.password.hint", { min: minPasswordLength })}
           error={tried ? problem : undefined}
         />
         {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}

@@ -7,6 +7,7 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
+import { useTwoFactor } from "./useTwoFactor";
 
 type SetupStep = "name" | "registration" | "account";
 
@@ -16,7 +17,7 @@ type SetupStep = "name" | "registration" | "account";
  */
 export default function SetupPage({
   session,
-  serverInfo: { fixed = [] },
+  serverInfo: { fixed = [], signIn },
   invitationSlot,
   onAlreadySetUp,
 }: {
@@ -35,13 +36,16 @@ export default function SetupPage({
   const [name, setName] = useState("");
   const [registration, setRegistration] = useState<"invite" | "open">("invite");
   const [came, setCame] = useState<"first" | "late">();
+  const second = useTwoFactor(session);
   const enter = async (account: Registration) => {
     try {
-      await session.setUp({
-        ...account,
-        ...(questions.includes("name") && { name: name.trim() }),
-        ...(questions.includes("registration") && { registration }),
-      });
+      await second.enter(() =>
+        session.setUp({
+          ...account,
+          ...(questions.includes("name") && { name: name.trim() }),
+          ...(questions.includes("registration") && { registration }),
+        }),
+      );
       if (name.trim() !== "" && questions.includes("name")) {
         useTeamName.setState({ name: name.trim() });
       }
@@ -72,7 +76,8 @@ export default function SetupPage({
   return (
     <AuthLayout
       belowSlot={
-        at > 0 && (
+        at > 0 &&
+        second.form === null && (
           <p className="mt-4 text-center">
             <Button kind="quiet" onClick={() => setAt(at - 1)}>
               {t("app.back")}
@@ -92,7 +97,10 @@ export default function SetupPage({
         <>
           <h1 className="mb-1 text-lg font-bold">{t("onboarding.account")}</h1>
           <p className="phrases mb-4 text-sm text-ink-soft">{t("onboarding.account.hint")}</p>
-          <AccountForm register onEnter={enter} />
+          <div hidden={second.form !== null}>
+            <AccountForm register minPasswordLength={signIn?.minPasswordLength} onEnter={enter} />
+          </div>
+          {second.form !== null && <div>{second.form}</div>}
         </>
       )}
     </AuthLayout>

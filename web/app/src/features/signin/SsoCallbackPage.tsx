@@ -9,6 +9,7 @@ import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";
 import { NewAccountForm } from "./NewAccountForm";
 import { proofWithoutPassword } from "./passkeys";
+import { useSignInOptions } from "./policy";
 import { Reauthenticate } from "./Reauthenticate";
 import { readCallback, type SsoIntent } from "./singleSignOn";
 import { useTwoFactor } from "./useTwoFactor";
@@ -129,6 +130,7 @@ function NewAccountStep({
 }) {
   const t = useT();
   const [hasAccount, setHasAccount] = useState(false);
+  const options = useSignInOptions(session.api.baseUrl);
   const second = useTwoFactor(session);
   const connect = async (account: Registration) => {
     await second.enter(() => session.login(account));
@@ -141,16 +143,20 @@ function NewAccountStep({
   return (
     <AuthLayout
       belowSlot={
-        <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
-          <span>{t(hasAccount ? "auth.toRegister" : "auth.toSignIn")}</span>
-          <button
-            type="button"
-            onClick={() => setHasAccount(!hasAccount)}
-            className="min-h-7 font-semibold text-accent-text underline underline-offset-2"
-          >
-            {t(hasAccount ? "auth.register" : "sso.connect")}
-          </button>
-        </p>
+        options?.ssoOnly ? (
+          <p className="phrases mt-5 text-center text-sm text-ink-soft">{t("policy.link")}</p>
+        ) : (
+          <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
+            <span>{t(hasAccount ? "auth.toRegister" : "auth.toSignIn")}</span>
+            <button
+              type="button"
+              onClick={() => setHasAccount(!hasAccount)}
+              className="min-h-7 font-semibold text-accent-text underline underline-offset-2"
+            >
+              {t(hasAccount ? "auth.register" : "sso.connect")}
+            </button>
+          </p>
+        )
       }
     >
       {hasAccount ? (

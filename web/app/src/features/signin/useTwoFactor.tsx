@@ -1,22 +1,28 @@
 import { ProblemError, type Session } from "@kodama/client";
-import { type FormEvent, type ReactNode, useCallback, useState } from "react";
+import { type FormEvent, type ReactNode, Suspense, useCallback, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
+import { Loading } from "../../ui/Loading";
+import { lazyComponent } from "../../ui/lazy";
 import { ErrorNotice } from "../../ui/Notice";
 import { PasskeyButton } from "./PasskeyButton";
 import { canUsePasskeys } from "./passkeys";
+import { describeSignInError } from "./policy";
+
+const EnrollmentForm = lazyComponent(() => import("./EnrollmentForm"));
 
 interface Challenge {
+  readonly policy: string | undefined;
   readonly ticket: string;
   readonly done: () => void;
   readonly cancel: () => void;
 }
 
 /**
- * Adds two-factor authentication to a sign-in page. If the server requires a code, `form` asks for
- * it and should replace the page's content. The sign-in then continues normally.
+ * Adds two-factor authentication to a sign-in page. If the server requires a code, a passkey or an
+ * enrollment, `form` asks for it and should replace the page's content. The sign-in then continues.
  */
 export function useTwoFactor(session: Session): {
   readonly form: ReactNode;
@@ -27,15 +33,31 @@ export function useTwoFactor(session: Session): {
     try {
       await signIn();
     } catch (rejection) {
-      if (!(rejection instanceof ProblemError) || rejection.ticket === undefined) {
+      if (!(rejection instanceof ProblemError) || rejection.code !== "second_step_required") {
         throw rejection;
       }
-      const { ticket } = rejection;
+      const { ticket = "", policy } = rejection;
       await new Promise<void>((done, refuse) =>
-        setWaiting({ ticket, done, cancel: () => refuse(rejection) }),
+        setWaiting({ policy, ticket, done, cancel: () => refuse(rejection) }),
       ).finally(() => setWaiting(null));
     }
   }, []);
+  if (waiting?.policy === "enrollment") {
+    const form = (
+      <Suspense fallback={<Loading />}>
+        <EnrollmentForm
+          session={session}
+          ticket={waiting.ticket}
+          onDone={waiting.done}
+          onBack={waiting.cancel}
+        />
+      </Suspense>
+    );
+    return { form, enter };
+  }
+  if (waiting?.policy === "passkey") {
+    return { form: <PasskeyPrompt session={session} challenge={waiting} />, enter };
+  }
   const form = waiting && (
     <CodeForm
       passkeySlot={canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />}
@@ -49,6 +71,28 @@ export function useTwoFactor(session: Session): {
   return { form, enter };
 }
 
+function PasskeyPrompt({
+  session,
+  challenge,
+}: {
+  readonly session: Session;
+  readonly challenge: Challenge;
+}) {
+  const t = useT();
+  return (
+    <div className="space-y-4">
+      <h1 className="text-lg font-bold">{t("twoFactor.title")}</h1>
+      <p role="alert" className="phrases text-ink-soft">
+        {t("policy.passkey")}
+      </p>
+      {canUsePasskeys() && <PasskeyButton session={session} onEntered={challenge.done} />}
+      <Button kind="quiet" onClick={challenge.cancel} className="w-full">
+        {t("twoFactor.back")}
+      </Button>
+    </div>
+  );
+}
+
 function CodeForm({
   passkeySlot,
   onCode,
@@ -60,7 +104,7 @@ function CodeForm({
 }) {
   const t = useT();
   const [code, setCode] = useState("");
-  const sending = useAction();
+  const sending = useAction(describeSignInError);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (code.trim() !== "") {

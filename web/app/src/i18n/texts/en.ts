@@ -37,7 +37,6 @@ export const texts = {
   "error.deleted": "This message has been deleted.",
   "error.internal": "Something went wrong on the server. Try again in a moment.",
   "error.username.form": "Use 1 to 64 letters, digits or . _ - and begin with a letter or a digit.",
-  "error.password.form": "Use 8 to 256 characters.",
   "error.displayName.form": "Use 1 to 64 characters, at least one visible.",
   "error.roomName.form": "Use 1 to {max} characters, at least one visible.",
   "error.invite_invalid": "This invitation is no longer valid. Ask for a new one.",

@@ -40,7 +40,6 @@ export const texts: Translated<typeof english> = {
   "error.deleted": "このメッセージは削除されています。",
   "error.internal": "サーバーで問題が発生しました。少し待ってから、もう一度お試しください。",
   "error.username.form": "1〜64文字で、文字、数字、. _ - を使い、最初は文字か数字にしてください。",
-  "error.password.form": "8〜256文字にしてください。",
   "error.displayName.form": "1〜64文字にしてください。見えない文字だけの名前は使えません。",
   "error.roomName.form": "1〜{max}文字にしてください。見えない文字だけの名前は使えません。",
   "error.invite_invalid": "この招待は使えなくなりました。新しい招待を頼んでください。",

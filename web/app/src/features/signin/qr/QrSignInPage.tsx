@@ -9,6 +9,7 @@ import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { AuthLayout } from "../AuthLayout";
 import { InvalidLink } from "../InvalidLink";
+import { describeSignInError } from "../policy";
 import { useTwoFactor } from "../useTwoFactor";
 import { QrScanner } from "./QrScanner";
 
@@ -72,7 +73,7 @@ function ConfirmAccount({ session, code }: { readonly session: Session; readonly
   );
   const account = loaded.value;
   const [isInvalid, setInvalid] = useState(false);
-  const { run, busy, error } = useAction();
+  const { run, busy, error } = useAction(describeSignInError);
   const twoFactor = useTwoFactor(session);
   const fail = (cause: unknown) => {
     setInvalid(isCodeInvalid(cause));

@@ -6,6 +6,7 @@ import { useAction } from "../../../requests/useAction";
 import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
+import { describeSignInError } from "../policy";
 import { redirectToProvider } from "../singleSignOn";
 
 /**
@@ -20,7 +21,7 @@ export function ExternalIdentities() {
     [api],
   );
   const [providers = [], identities = []] = loaded.value ?? [];
-  const { run, busy, error } = useAction();
+  const { run, busy, error } = useAction(describeSignInError);
   const missing = providers.filter(
     (provider) => !identities.some((identity) => identity.providerId === provider.providerId),
   );

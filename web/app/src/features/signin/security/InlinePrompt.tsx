@@ -4,6 +4,7 @@ import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
+import { describeSignInError } from "../policy";
 
 /** An inline form with a single field. */
 export function InlinePrompt({
@@ -23,7 +24,7 @@ export function InlinePrompt({
 }) {
   const t = useT();
   const [answer, setAnswer] = useState("");
-  const sending = useAction();
+  const sending = useAction(describeSignInError);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     void sending.run(() => onSubmit(answer));

@@ -10,6 +10,7 @@ import { useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
 import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";
+import { describeSignInError } from "../policy";
 import { InlinePrompt } from "./InlinePrompt";
 
 /** Lists the user's passkeys and adds one for this device. */
@@ -21,7 +22,7 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
   const loaded = useLoad((signal) => access.passkeys({ signal }), [access]);
   const passkeys = loaded.value ?? [];
   const [isPrompting, setPrompting] = useState(false);
-  const { run, busy, error } = useAction();
+  const { run, busy, error } = useAction(describeSignInError);
 
   const make = async (password?: string) => {
     const proof = password ?? (await proofWithoutPassword(access));

@@ -13,6 +13,7 @@ import { Dialog, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 import { proofWithoutPassword } from "../passkeys";
+import { DEFAULT_OPTIONS, useSignInOptions } from "../policy";
 import { ExternalIdentities } from "./ExternalIdentities";
 import { PasskeySettings } from "./PasskeySettings";
 import { TwoFactorSettings } from "./TwoFactorSettings";
@@ -31,10 +32,12 @@ export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
       <DialogBody>
         <Sessions />
         <LoadStatus of={loaded} quiet />
-        {step?.password && <TwoFactorSettings state={step} onChange={loaded.reload} />}
-        {step && <PasskeySettings hasPassword={step.password} />}
+        {step?.password && !step.ssoOnly && (
+          <TwoFactorSettings state={step} onChange={loaded.reload} />
+        )}
+        {step && !step.ssoOnly && <PasskeySettings hasPassword={step.password} />}
         <ExternalIdentities />
-        <PasswordForm first={step?.password === false} onDone={onClose} />
+        {!step?.ssoOnly && <PasswordForm first={step?.password === false} onDone={onClose} />}
       </DialogBody>
     </Dialog>
   );
@@ -98,6 +101,7 @@ function PasswordForm({
   const chat = useChat();
   const [current, setCurrent] = useState("");
   const [next, setNext] = useState("");
+  const { minPasswordLength } = useSignInOptions(chat.client.api.baseUrl) ?? DEFAULT_OPTIONS;
   const changing = useAction();
   const change = async (event: FormEvent) => {
     event.preventDefault();
@@ -130,7 +134,7 @@ function PasswordForm({
         label={t("security.password.new")}
         type="password"
         autoComplete="new-password"
-        hint={t("auth.password.hint")}
+        hint={t("auth.password.hint", { min: minPasswordLength })}
         value={next}
         onChange={(event) => setNext(event.target.value)}
       />
@@ -139,7 +143,7 @@ function PasswordForm({
         kind="primary"
         type="submit"
         busy={changing.busy}
-        disabled={(current === "" && !first) || !isPassword(next)}
+        disabled={(current === "" && !first) || !isPassword(next, minPasswordLength)}
       >
         {t(first ? "security.password.first" : "security.password.change")}
       </Button>

@@ -3,9 +3,8 @@ import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
-import { CopyField } from "../../../ui/CopyField";
-import { QrCode } from "../../../ui/QrCode";
 import { InlinePrompt } from "./InlinePrompt";
+import { AuthenticatorSetup, RecoveryCodes } from "./TwoFactorSteps";
 
 type Stage =
   | { readonly at: "rest" | "password" | "end" }
@@ -58,38 +57,15 @@ export function TwoFactorSettings({
         />
       )}
       {stage.at === "app" && (
-        <InlinePrompt
-          key={stage.at}
-          label={t("twoFactor.code.new")}
-          action={t("twoFactor.begin")}
+        <AuthenticatorSetup
+          setup={stage.setup}
           onCancel={rest}
-          onSubmit={async (code) =>
-            setStage({
-              at: "codes",
-              codes: await access.enableTwoFactor(stage.setup.ticket, code),
-            })
+          onCode={async (code) =>
+            setStage({ at: "codes", codes: await access.enableTwoFactor(stage.setup.ticket, code) })
           }
-        >
-          <p className="phrases text-sm text-ink-soft">{t("twoFactor.scan")}</p>
-          <div className="flex justify-center">
-            <QrCode text={stage.setup.url} label={t("twoFactor.scan")} />
-          </div>
-          <CopyField label={t("twoFactor.secret")} value={stage.setup.secret} />
-        </InlinePrompt>
+        />
       )}
-      {stage.at === "codes" && (
-        <div className="space-y-3">
-          <CopyField
-            label={t("twoFactor.recovery")}
-            hint={t("twoFactor.recovery.hint")}
-            value={stage.codes.join("\n")}
-            lines={stage.codes.length}
-          />
-          <Button kind="primary" onClick={rest}>
-            {t("twoFactor.kept")}
-          </Button>
-        </div>
-      )}
+      {stage.at === "codes" && <RecoveryCodes codes={stage.codes} onSaved={rest} />}
     </section>
   );
 }

@@ -21,7 +21,6 @@ export class EnrollmentApi extends ApiBase {
    * @param enrollment the `ticket` of a `ProblemError` whose `policy` is `enrollment`
    */
   constructor(api: KodamaApi, enrollment: string) {
-    // biome-ignore lint/complexity/useLiteralKeys: the member is protected
     super(api["http"]);
     this.#enrollment = enrollment;
   }

@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
@@ -26,6 +27,7 @@ import io.kodama.core.gateway.GatewayPorts;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;
+import io.kodama.core.user.TokenStore;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -262,6 +264,15 @@ class ArchitectureTest {
         .containsOnly("Caller", "ConnectionState", "BotStore", "SlackEvents");
     assertThat(creatorsOf(Caller.Person.class))
         .containsOnly("RequestAuthenticator", "WebApiRoutes", "McpRoutes");
+  }
+
+  @Test
+  void shouldStartSessionsOnlyWhereTheSignInPolicyDecides() {
+    assertThat(creatorsOf(TokenStore.NewSession.class)).containsOnly("SessionService");
+    assertThat(CLASSES.get(AccessTokens.class).getMethodCallsToSelf())
+        .filteredOn(call -> call.getName().equals("issue"))
+        .extracting(call -> call.getOriginOwner().getSimpleName())
+        .containsOnly("AccessTokens", "SessionService", "CredentialRegistry");
   }
 
   private static Stream<String> creatorsOf(Class<?> type) {

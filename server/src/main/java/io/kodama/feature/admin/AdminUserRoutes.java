@@ -201,6 +201,7 @@ public record AdminUserRoutes(
   private ApiResponse resetPassword(ApiRequest request) {
     UserId user = request.userInPath();
     String language = RequestFields.language(request.queryText("language"));
+    resets.requireEligible(user);
     return resets
         .create(user, request.actor())
         .map(

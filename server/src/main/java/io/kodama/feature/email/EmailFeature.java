@@ -50,7 +50,7 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
     return new Mailer(
         new Mailer.Dependencies(
             new EmailOutbox(core.database()),
-            signIn.selfServiceResetCodes(),
+            signIn.resetCodes(),
             invitations.service(),
             core.teamSettings()),
         transport,

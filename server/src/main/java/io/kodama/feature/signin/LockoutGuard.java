@@ -60,7 +60,7 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
     } else if (policy.ssoOnly()
         && store.listActiveAdmins().stream()
             .flatMap(admin -> store.findAccount(admin, policy).stream())
-            .noneMatch(admin -> canSignIn(admin, proven))) {
+            .noneMatch(admin -> canSignIn(admin, policy, proven))) {
       throw ApiException.invalid(
           "No administrator could sign in after this change. Link an administrator to the identity provider, or set sign-in.emergency-admins.");
     }
@@ -113,16 +113,20 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
                       ? "Set up two-factor authentication or a passkey for your account first."
                       : "Sign in again with your authenticator app or passkey first."));
       case ALLOWED -> {
-        if (policy.ssoOnly() && !canSignIn(author, providers)) {
+        if (!canSignIn(author, policy, providers)) {
           throw ApiException.invalid(
-              "This change could lock you out, because it leaves you no identity provider that is known to work. First make yourself an emergency administrator with a password, or allow passwords in the sign-in policy.");
+              "This change could lock you out, because it leaves you no identity provider that is known to work. "
+                  + (policy.requiresSso(author.kind())
+                      ? "Make yourself an emergency administrator with a password first."
+                      : "Set a password for your account first."));
         }
       }
     }
   }
 
-  private static boolean canSignIn(SignInAccount admin, List<String> providers) {
-    return (admin.kind() == AccountKind.EMERGENCY_ADMIN && admin.hasPasswordOrPasskey())
+  private static boolean canSignIn(
+      SignInAccount admin, SignInPolicy policy, List<String> providers) {
+    return (!policy.requiresSso(admin.kind()) && admin.hasPasswordOrPasskey())
         || admin.providers().stream().anyMatch(providers::contains);
   }
 }

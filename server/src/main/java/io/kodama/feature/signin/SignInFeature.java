@@ -167,12 +167,10 @@ public final class SignInFeature implements Feature {
         core.clock());
   }
 
+  /**
+   * Returns the source of reset codes, which creates none for a user who must use single sign-on.
+   */
   public PasswordResetCodes resetCodes() {
-    return new PasswordResetCodes(new PasswordResetStore(core.database()), core.clock());
-  }
-
-  /** Like {@link #resetCodes}, but creates none for a user who must use single sign-on. */
-  public PasswordResetCodes selfServiceResetCodes() {
     return new PasswordResetCodes(
         new PasswordResetStore(core.database()), core.clock(), user -> !rules().requiresSso(user));
   }

@@ -9,11 +9,15 @@ import io.kodama.app.TestServers;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.Registration;
 import io.kodama.client.http.Session;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +86,7 @@ class UserCommandIT {
       sayWhatIsWrong();
 
       open.resetPassword(code("reset", kodama("user", "reset", "BOSS")), "another one", null);
+      recoverFromSignInPolicy(server);
     }
 
     String code = code("reset", kodama("user", "reset", "boss"));
@@ -89,6 +94,27 @@ class UserCommandIT {
       assertThat(TestServers.api(server).resetPassword(code, PASSWORD, null).user().username())
           .isEqualTo("boss");
     }
+  }
+
+  private void recoverFromSignInPolicy(Server server) throws IOException {
+    KodamaApi open = TestServers.api(server);
+    Session boss = open.login("boss", "another one", "laptop");
+    try (RawConnection connection = RawConnection.open(URI.create(server.url()))) {
+      connection.hello(boss.accessToken(), "laptop");
+      kodama("config", "set", "sign-in.sso-only=true");
+      assertThat(connection.awaitClose(Duration.ofSeconds(60))).isEqualTo(4401);
+    }
+    Result link = kodama("user", "reset", "boss");
+    assertThatThrownBy(() -> open.resetPassword(code("reset", link), PASSWORD, null))
+        .hasMessageContaining("requires single sign-on");
+    String exemption = "sign-in.emergency-admins=" + boss.user().userId();
+    assertThat(link.err()).contains(exemption);
+
+    kodama("config", "set", exemption);
+    TestJobs.run(TestServers.jobs(server).find("runtime-settings").orElseThrow());
+
+    open.resetPassword(code("reset", link), PASSWORD, null);
+    assertThat(kodama("config", "unset", "sign-in").status()).isZero();
   }
 
   private void manageGuest(KodamaApi open) {

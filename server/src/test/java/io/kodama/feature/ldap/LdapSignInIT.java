@@ -6,6 +6,7 @@ import static io.kodama.feature.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.app.TestServers;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
@@ -13,6 +14,7 @@ import io.kodama.app.cli.Main;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.signin.twofactor.AuthenticatorApp;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -22,10 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -125,6 +129,34 @@ class LdapSignInIT {
                 .findFirst())
         .hasValue(429);
     assertThat(kodama.login("resident", PASSWORD).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldNotCreateAccountWhileSsoIsRequired() throws Exception {
+    ldap.addUser("outsider");
+    Map<String, @Nullable String> policy =
+        new HashMap<>(
+            Map.of(
+                "sign-in.sso-only",
+                "true",
+                "sign-in.emergency-admins",
+                kodama.root.id(),
+                "openid.company.issuer",
+                "https://localhost",
+                "openid.company.client-id",
+                "kodama"));
+    assertThat(kodama.root.patch("/admin/config", Map.of("values", policy)).status())
+        .isEqualTo(200);
+    try {
+      assertThat(kodama.login("resident", PASSWORD).text("policy")).isEqualTo("sso_only");
+      assertThat(kodama.login("outsider", PASSWORD).text("policy")).isEqualTo("sso_only");
+      assertThat(kodama.root.get("/admin/users?query=outsider").json().get("users")).isEmpty();
+    } finally {
+      policy.replaceAll((_, _) -> null);
+      kodama.root.patch("/admin/config", Map.of("values", policy));
+      // Waits for a running pass, which could revoke a session of the next test.
+      TestJobs.run(TestServers.jobs(kodama.server).find("sign-in-policy").orElseThrow());
+    }
   }
 
   @Test

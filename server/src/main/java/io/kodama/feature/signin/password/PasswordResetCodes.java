@@ -2,6 +2,7 @@ package io.kodama.feature.signin.password;
 
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.store.Actor;
+import io.kodama.feature.signin.policy.PolicyViolation;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,13 @@ public final class PasswordResetCodes {
     return eligible.test(user) && store.add(user, Secrets.hash(code), expiresAt, actor, now)
         ? Optional.of(new Created(code, expiresAt))
         : Optional.empty();
+  }
+
+  /** Throws if the user must use single sign-on. */
+  public void requireEligible(UserId user) {
+    if (!eligible.test(user)) {
+      throw PolicyViolation.SSO_ONLY.toException();
+    }
   }
 
   /** A new code. */

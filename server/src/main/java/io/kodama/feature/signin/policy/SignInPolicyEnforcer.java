@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignInPolicyEnforcer {
 
   public static final Job JOB =
-      Job.of("sign-in-policy", Duration.ofSeconds(1), Job.Option.THROTTLED);
+      Job.of("sign-in-policy", Duration.ofSeconds(2), Job.Option.THROTTLED);
 
   /** A second pass finds the rows that were locked or not yet committed during the first. */
   private static final Duration SECOND_PASS = Duration.ofSeconds(3);

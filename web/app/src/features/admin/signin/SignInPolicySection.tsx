@@ -1,0 +1,51 @@
+import { useT } from "../../../i18n/i18n";
+import { ConfigSelect, ConfigSwitch, ConfigText } from "../config/ConfigFields";
+import { ConfigForm } from "../config/ConfigForm";
+import { EmergencyAdmins } from "./EmergencyAdmins";
+
+/** The form for the sign-in policy. */
+export default function SignInPolicySection() {
+  const t = useT();
+  return (
+    <ConfigForm label={t("section.sign-in")}>
+      <h2 className="text-base font-bold">{t("signInPolicy.sso")}</h2>
+      <ConfigSwitch
+        name="sign-in.sso-only"
+        label={t("signInPolicy.ssoOnly")}
+        hint={t("signInPolicy.ssoOnly.hint")}
+      />
+      <ConfigSwitch
+        name="sign-in.exempt-guests"
+        label={t("signInPolicy.guests")}
+        hint={t("signInPolicy.guests.hint")}
+      />
+      <EmergencyAdmins />
+      <ConfigSwitch
+        name="sign-in.sso-registration"
+        label={t("signInPolicy.registration")}
+        hint={t("signInPolicy.registration.hint")}
+      />
+      <h2 className="pt-3 text-base font-bold">{t("signInPolicy.sessions")}</h2>
+      <ConfigSelect
+        name="sign-in.require-two-factor"
+        label={t("signInPolicy.twoFactor")}
+        hint={t("signInPolicy.twoFactor.hint")}
+        options={{
+          none: t("signInPolicy.twoFactor.none"),
+          admins: t("signInPolicy.twoFactor.admins"),
+          everyone: t("signInPolicy.twoFactor.everyone"),
+        }}
+      />
+      <ConfigText
+        name="sign-in.max-session-age"
+        label={t("signInPolicy.age")}
+        hint={t("signInPolicy.age.hint")}
+      />
+      <ConfigText
+        name="sign-in.min-password-length"
+        label={t("signInPolicy.length")}
+        hint={t("signInPolicy.length.hint")}
+      />
+    </ConfigForm>
+  );
+}

@@ -1,0 +1,56 @@
+import type { TwoFactorSetup } from "@kodama/client";
+import { useT } from "../../../i18n/i18n";
+import { Button } from "../../../ui/Button";
+import { CopyField } from "../../../ui/CopyField";
+import { QrCode } from "../../../ui/QrCode";
+import { InlinePrompt } from "./InlinePrompt";
+
+/** Shows the secret for an authenticator app, and asks for its first code. */
+export function AuthenticatorSetup({
+  setup,
+  onCode,
+  onCancel,
+}: {
+  readonly setup: TwoFactorSetup;
+  readonly onCode: (code: string) => Promise<unknown>;
+  readonly onCancel: () => void;
+}) {
+  const t = useT();
+  return (
+    <InlinePrompt
+      label={t("twoFactor.code.new")}
+      action={t("twoFactor.begin")}
+      onCancel={onCancel}
+      onSubmit={onCode}
+    >
+      <p className="phrases text-sm text-ink-soft">{t("twoFactor.scan")}</p>
+      <div className="flex justify-center">
+        <QrCode text={setup.url} label={t("twoFactor.scan")} />
+      </div>
+      <CopyField label={t("twoFactor.secret")} value={setup.secret} />
+    </InlinePrompt>
+  );
+}
+
+export function RecoveryCodes({
+  codes,
+  onSaved,
+}: {
+  readonly codes: readonly string[];
+  readonly onSaved: () => void;
+}) {
+  const t = useT();
+  return (
+    <div className="space-y-3">
+      <CopyField
+        label={t("twoFactor.recovery")}
+        hint={t("twoFactor.recovery.hint")}
+        value={codes.join("\n")}
+        lines={codes.length}
+      />
+      <Button kind="primary" onClick={onSaved}>
+        {t("twoFactor.kept")}
+      </Button>
+    </div>
+  );
+}
