@@ -23,7 +23,9 @@ const RULES = {
 /** Returns the serious and critical axe violations, in both the light and the dark theme. */
 export async function violations(page: Page, screen: string): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) {
-    await page.evaluate(AXE);
+    // Unlike the `eval` in `page.evaluate`, a script is compiled only once for each renderer process.
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send("Runtime.evaluate", { expression: AXE });
     await page.evaluate(SKIP_MILD_RULES);
   }
   const found: string[] = [];

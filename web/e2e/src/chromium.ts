@@ -43,8 +43,9 @@ const DISABLED_FEATURES = [
 ];
 
 const V8_FLAGS = [
-  // A page lives for seconds, too short for the compilers to pay off.
-  "--no-sparkplug --no-maglev --no-turbofan",
+  // A page lives for seconds, too short for the optimizing compilers to pay off. Baseline code
+  // outlives the page in a reused context.
+  "--no-maglev --no-turbofan",
   // Otherwise, a function is parsed again for each stack trace, and after it was unused for a while.
   "--no-enable-lazy-source-positions --no-flush-bytecode",
   // Fewer garbage collections.
