@@ -80,6 +80,8 @@
     <huge.pages/>
     <password.cost/>
     <shadow.reads/>
+    <!-- In the test JVM, search indexing ignores the machine's load. Server processes and the long tier throttle it. -->
+    <unthrottled.index>true</unthrottled.index>
     <!-- scripts/test sets a directory in memory, if there is room. -->
     <tests.tmpdir>${java.io.tmpdir}</tests.tmpdir>
     <!-- Set by the profile coverage. -->
@@ -331,6 +333,7 @@
         <tests.included>long</tests.included>
         <tool.tests.included>long</tool.tests.included>
         <tests.excluded/>
+        <unthrottled.index>false</unthrottled.index>
       </properties>
     </profile>
     <!-- ./kodama test with the option coverage. Measures the test JVMs, not the processes that they start. -->

@@ -480,6 +480,7 @@
           <systemPropertyVariables>
             <kodama.test.jar>${project.build.directory}/kodama.jar</kodama.test.jar>
             <kodama.test.preview-seconds>60</kodama.test.preview-seconds>
+            <kodama.test.unthrottled-index>${unthrottled.index}</kodama.test.unthrottled-index>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -47,6 +47,10 @@ final class IndexThrottle {
   }
 
   static IndexThrottle forSystemLoad() {
+    // Otherwise, the load of other tests would make a test wait for seconds.
+    if (Boolean.getBoolean("kodama.test.unthrottled-index")) {
+      return new IndexThrottle(() -> 0, System::nanoTime, LockSupport::parkNanos);
+    }
     DoubleSupplier load =
         ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean machine
             ? machine::getCpuLoad

@@ -9,8 +9,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +33,20 @@ class SearchCommandIT {
         .execute("search", "rebuild", "--data", data.toString());
   }
 
+  /** Wakes the job that confirms the request, which otherwise runs every five seconds. */
+  private int rebuild(Server server) {
+    var job = TestServers.jobs(server).find("search-index-maintenance").orElseThrow();
+    var status = CompletableFuture.supplyAsync(this::rebuild, Thread::startVirtualThread);
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(200))
+        .until(
+            () -> {
+              job.wake();
+              return status.isDone();
+            });
+    return status.join();
+  }
+
   @Test
   void shouldFailUnlessTheIndexCanBeRebuilt() throws Exception {
     Path search = TestServers.initDataDirectory(data).resolve("search");
@@ -38,13 +55,13 @@ class SearchCommandIT {
     assertThat(rebuild()).as("stopped").isEqualTo(1);
     assertThat(output.toString()).contains("search.dir");
 
-    try (var _ = Server.start(TestServers.config(data, Map.of()))) {
-      assertThat(rebuild()).as("running").isEqualTo(1);
+    try (Server server = Server.start(TestServers.config(data, Map.of()))) {
+      assertThat(rebuild(server)).as("running").isEqualTo(1);
       assertThat(output.toString()).contains("search.dir");
 
       Files.delete(search);
-      assertThat(rebuild()).isZero();
-      assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-2-*");
+      assertThat(rebuild(server)).isZero();
     }
+    assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-2-*");
   }
 }
