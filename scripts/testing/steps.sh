@@ -25,6 +25,13 @@ temporary_directory() { # temporary_directory STEP: clusters, fault injection an
   esac
 }
 
+# shellcheck disable=SC2086  # word splitting is intended
+require_programs() {
+  scripts/programs install $programs
+  missing=$(scripts/programs missing $programs) || return 1
+  [ -z "$missing" ] || { echo "Required programs are not installed: $missing" && scripts/programs hint $missing && false; }
+}
+
 build_java() { # build_java MAVEN_ARGUMENT…
   "${maven[@]}" -P'!gates' -DskipTests "$@" package
 }

@@ -9,8 +9,10 @@ core=server,deploy/check
 servers=class-archive
 
 queue_builds_and_linters() {
+  # The lock leaves the other slot to the Java build.
+  [ -z "$install_step" ] || enqueue "$install_step" - setup 0 require_programs
   # Most steps wait for the Java build, so the steps beside it have a lower priority.
-  enqueue web-build - - 70 nice ./kodama build web
+  enqueue web-build - setup 70 nice ./kodama build web
   if has_tier system; then
     enqueue java-build - - 450 build_and_lint_java none -T 2
     enqueue java-format - - 100 nice "${maven[@]}" spotless:check
@@ -19,15 +21,15 @@ queue_builds_and_linters() {
     enqueue java-build - - 250 build_and_lint_java "$(java_packages unchanged || echo '.*/src/test/.*')" -pl "$core" -am
     enqueue java-format - - 90 nice "${maven[@]}" "-DspotlessFiles=$(java_packages changed || echo '.*')" spotless:check
   fi
-  enqueue server-jar java-build,web-build - 15 add_web_app
+  enqueue server-jar "java-build,web-build,$install_step" - 15 add_web_app
   enqueue class-archive server-jar - 30 archive_classes
   if has_tier system && has rabbitmq && has redis && has postgresql; then
     servers=aot-cache
     enqueue aot-cache class-archive - 50 create_aot_cache
   fi
   has_tier default || return 0
-  ! has actionlint || enqueue workflow-lint - - 5 lint_workflows
-  ! has shellcheck || enqueue shell-lint - - 20 lint_shell
+  ! has actionlint || enqueue workflow-lint "$install_step" - 5 lint_workflows
+  ! has shellcheck || enqueue shell-lint "$install_step" - 20 lint_shell
   ! has node || enqueue web-lint web-build - 40 nice npm run --prefix web check
 }
 
