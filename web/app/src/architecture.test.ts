@@ -29,6 +29,7 @@ const FEATURES: Dependencies = {
     "integrations",
     "invitations",
     "notifications",
+    "signin",
     "users",
   ],
   attachments: ["drafts"],

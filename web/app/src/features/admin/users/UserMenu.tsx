@@ -26,6 +26,7 @@ import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { describeSignInError } from "../../signin/policy";
 import { AccessDialog } from "./AccessDialog";
 import { DeliveriesDialog } from "./DeliveriesDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
@@ -54,7 +55,7 @@ export function UserMenu({
     "deactivate" | "remove" | "devices" | "deliveries" | "hold" | "company" | "access"
   >();
   const [link, setLink] = useState<ResetLink>();
-  const action = useAction();
+  const action = useAction(describeSignInError);
   const change = async (requested: UserAccountChange) =>
     onChanged(await api.admin.changePerson(user.userId, requested));
   const close = () => setDialog(undefined);

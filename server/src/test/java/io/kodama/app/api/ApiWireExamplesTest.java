@@ -58,6 +58,7 @@ import io.kodama.feature.sidebar.Sidebar;
 import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.signin.AdminExternalIdentityRoutes;
 import io.kodama.feature.signin.AuthRoutes;
+import io.kodama.feature.signin.EnrollmentRoutes;
 import io.kodama.feature.signin.PasskeyRegistrationRoutes;
 import io.kodama.feature.signin.PasskeyRoutes;
 import io.kodama.feature.signin.Reauthenticator;
@@ -123,6 +124,10 @@ class ApiWireExamplesTest {
               "preparePasskeyAccount", PasskeyRegistrationRoutes.RegistrationOptionsRequest.class),
           entry("registerByPasskey", PasskeyRegistrationRoutes.RegisterRequest.class),
           entry("signInBySecondStep", TwoFactorRoutes.CodeRequest.class),
+          entry("prepareTwoFactorEnrollment", EnrollmentRoutes.PrepareRequest.class),
+          entry("enrollTwoFactor", EnrollmentRoutes.AppRequest.class),
+          entry("preparePasskeyEnrollment", EnrollmentRoutes.PrepareRequest.class),
+          entry("enrollPasskey", EnrollmentRoutes.PasskeyRequest.class),
           entry("prepareSecondStep", Reauthenticator.ProofFields.class),
           entry("turnSecondStepOn", TwoFactorRoutes.CodeRequest.class),
           entry("turnSecondStepOff", Reauthenticator.ProofFields.class),
