@@ -47,7 +47,7 @@ export function AccountForm({
       password === ""
         ? t("error.required")
         : register && !isPassword(password, minPasswordLength)
-          ? t("error.password.form", { min: minPasswordLength })
+          ? t("auth.password.range", { min: minPasswordLength })
           : undefined,
     displayName:
       register && displayName.trim() !== "" && !isDisplayName(displayName)

@@ -39,7 +39,7 @@ export default function ResetPasswordPage({
   }, [showsForm]);
   const problem = isPassword(password, minPasswordLength)
     ? undefined
-    : t("error.password.form", { min: minPasswordLength });
+    : t("auth.password.range", { min: minPasswordLength });
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setTried(true);

@@ -19,7 +19,7 @@ export const texts = {
   "auth.closed": "This server is by invitation only",
   "auth.closed.hint": "Ask a member for an invite link to create your account.",
   "auth.closed.short": "New here? Ask a member for an invite link.",
-  "error.password.form": "Use {min} to 256 characters.",
+  "auth.password.range": "Use {min} to 256 characters.",
   "policy.sso_only": "This server requires single sign-on.",
   "policy.wrong": "The username or password is incorrect, or this account must use single sign-on.",
   "policy.exception": "Guest or emergency access",

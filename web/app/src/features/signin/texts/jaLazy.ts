@@ -23,7 +23,7 @@ export const texts: Translated<typeof english> = {
   "auth.closed.hint":
     "すでに参加している人に、招待を頼んでください。届いたリンクからアカウントを作成できます。",
   "auth.closed.short": "はじめての方は、すでに参加している人に招待を頼んでください。",
-  "error.password.form": "{min}〜256文字にしてください。",
+  "auth.password.range": "{min}〜256文字にしてください。",
   "policy.sso_only": "このサーバーではシングルサインオンが必要です。",
   "policy.wrong": "ユーザー名かパスワードが違うか、シングルサインオンが必要なアカウントです。",
   "policy.exception": "ゲスト・緊急用のログイン",
