@@ -89,6 +89,9 @@ info:
     | 502 | `bot_failed` | The request to the bot or integration failed. `detail` explains why. |
     | 503 | `busy` | The server is temporarily unavailable. Retry after `Retry-After` seconds. |
 
+    The upload policy rejects an upload with `invalid` and a download with `not_allowed`. While the virus scanner is unavailable, both can fail
+    with `busy`. `docs/admin/upload-policy.md` lists the texts of `detail`.
+
     An unknown path returns 404 `not_found`, and an unsupported method on a known path returns 405. `HEAD` behaves like `GET` without
     the body. `OPTIONS` returns 204 with `Allow`.
 
@@ -1859,6 +1862,7 @@ paths:
           content:
             image/jpeg:
               schema: {type: string, format: binary}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -4397,6 +4401,7 @@ paths:
           content:
             "image/*":
               schema: {type: string, format: binary}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -6099,7 +6104,7 @@ paths:
                       type: object
                       required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
                       properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `jobs`, `email`, `directory` or `search`. Later releases may add checks."}
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `jobs`, `email`, `directory`, `search` or `scanner`. Later releases may add checks."}
                         code: {type: string, description: "Identifies the problem, such as `disk_low`."}
                         severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting.}
                         process_id: {type: string, description: The `server.name` of the process that found it.}
@@ -6409,6 +6414,43 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/uploads/test:
+    post:
+      operationId: testVirusScanner
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test the virus scanner
+      description: Scans harmless data with the current `uploads.*` settings, overridden by `values`. Stores nothing.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfigChange"}
+            examples:
+              saved:
+                value: {values: {}}
+      responses:
+        "200":
+          description: The result of the test.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [ok, detail, reports_limits]
+                properties:
+                  ok: {type: boolean, description: Whether the scan succeeded.}
+                  detail: {type: string, description: What failed and what to check. Empty on success.}
+                  reports_limits: {type: boolean, description: "Whether clamd reports files that exceed its limits (`AlertExceedsMax`), instead of passing them."}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
   /admin/files:
     get:
       operationId: countFiles

@@ -6,6 +6,7 @@ import { texts as directory } from "../features/admin/texts/enDirectory";
 import { texts as permissions } from "../features/admin/texts/enPermissions";
 import { texts as sections } from "../features/admin/texts/enSections";
 import { texts as signIn } from "../features/admin/texts/enSignIn";
+import { texts as uploads } from "../features/admin/texts/enUploads";
 import { texts as usage } from "../features/admin/texts/enUsage";
 import { texts as users } from "../features/admin/texts/enUsers";
 import { texts as compliance } from "../features/compliance/texts/enAdmin";
@@ -16,6 +17,7 @@ import { texts as integrations } from "../features/integrations/texts/enAdmin";
 export const enAdmin = {
   ...admin,
   ...calls,
+  ...uploads,
   ...integrations,
   ...compliance,
   ...config,

@@ -6,6 +6,7 @@ import { texts as directory } from "../features/admin/texts/jaDirectory";
 import { texts as permissions } from "../features/admin/texts/jaPermissions";
 import { texts as sections } from "../features/admin/texts/jaSections";
 import { texts as signIn } from "../features/admin/texts/jaSignIn";
+import { texts as uploads } from "../features/admin/texts/jaUploads";
 import { texts as usage } from "../features/admin/texts/jaUsage";
 import { texts as users } from "../features/admin/texts/jaUsers";
 import { texts as compliance } from "../features/compliance/texts/jaAdmin";
@@ -16,6 +17,7 @@ import { texts as integrations } from "../features/integrations/texts/jaAdmin";
 export const jaAdmin = {
   ...admin,
   ...calls,
+  ...uploads,
   ...integrations,
   ...compliance,
   ...config,

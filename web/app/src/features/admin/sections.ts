@@ -44,6 +44,7 @@ export const SECTION_GROUPS = [
       section("sso", () => import("./config/SsoPage")),
       section("directory", () => import("./directory/DirectoryPage")),
       section("permissions", () => import("./permissions/PermissionsPage")),
+      section("uploads", () => import("./uploads/UploadsPage")),
       section("audit", () => import("./audit/AuditLog")),
     ],
   },

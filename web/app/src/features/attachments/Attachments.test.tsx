@@ -96,6 +96,21 @@ test.each([5 * HOUR, -5 * HOUR])("renews a URL after the clock jumps by %d ms", 
   expect(screen.getByRole("link")).toHaveAttribute("href", "/f?key=2");
 });
 
+test("explains a download that the virus scanner blocks", async () => {
+  const { server, notify, downloads } = show(<Attachments files={[TEXT]} />);
+  await advance();
+  Object.assign(server, { key: "1&scan=true" });
+  const detail = "The virus scanner found malware in this file. Signature: Test";
+  vi.spyOn(globalThis, "fetch").mockResolvedValueOnce({
+    status: 403,
+    json: async () => ({ detail }),
+  } as Response);
+  fireEvent.click(screen.getByLabelText("Download a.txt"));
+  await advance();
+  expect(notify).toHaveBeenCalledWith(expect.stringContaining("found malware"));
+  expect(downloads).toEqual([]);
+});
+
 test("never downloads from an expired URL", async () => {
   const { server, notify, downloads } = show(<Attachments files={[TEXT]} />);
   await advance();

@@ -3,6 +3,7 @@ import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "r
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { isFresh, useFileLink } from "./fileLinks";
+import { checkDownload } from "./uploadPolicy";
 
 /**
  * Downloads a file, or opens it in a new tab. A download first requests the URL again, because only
@@ -39,8 +40,11 @@ export function FileAnchor({
     }
     setBusy(true);
     const renewed = await renew();
+    const blocked = renewed.url !== undefined && (await checkDownload(renewed.url));
     setBusy(false);
-    if (isFresh(renewed)) {
+    if (blocked) {
+      chat.notify(t("file.save.blocked", { name, reason: t(blocked) }));
+    } else if (isFresh(renewed)) {
       const anchor = document.createElement("a");
       Object.assign(anchor, { href: renewed.url, ...target });
       anchor.click();

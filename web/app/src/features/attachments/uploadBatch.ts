@@ -17,6 +17,8 @@ export interface Upload {
   readonly isInDraft?: boolean;
   /** Why the upload failed. */
   readonly failure?: "tooLarge" | "full" | "refused";
+  /** The server's reason for the last failed attempt, even if the upload is being retried. */
+  readonly detail?: string;
   /** The exceeded quota, if the failure is `full`. */
   readonly quota?: ExceededQuota | undefined;
   /** Whether the file is not persisted and would be lost when the page closes. */

@@ -5,9 +5,16 @@ const RETRY_DELAY_MS = 3_000;
 
 export function failureOf(error: unknown): Partial<Upload> {
   if (error instanceof ProblemError && error.status === 413) {
-    return error.quota ? { failure: "full", quota: error.quota } : { failure: "tooLarge" };
+    return error.quota
+      ? { failure: "full", quota: error.quota }
+      : { failure: "tooLarge", detail: "" };
   }
-  return { failure: "refused" };
+  return { failure: "refused", detail: error instanceof ProblemError ? error.detail : "" };
+}
+
+/** A response to HEAD has no code and no reason, so the previous reason is kept. */
+export function retryReasonOf(error: unknown): Partial<Upload> {
+  return error instanceof ProblemError && error.code ? { detail: error.detail } : {};
 }
 
 /** Returns the retry delay, or undefined if the error is permanent. */

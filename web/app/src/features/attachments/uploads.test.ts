@@ -67,6 +67,23 @@ beforeEach(() => {
 });
 
 describe("Uploads", () => {
+  it("keeps the file and its message during a scanner outage, with the reason", async () => {
+    const detail = "The virus scanner is unavailable. Try again later.";
+    const { uploads, at } = page(
+      () => Promise.reject(new ProblemError(503, "busy", detail, 10_000)),
+      "77",
+    );
+    uploads.add("5", "5", [plan()]);
+    uploads.post("5", pendingMessage);
+
+    await until(() => expect(at("5")?.uploads[0]?.detail).toBe(detail));
+    expect(at("5")?.uploads[0]?.failure).toBeUndefined();
+    expect(at("5")?.message).toMatchObject(pendingMessage);
+    for (const upload of at("5")?.uploads ?? []) {
+      uploads.remove("5", upload);
+    }
+  });
+
   it("sends the message once its files are uploaded, whichever page is open", async () => {
     let arrive: (file: Attachment) => void = () => undefined;
     const { uploads, client, drafts, at } = page(

@@ -11,7 +11,7 @@ import {
   type UploadBatch,
   withDraftFiles,
 } from "./uploadBatch";
-import { failureOf, retryDelayOf } from "./uploadErrors";
+import { failureOf, retryDelayOf, retryReasonOf } from "./uploadErrors";
 import type { UploadStorage } from "./uploadStorage";
 
 const EMPTY: readonly Upload[] = [];
@@ -380,6 +380,7 @@ export class Uploads {
           this.#fail(draftKey, id, file, error);
           break;
         }
+        this.#update(draftKey, id, retryReasonOf(error));
         await new Promise((resolve) => setTimeout(resolve, waitMs));
       }
     }

@@ -5,6 +5,7 @@ import { useFormatSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
 import { FileName, plainName } from "../../ui/FileName";
 import type { Upload } from "../attachments/uploadBatch";
+import { policyReasonOf } from "../attachments/uploadPolicy";
 
 /** The files attached in the composer, with their upload progress. */
 export default function ComposerFiles({
@@ -27,6 +28,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
   const t = useT();
   const size = useFormatSize();
   const { file, sentBytes, attachment, failure, quota, isMemoryOnly } = upload;
+  const reason = attachment ? undefined : policyReasonOf(upload.detail);
   const part = file.size === 0 ? 1 : sentBytes / file.size;
   return (
     <li className="relative flex max-w-full items-center gap-2.5 overflow-hidden rounded-lg bg-wash p-1.5">
@@ -38,15 +40,21 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
       </span>
       <span className="flex min-w-0 max-w-44 flex-col text-fine leading-snug">
         <FileName name={file.name} className="font-semibold" />
-        <span role="status" className={failure ? "phrases text-danger" : "truncate text-ink-soft"}>
+        <span
+          role="status"
+          className={failure || reason ? "phrases text-danger" : "truncate text-ink-soft"}
+        >
           {quota
             ? t(`composer.file.full.${quota.of}`, { left: size(quota.left) })
-            : failure && failure !== "full"
-              ? t(`composer.file.${failure}`)
-              : attachment
-                ? size(attachment.size)
-                : t("composer.file.sending", { percent: Math.floor(part * 100) })}
+            : reason
+              ? t(reason)
+              : failure && failure !== "full"
+                ? t(`composer.file.${failure}`)
+                : attachment
+                  ? size(attachment.size)
+                  : t("composer.file.sending", { percent: Math.floor(part * 100) })}
         </span>
+        {reason && !failure && <span className="text-ink-soft">{t("file.policy.retrying")}</span>}
         {isMemoryOnly && !attachment && !failure && (
           <span className="text-ink-soft">{t("composer.file.fleeting")}</span>
         )}

@@ -11,6 +11,7 @@ import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
+import { type PolicyReason, policyReasonOf } from "../attachments/uploadPolicy";
 import { fetchCustomEmoji, reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
 import { findEmojiByName, loadEmoji } from "./emoji";
 
@@ -44,7 +45,9 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
   const { value: all = [] } = useLoad(() => loadEmoji(), []);
   const [image, setImage] = useState<File | null>(null);
   const [typed, setTyped] = useState("");
-  const [failure, setFailure] = useState<"emoji.large" | "emoji.unreadable" | null>(null);
+  const [failure, setFailure] = useState<"emoji.large" | "emoji.unreadable" | PolicyReason | null>(
+    null,
+  );
   const adding = useAction();
 
   const name = typed
@@ -81,11 +84,12 @@ function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> 
       } catch (error) {
         const isImage = error instanceof ProblemError && error.code === "invalid";
         const isLarge = error instanceof ProblemError && error.status === 413;
-        if (!isImage && !isLarge) {
+        const reason = policyReasonOf(error);
+        if (!reason && !isImage && !isLarge) {
           throw error;
         }
         setImage(null);
-        setFailure(isImage ? "emoji.unreadable" : "emoji.large");
+        setFailure(reason ?? (isImage ? "emoji.unreadable" : "emoji.large"));
       }
     });
     if (done && failure === null) {

@@ -6,6 +6,7 @@ import { useAction } from "../../requests/useAction";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
+import { type PolicyReason, policyReasonOf } from "../attachments/uploadPolicy";
 import { cropToSquare } from "./cropAvatar";
 
 /** The user's avatar. A newly selected image is saved immediately. */
@@ -15,21 +16,22 @@ export function AvatarField() {
   const self = useChatState((state) => state.self);
   const file = useRef<HTMLInputElement>(null);
   const changing = useAction();
-  const [unreadable, setUnreadable] = useState(false);
+  const [failure, setFailure] = useState<PolicyReason | "profile.picture.form">();
   const choose = async ({ target }: ChangeEvent<HTMLInputElement>) => {
     const [chosen] = target.files ?? [];
     target.value = ""; // Allows selecting the same file again.
     if (chosen) {
-      setUnreadable(false);
+      setFailure(undefined);
       await changing.run(async () => {
         const image = await cropToSquare(chosen);
         await chat
           .changeProfile((api) => api.setPicture(image))
           .catch((error: unknown) => {
-            if (!(error instanceof ProblemError && error.code === "invalid")) {
+            const reason = policyReasonOf(error);
+            if (!reason && !(error instanceof ProblemError && error.code === "invalid")) {
               throw error;
             }
-            setUnreadable(true);
+            setFailure(reason ?? "profile.picture.form");
           });
       });
     }
@@ -64,7 +66,7 @@ export function AvatarField() {
         />
       </div>
       {changing.error !== null && <ErrorNotice>{changing.error}</ErrorNotice>}
-      {unreadable && <ErrorNotice>{t("profile.picture.form")}</ErrorNotice>}
+      {failure && <ErrorNotice>{t(failure)}</ErrorNotice>}
     </div>
   );
 }

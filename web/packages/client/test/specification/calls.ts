@@ -236,6 +236,7 @@ export const CALLS = {
     api.admin.config.testSso(provider, values),
   testLdapConnection: (api, { values }: { values: Record<string, string> }) =>
     api.admin.config.testLdap(values),
+  testVirusScanner: (api) => api.admin.config.testVirusScanner({ "uploads.clamd": "" }),
   startLdapSync: (api, body: Parameters<Api["admin"]["ldap"]["sync"]>[0]) =>
     api.admin.ldap.sync(body),
   vote: (api, { options, content }: { options: number[]; content: string }) =>

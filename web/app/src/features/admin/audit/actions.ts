@@ -81,6 +81,7 @@ export const ACTIONS = [
   "message_deleted",
   "emoji_saved",
   "emoji_deleted",
+  "malware_detected",
   "delivery_reports_read",
   "room_exported",
   "export_downloaded",

@@ -309,6 +309,7 @@ export const texts = {
   "audit.member_source_changed": "Direct membership changed",
   "audit.message_deleted": "Message deleted by a moderator",
   "audit.emoji_saved": "Custom emoji saved",
+  "audit.malware_detected": "Malware detected",
   "audit.emoji_deleted": "Custom emoji deleted",
   "audit.delivery_reports_read": "Delivery reports viewed",
   "audit.room_exported": "Conversation exported",

@@ -309,6 +309,7 @@ export const texts: Translated<typeof english> = {
   "audit.member_source_changed": "直接のメンバー登録を変更",
   "audit.message_deleted": "モデレーターがメッセージを削除",
   "audit.emoji_saved": "カスタム絵文字を保存",
+  "audit.malware_detected": "マルウェアを検出",
   "audit.emoji_deleted": "カスタム絵文字を削除",
   "audit.delivery_reports_read": "配信レポートを閲覧",
   "audit.room_exported": "会話をエクスポート",

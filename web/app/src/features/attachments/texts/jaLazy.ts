@@ -14,6 +14,12 @@ export const texts: Translated<typeof english> = {
   "file.save.failed":
     "「{name}」をダウンロードできませんでした。接続を確認して、もう一度お試しください。",
   "file.save.deleted": "「{name}」は削除されたか、アクセスできなくなりました。",
+  "file.policy.type": "この種類のファイルは許可されていません。",
+  "file.policy.infected": "マルウェアが検出されました。",
+  "file.policy.limit": "ファイルが大きすぎてウイルススキャンできません。",
+  "file.policy.outage": "ウイルススキャナーを利用できません。",
+  "file.policy.retrying": "再試行しています…",
+  "file.save.blocked": "「{name}」をダウンロードできませんでした。{reason}",
   "file.deleted": "削除済み、または利用できません",
   "file.retrying": "読み込めません。再試行しています…",
   "file.noPreview": "プレビューを表示できません",

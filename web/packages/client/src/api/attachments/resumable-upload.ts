@@ -132,6 +132,8 @@ function isRetryable(error: unknown): boolean {
   return (
     error instanceof NetworkError ||
     (error instanceof ProblemError &&
+      // A retry starts with HEAD, whose response would lose this reason. The caller can resume.
+      !error.detail.startsWith("The virus scanner") &&
       (error.status >= 500 || [408, 409, 429].includes(error.status)))
   );
 }

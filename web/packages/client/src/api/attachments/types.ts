@@ -44,3 +44,12 @@ export interface FileLink {
   readonly previewUrl?: string;
   readonly expiresAt: string;
 }
+
+/** The result of a test of the virus scanner. */
+export interface ScannerTestResult {
+  readonly ok: boolean;
+  /** What failed and what to check. Empty on success. */
+  readonly detail: string;
+  /** Whether clamd reports files that exceed its limits, instead of passing them. */
+  readonly reportsLimits: boolean;
+}

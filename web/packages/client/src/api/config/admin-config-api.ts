@@ -1,5 +1,6 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
+import type { ScannerTestResult } from "../attachments/types.js";
 import type { LdapTestResult } from "../ldap/types.js";
 import type { ConfigValues, ConnectionReport, ServerConfig } from "./types.js";
 
@@ -7,6 +8,11 @@ import type { ConfigValues, ConnectionReport, ServerConfig } from "./types.js";
 export class AdminConfigApi extends ApiBase {
   get(options?: CallOptions): Promise<ServerConfig> {
     return this.http.get("/admin/config", options);
+  }
+
+  /** Scans harmless data with the current `uploads.*` settings, overridden by `values`. */
+  testVirusScanner(values: ConfigValues = {}, options?: CallOptions): Promise<ScannerTestResult> {
+    return this.http.post("/admin/uploads/test", { values }, options);
   }
 
   /** Stores all values, or fails with `invalid` and one line for each problem. */

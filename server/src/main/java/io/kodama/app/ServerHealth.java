@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.uploads.UploadSettings;
 import io.kodama.feature.health.HealthCheck;
 import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.health.HealthProbe;
@@ -55,6 +56,9 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
       probes.put(
           HealthCheck.CONFIG,
           HealthProbes.storedSettings(() -> core.settings().current().problems()));
+      probes.put(
+          HealthCheck.SCANNER,
+          HealthProbes.scanner(core.settings().supplier(UploadSettings.GROUP)));
     }
     features.get(HealthFeature.class).startChecks(probes);
   }

@@ -7,6 +7,7 @@ import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.permissions.PermissionSettings;
 import io.kodama.core.store.CassandraSettings;
+import io.kodama.core.uploads.UploadSettings;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.calls.CallSettings;
@@ -44,6 +45,7 @@ public final class SettingsCatalog {
           AttachmentSettings.HEIF_DECODERS,
           SearchSettings.GROUP,
           AttachmentSettings.REMOVED_TTL,
+          UploadSettings.GROUP,
           LogSettings.LEVEL,
           LogSettings.AUDIT,
           ProcessSettings.TELEMETRY,

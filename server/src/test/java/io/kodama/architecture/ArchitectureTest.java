@@ -28,6 +28,8 @@ import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.user.TokenStore;
+import io.kodama.feature.attachments.StoredFileScanner;
+import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -106,6 +108,7 @@ class ArchitectureTest {
               Set.of(
                   "platform.outbound",
                   "platform.db",
+                  "core.uploads",
                   "feature.mcp",
                   "core.auth",
                   "feature.notifications")),
@@ -388,6 +391,25 @@ class ArchitectureTest {
         .isEmpty();
     assertThat(HttpClientRule.findViolations(new ClassFileImporter().importClasses(Direct.class)))
         .hasSize(1);
+  }
+
+  /** A new way out of the blob store must ask {@code StoredFileScanner} first. */
+  @Test
+  void shouldReadStoredFilesOnlyWithAVirusScan() {
+    assertThat(
+            CLASSES.get(BlobStore.class).getMethodCallsToSelf().stream()
+                .filter(call -> call.getName().startsWith("find"))
+                .map(JavaAccess::getOriginOwner)
+                .filter(
+                    type -> layer(type).equals("feature") && !type.isAssignableTo(BlobStore.class))
+                .filter(
+                    type ->
+                        dependenciesOf(Stream.of(type))
+                            .noneMatch(
+                                used -> target(used).isEquivalentTo(StoredFileScanner.class)))
+                .map(JavaClass::getSimpleName))
+        .as("These classes may only copy or convert files within the server")
+        .isSubsetOf("BlobMigrator", "ThumbnailRepair", "ThumbnailService");
   }
 
   @Test

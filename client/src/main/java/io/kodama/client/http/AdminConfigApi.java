@@ -74,6 +74,11 @@ public final class AdminConfigApi {
     return transport.call("POST", "/admin/ldap/test", body(values), LdapTestResult.class);
   }
 
+  /** Tests the virus scanner with unsaved values. */
+  public ScannerTestResult testVirusScanner(Map<String, ? extends @Nullable String> values) {
+    return transport.call("POST", "/admin/uploads/test", body(values), ScannerTestResult.class);
+  }
+
   private static ObjectNode body(Map<String, ? extends @Nullable String> values) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     ObjectNode texts = body.putObject("values");

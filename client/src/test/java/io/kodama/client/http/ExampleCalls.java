@@ -284,6 +284,9 @@ final class ExampleCalls {
                       .apiKeys()
                       .create("provisioning", List.of("manage"), Duration.ofDays(90))),
           entry(
+              "testVirusScanner",
+              (api, b) -> api.admin().config().testVirusScanner(configValues(b))),
+          entry(
               "startLdapSync",
               (api, b) -> {
                 AdminLdapApi ldap = api.admin().ldap();

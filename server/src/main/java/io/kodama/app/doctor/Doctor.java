@@ -9,6 +9,7 @@ import io.kodama.app.backup.BackupConfig;
 import io.kodama.app.backup.BackupSettings;
 import io.kodama.app.backup.NightlyBackups;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.uploads.UploadSettings;
 import io.kodama.feature.health.Finding;
 import io.kodama.feature.health.FindingStore;
 import io.kodama.feature.health.HealthCheck;
@@ -225,6 +226,8 @@ public final class Doctor {
       case EMAIL -> notConfigured;
       case DIRECTORY -> config.get(LdapSettings.GROUP).isEmpty() ? notConfigured : needsServer;
       case API_KEYS, CONFIG, DISK, JOBS, SEARCH -> needsServer;
+      case SCANNER ->
+          config.get(UploadSettings.GROUP).scanner().isEmpty() ? notConfigured : needsServer;
     };
   }
 }

@@ -2,6 +2,7 @@ package io.kodama.feature.attachments;
 
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.UploadPartStore;
 import io.kodama.platform.image.ThumbnailGenerator;
@@ -28,6 +29,11 @@ public record AttachmentServices(
   /** The blob store, and the services for single-request and resumable uploads. */
   public record Storage(BlobStore blobs, FileReceiver receiver, ResumableUploads uploads) {
 
+    /** Returns the check that must precede serving or exporting any of the {@link #blobs}. */
+    public StoredFileScanner scanner() {
+      return receiver.scanner();
+    }
+
     /** Creates the services without starting their jobs. */
     public static Storage on(
         CoreServices core, BlobStore blobs, UploadPartStore parts, ThumbnailGenerator thumbnails) {
@@ -36,7 +42,9 @@ public record AttachmentServices(
       FileStore files = new FileStore(database);
       StorageQuotas quotas =
           new StorageQuotas(new StorageUsageStore(database), core.teamSettings()::current, clock);
-      FileReceiver receiver = new FileReceiver(blobs, files, quotas, thumbnails, core.ids(), clock);
+      FileReceiver receiver =
+          new FileReceiver(
+              blobs, files, quotas, UploadPolicy.of(core), thumbnails, core.ids(), clock);
       return new Storage(
           blobs,
           receiver,

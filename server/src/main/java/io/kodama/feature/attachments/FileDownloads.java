@@ -1,10 +1,12 @@
 package io.kodama.feature.attachments;
 
+import io.kodama.core.audit.AuditScope;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.ApiResponse.FileRange;
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileStore.DownloadableFile;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
@@ -59,6 +61,14 @@ public record FileDownloads(AttachmentServices files) {
     AttachmentServices.Storage storage = files.storage().orElseThrow(FileRoutes::notFound);
     Long thumbnailWidth = request.queryNumber("preview");
     try {
+      if (!found.isClean() && storage.scanner().policy().isScanning()) {
+        storage
+            .scanner()
+            .scan(
+                file,
+                storage.blobs().find(file).orElseThrow(FileRoutes::notFound),
+                AuditScope.currentActorOr(reader));
+      }
       Blob source =
           (thumbnailWidth == null
                   ? storage.blobs().find(file)
@@ -74,6 +84,8 @@ public record FileDownloads(AttachmentServices files) {
                   thumbnailWidth == null
                       ? fileResponse(request, found, source, reader)
                       : thumbnailResponse(source, thumbnailWidth, found, reader));
+    } catch (FileRejectedException e) {
+      throw e.toDownloadError();
     } catch (IOException e) {
       LOG.atWarn().setCause(e).log("Failed to read a file");
       throw ApiException.filesUnavailable();

@@ -1,5 +1,9 @@
 package io.kodama.feature.attachments;
 
+import io.kodama.core.audit.AuditScope;
+import io.kodama.core.uploads.FileRejectedException;
+import io.kodama.core.uploads.ScanResult;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.attachments.FileStore.NewFile;
 import io.kodama.feature.attachments.StorageQuotas.Reservation;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
@@ -8,6 +12,7 @@ import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.BufferPool;
 import io.kodama.platform.blob.BufferPool.Lease;
@@ -26,6 +31,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
@@ -49,6 +55,7 @@ public final class FileReceiver {
   private final BlobStore blobStore;
   private final FileStore store;
   private final StorageQuotas quotas;
+  private final UploadPolicy policy;
   private final ThumbnailService previewService;
   private final ThumbnailRepair thumbnails;
   private final LongSupplier ids;
@@ -66,16 +73,31 @@ public final class FileReceiver {
       BlobStore blobStore,
       FileStore store,
       StorageQuotas quotas,
+      UploadPolicy policy,
       ThumbnailGenerator previews,
       LongSupplier ids,
       InstantSource clock) {
     this.blobStore = blobStore;
     this.store = store;
     this.quotas = quotas;
+    this.policy = policy;
     this.previewService = new ThumbnailService(blobStore, previews);
     this.ids = ids;
     this.clock = clock;
     this.thumbnails = new ThumbnailRepair(previewService, store, clock);
+  }
+
+  StoredFileScanner scanner() {
+    return new StoredFileScanner(policy, store);
+  }
+
+  /** Throws the API's error if the upload policy rejects a file by its name or size. */
+  void requireAllowed(String name, long size) {
+    try {
+      policy.checkDeclared(name, size);
+    } catch (FileRejectedException e) {
+      throw e.toUploadError();
+    }
   }
 
   ThumbnailRepair thumbnails() {
@@ -133,6 +155,7 @@ public final class FileReceiver {
    * Receives a file.
    *
    * @param maxBytes the size limit
+   * @throws FileRejectedException if the upload policy rejects the file
    * @throws IOException if the file cannot be written
    */
   public Outcome receive(IncomingFile incoming, long maxBytes) throws IOException {
@@ -146,6 +169,7 @@ public final class FileReceiver {
    *     ID has been used
    */
   Outcome receive(FileId id, IncomingFile incoming, long maxBytes) throws IOException {
+    policy.checkDeclared(incoming.name(), incoming.size());
     if (!hasFreeSpace()) {
       return new Outcome.DiskFull();
     }
@@ -224,9 +248,11 @@ public final class FileReceiver {
       throws IOException {
     String name = FileName.of(incoming.name());
     String type = ContentType.of(readHead(tempFile), name);
+    policy.checkContentType(name, type);
+    boolean isStaged = incoming.room().value() == id.value();
+    boolean isClean = scan(incoming, tempFile, received, isStaged);
     byte[] storedDigest = GpsStripper.strip(tempFile, type) ? digestOf(tempFile) : received;
     // Record the id first, so that the bytes are cleaned up if a later step fails.
-    boolean isStaged = incoming.room().value() == id.value();
     if (!isStaged) {
       store.registerPending(id);
     } else if (!new StagedFileStore(store.database()).claim(id)) {
@@ -249,11 +275,30 @@ public final class FileReceiver {
             incoming.room(),
             incoming.sender(),
             ByteBuffer.wrap(storedDigest).asReadOnlyBuffer(),
-            clock.instant().truncatedTo(ChronoUnit.MILLIS)));
+            clock.instant().truncatedTo(ChronoUnit.MILLIS)),
+        isClean);
     if (media.needsRetry()) {
       thumbnails.retryLater(id);
     }
     return file;
+  }
+
+  /**
+   * Scans the file as it was sent, before any decoder reads it. Returns false if scanning is off.
+   */
+  private boolean scan(IncomingFile incoming, Path tempFile, byte[] sha256, boolean isStaged)
+      throws IOException {
+    Optional<ScanResult> result = policy.scan(new Blob.Local(tempFile, Files.size(tempFile)));
+    if (result.isPresent()) {
+      policy.audit(
+          result.get(),
+          AuditScope.currentActorOr(incoming.sender()),
+          event ->
+              (isStaged ? event : event.in(incoming.room()))
+                  .with("sha256", HexFormat.of().formatHex(sha256)));
+      FileRejectedException.requireClean(result.get());
+    }
+    return result.isPresent();
   }
 
   private static byte[] readHead(Path tempFile) throws IOException {

@@ -21,6 +21,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
 import io.kodama.feature.attachments.FileStore.DeleteResult;
@@ -103,6 +104,8 @@ public record FileRoutes(
             parseDigest(request.headers().get(DIGEST_HEADER)));
     try {
       return ApiResponse.created(requireStored(receiver.receive(incoming, maxBytes), maxBytes));
+    } catch (FileRejectedException e) {
+      throw e.toUploadError();
     } catch (IOException e) {
       LOG.atError().setCause(e).log("Failed to store a file");
       throw ApiException.busy(
@@ -237,13 +240,17 @@ public record FileRoutes(
 
   private FileLinkView link(
       Attachment file, Credential credential, Instant expiresAt, String parameters) {
+    // Tells clients that the scanner may block the download, and bypasses unscanned cached copies.
+    boolean isScanning =
+        files.storage().filter(storage -> storage.scanner().policy().isScanning()).isPresent();
     String url =
         Api.BASE
             + "/files/"
             + file.fileId()
             + "?key="
             + files.links().sign(file.fileId(), credential)
-            + parameters;
+            + parameters
+            + (isScanning ? "&scan=true" : "");
     return new FileLinkView(
         file.fileId(),
         url,

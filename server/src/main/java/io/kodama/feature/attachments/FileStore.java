@@ -33,6 +33,8 @@ public record FileStore(ChatDatabase database) {
   private static final Sql INSERT_FILE = Sql.of("insert_file");
   private static final Sql REGISTER_PENDING_FILE = Sql.of("register_pending_file");
   private static final Sql FIND = Sql.of("find_file");
+  private static final Sql FIND_SCAN_STATE = Sql.of("find_scan_state");
+  private static final Sql SAVE_VERDICT = Sql.of("save_verdict");
   private static final Sql FIND_SHARED_BLOB = Sql.of("find_shared_blob");
   private static final Sql FIND_IN_OPEN_CHANNELS = Sql.of("find_in_open_channels");
   private static final Sql FIND_VISIBLE_FILES = Sql.of("find_visible_files");
@@ -59,6 +61,11 @@ public record FileStore(ChatDatabase database) {
    * @throws IllegalStateException if the file was not registered as pending, or too long ago
    */
   public void add(NewFile added) {
+    add(added, false);
+  }
+
+  /** Like {@link #add(NewFile)}, for a file that may have passed a virus scan. */
+  void add(NewFile added, boolean isClean) {
     Attachment file = added.file();
     Dimensions shape = file.shape();
     int rows =
@@ -76,6 +83,7 @@ public record FileStore(ChatDatabase database) {
             .setOrNull("duration_ms", file.durationMs())
             .setLongs("previews", file.previews(), Integer::longValue)
             .set("created_at", added.createdAt())
+            .set("is_clean", isClean)
             .update();
     if (rows == 0) {
       throw new IllegalStateException("File " + file.fileId() + " has no pending upload");
@@ -103,7 +111,20 @@ public record FileStore(ChatDatabase database) {
   private static DownloadableFile readDownloadable(ResultSet row) throws SQLException {
     return new DownloadableFile(
         AttachmentColumns.read(row),
-        ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1)).asReadOnlyBuffer());
+        ByteBuffer.wrap(row.getBytes(AttachmentColumns.COLUMN_COUNT + 1)).asReadOnlyBuffer(),
+        row.getBoolean(AttachmentColumns.COLUMN_COUNT + 2));
+  }
+
+  Optional<ScanState> findScanState(FileId file) {
+    return database
+        .query(FIND_SCAN_STATE)
+        .set("file_id", file)
+        .one(
+            row -> new ScanState(new RoomId(row.getLong(1)), row.getBoolean(2), row.getBoolean(3)));
+  }
+
+  void saveVerdict(FileId file, boolean isClean) {
+    database.query(SAVE_VERDICT).set("file_id", file).set("is_clean", isClean).update();
   }
 
   /** Returns the id under which a forwarded file's content is stored, or empty for other files. */
@@ -251,7 +272,10 @@ public record FileStore(ChatDatabase database) {
       Attachment file, RoomId room, UserId sender, ByteBuffer sha256, Instant createdAt) {}
 
   /** The metadata that a download needs. */
-  public record DownloadableFile(Attachment file, ByteBuffer sha256) {}
+  public record DownloadableFile(Attachment file, ByteBuffer sha256, boolean isClean) {}
+
+  /** The verdict of the last virus scan. An unscanned file is neither clean nor infected. */
+  record ScanState(RoomId room, boolean isClean, boolean isInfected) {}
 
   /**
    * A file whose content must be in the blob store.

@@ -4,22 +4,22 @@ INSERT INTO removed_files (file_id, removed_at) VALUES (:file_id, now() + interv
 
 -- name: insert_file
 WITH expected AS (DELETE FROM removed_files WHERE file_id = :file_id RETURNING file_id)
-INSERT INTO files (file_id, room_id, user_id, name, content_type, size, sha256, width, height, duration_ms, previews, created_at)
+INSERT INTO files (file_id, room_id, user_id, name, content_type, size, sha256, width, height, duration_ms, previews, created_at, is_clean)
 SELECT file_id, :room_id, :user_id, :name, :content_type, :size, :sum, :width, :height, :duration_ms,
-  :previews::bigint[]::integer[], :created_at
+  :previews::bigint[]::integer[], :created_at, nullif(:is_clean, false)
 FROM expected
 
 -- name: find_file
 -- Visible to the members of its room. An unattached or staged file is visible only to its uploader.
-SELECT {file}, f.sha256 FROM files f
+SELECT {file}, f.sha256, f.is_clean FROM files f
 JOIN room_members p ON p.room_id = f.room_id AND p.user_id = :user_id AND p.left_at IS NULL
 JOIN rooms r ON r.room_id = f.room_id
 WHERE f.file_id = :file_id AND (f.seq IS NOT NULL OR f.user_id = :user_id)
 UNION ALL
-SELECT {file}, f.sha256 FROM files f WHERE f.file_id = :file_id AND f.room_id = f.file_id AND f.user_id = :user_id
+SELECT {file}, f.sha256, f.is_clean FROM files f WHERE f.file_id = :file_id AND f.room_id = f.file_id AND f.user_id = :user_id
 
 -- name: find_in_open_channels
-SELECT {file}, f.sha256 FROM files f JOIN rooms r ON r.room_id = f.room_id
+SELECT {file}, f.sha256, f.is_clean FROM files f JOIN rooms r ON r.room_id = f.room_id
 WHERE f.file_id = ANY (:file_ids) AND f.seq IS NOT NULL AND {may_preview}
 
 -- name: find_visible_files
@@ -48,6 +48,12 @@ SELECT {file}, f.seq, f.user_id, m.accepted_at FROM files f
 CROSS JOIN LATERAL ({file_sent_at}) m
 WHERE f.room_id = :room_id AND f.seq IS NOT NULL AND (f.seq, f.file_id) < (:before_seq, :before_file)
 ORDER BY f.seq DESC, f.file_id DESC LIMIT :limit
+
+-- name: find_scan_state
+SELECT room_id, is_clean IS TRUE, is_clean IS FALSE FROM files WHERE file_id = :file_id
+
+-- name: save_verdict
+UPDATE files SET is_clean = :is_clean WHERE file_id = :file_id
 
 -- name: find_shared_blob
 SELECT blob_id FROM file_copies WHERE file_id = :file_id

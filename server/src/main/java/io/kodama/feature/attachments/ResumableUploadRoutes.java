@@ -15,6 +15,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.ResumableUploads.Outcome;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.UploadStore.Upload;
@@ -128,6 +129,10 @@ record ResumableUploadRoutes(
     }
     access.require(
         room, request.userId(), new RoomAction.Upload(FileName.of(parsed.fileName().orElse(""))));
+    files
+        .storage()
+        .ifPresent(
+            storage -> storage.receiver().requireAllowed(parsed.fileName().orElse(""), length));
     boolean hasBytes = hasChunkContentType(request);
     Outcome created = uploads().create(room, request.userId(), length, metadata);
     if (!(created instanceof Outcome.InProgress(Upload upload))) {
@@ -230,6 +235,8 @@ record ResumableUploadRoutes(
   private static Outcome execute(UploadOperation operation) {
     try {
       return operation.run();
+    } catch (FileRejectedException e) {
+      throw e.toUploadError();
     } catch (IOException e) {
       throw storageUnavailable(e);
     }

@@ -1,5 +1,6 @@
 package io.kodama.feature.attachments;
 
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.StorageUsageStore.ReservationResult;
 import io.kodama.feature.attachments.UploadLocks.UploadLock;
@@ -237,6 +238,10 @@ public final class ResumableUploads {
             throw new IOException(
                 "The chunks of upload " + upload.uploadId() + " do not match the checksum");
       };
+    } catch (FileRejectedException e) {
+      e.rethrowIfTemporary(); // keeps the parts, so that the next request completes the upload
+      remove(upload.uploadId());
+      throw e;
     }
   }
 

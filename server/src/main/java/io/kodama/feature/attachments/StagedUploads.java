@@ -3,6 +3,7 @@ package io.kodama.feature.attachments;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.BodyStream;
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -20,12 +21,13 @@ public record StagedUploads(
     AttachmentServices files, TeamSettingsService teamSettings, LongSupplier ids) {
   private static final Logger LOG = LoggerFactory.getLogger(StagedUploads.class);
 
-  /** Checks that a file of this size would be accepted now, and returns an ID for it. */
-  public FileId prepare(UserId sender, long size) {
+  /** Checks that a file of this name and size would be accepted now, and returns an ID for it. */
+  public FileId prepare(UserId sender, String name, long size) {
     long maxBytes = teamSettings.current().maxFileSize();
     if (size > maxBytes) {
       throw FileRoutes.tooLarge(maxBytes);
     }
+    receiver().requireAllowed(name, size);
     if (!receiver().hasFreeSpace()) {
       throw FileRoutes.diskFull();
     }
@@ -37,7 +39,8 @@ public record StagedUploads(
   }
 
   /** Stores the content of a prepared file. A repeated upload never replaces the first. */
-  public void receive(FileId id, UserId sender, String name, BodyStream body) {
+  public void receive(FileId id, UserId sender, String name, BodyStream body)
+      throws FileRejectedException {
     long maxBytes = teamSettings.current().maxFileSize();
     var _ = body.fileName(); // rejects a form without a file
     var incoming =
@@ -49,6 +52,8 @@ public record StagedUploads(
       }
     } catch (FileAlreadyExistsException e) {
       LOG.debug("Ignoring a repeated upload of file {}", id);
+    } catch (FileRejectedException e) {
+      throw e;
     } catch (IOException e) {
       LOG.atError().setCause(e).log("Failed to store a file");
       throw ApiException.filesUnavailable();

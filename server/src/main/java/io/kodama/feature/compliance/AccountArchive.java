@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.attachments.AttachmentServices;
@@ -37,13 +38,18 @@ final class AccountArchive {
   private final ProfileStore profiles;
 
   private final Optional<AttachmentServices.Storage> files;
+  private final UploadPolicy uploads;
   private final List<Feature> features;
 
   AccountArchive(
-      CoreStores stores, Optional<AttachmentServices.Storage> files, List<Feature> features) {
+      CoreStores stores,
+      UploadPolicy uploads,
+      Optional<AttachmentServices.Storage> files,
+      List<Feature> features) {
     this.store = new DataExportStore(stores.database());
     this.profiles = stores.profiles();
     this.files = files;
+    this.uploads = uploads;
     this.features = features;
   }
 
@@ -102,7 +108,12 @@ final class AccountArchive {
 
       String picture = person.profile().pictureId();
       if (picture != null) {
-        file.add("picture.jpg", profiles.findAvatar(picture, true).orElse(new byte[0]));
+        byte[] avatar = profiles.findAvatar(picture, true).orElse(new byte[0]);
+        if (uploads.isExportable(avatar)) {
+          file.add("picture.jpg", avatar);
+        } else {
+          file.addBlocked("picture.jpg");
+        }
       }
       file.addList(
           "rooms.json",

@@ -5,6 +5,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.users.UsersFeature;
@@ -47,7 +48,9 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
     api.add(new LegalHoldRoutes(stores, files, core.clock()));
     api.add(
         new AccountArchiveRoutes(
-            new AccountArchive(stores, files, api.features()), stores.audit(), core.clock()));
+            new AccountArchive(stores, UploadPolicy.of(core), files, api.features()),
+            stores.audit(),
+            core.clock()));
   }
 
   @Override

@@ -12,7 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,6 +35,7 @@ final class ZipArchiveWriter implements AutoCloseable {
 
   private final AbortableZipStream zip;
   private final Map<FileId, Attachment> files = new LinkedHashMap<>();
+  private final List<String> blocked = new ArrayList<>();
   private boolean first;
 
   ZipArchiveWriter(OutputStream out) {
@@ -48,6 +51,11 @@ final class ZipArchiveWriter implements AutoCloseable {
     zip.putNextEntry(new ZipEntry(name));
     zip.write(bytes);
     zip.closeEntry();
+  }
+
+  /** Lists an entry that is omitted because it did not pass the virus scan. */
+  void addBlocked(String name) {
+    blocked.add(name);
   }
 
   /** Writes the items of a list. */
@@ -112,6 +120,9 @@ final class ZipArchiveWriter implements AutoCloseable {
     if (storage.isPresent()) {
       addFiles(storage.get());
     }
+    if (!blocked.isEmpty()) {
+      add("blocked-files.json", blocked);
+    }
     zip.close();
   }
 
@@ -120,6 +131,10 @@ final class ZipArchiveWriter implements AutoCloseable {
       Optional<Blob> source = storage.blobs().find(file.fileId());
       if (source.isPresent()) {
         String name = FileName.forArchive(file.fileId() + " " + file.name());
+        if (!storage.scanner().isExportable(file.fileId(), source.get())) {
+          addBlocked("files/" + name);
+          continue;
+        }
         zip.putNextEntry(new ZipEntry("files/" + name));
         try (InputStream in = source.get().read(0, source.get().size())) {
           in.transferTo(zip);

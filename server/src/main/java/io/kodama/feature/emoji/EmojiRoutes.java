@@ -16,6 +16,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.emoji.CustomEmojiService.Outcome;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.emoji.CustomEmojiStore.Image;
@@ -42,6 +43,7 @@ final class EmojiRoutes implements Routes {
           "Cross-Origin-Resource-Policy", "cross-origin");
 
   private final CustomEmojiStore store;
+  private final UploadPolicy uploads;
   private final TeamSettingsService teamSettings;
   private final RoomAccess access;
   private final ApiRateLimits limits;
@@ -49,11 +51,13 @@ final class EmojiRoutes implements Routes {
 
   EmojiRoutes(
       CustomEmojiStore store,
+      UploadPolicy uploads,
       TeamSettingsService teamSettings,
       RoomAccess access,
       ApiRateLimits limits,
       InstantSource clock) {
     this.store = store;
+    this.uploads = uploads;
     this.teamSettings = teamSettings;
     this.access = access;
     this.limits = limits;
@@ -101,7 +105,9 @@ final class EmojiRoutes implements Routes {
     EmojiName name = nameInPath(request);
     requirePermission(request, name);
     limits.checkProfileChange(request.userId());
-    return switch (emojiService.put(name, request.body().getBytes(), request.userId())) {
+    byte[] image = request.body().getBytes();
+    uploads.requireUploadable(image);
+    return switch (emojiService.put(name, image, request.userId())) {
       case Outcome.Added(Emoji emoji) -> ApiResponse.ok(EmojiView.of(emoji));
       case Outcome.TooMany() ->
           throw ApiException.invalid(
@@ -159,6 +165,7 @@ final class EmojiRoutes implements Routes {
             .orElseThrow(() -> ApiException.notFound("emoji image"));
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);
+    uploads.requireDownloadable(bytes);
     return new ApiResponse(
         200, new Bytes(Buffer.buffer(bytes), image.contentType()), IMAGE_HEADERS);
   }

@@ -12,7 +12,8 @@ public enum HealthCheck {
   JOBS,
   EMAIL,
   DIRECTORY,
-  SEARCH;
+  SEARCH,
+  SCANNER;
 
   /** Returns the name in the API, in metrics and in the output of commands. */
   public String id() {

@@ -1,5 +1,7 @@
 package io.kodama.feature.health;
 
+import io.kodama.core.uploads.ClamdClient;
+import io.kodama.core.uploads.UploadSettings;
 import io.kodama.core.user.ApiKey;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
@@ -179,6 +181,16 @@ public final class HealthProbes {
             .distinct()
             .reduce((a, b) -> a + ", " + b)
             .map(keys -> new Symptom(HealthProblem.SETTING_INVALID, keys, ""));
+  }
+
+  /** Scans a short text, if scanning is on. */
+  public static HealthProbe scanner(Supplier<UploadSettings> settings) {
+    return (_, _) ->
+        settings
+            .get()
+            .scanner()
+            .flatMap(ClamdClient::test)
+            .map(cause -> new Symptom(HealthProblem.SCANNER_UNAVAILABLE, "", cause));
   }
 
   private static boolean isOlder(@Nullable Instant time, Duration age, Instant now) {

@@ -17,7 +17,8 @@ public enum HealthProblem {
   EMAIL_FAILING(HealthCheck.EMAIL, 5),
   DIRECTORY_SYNC_FAILED(HealthCheck.DIRECTORY, 20),
   DIRECTORY_SYNC_STOPPED(HealthCheck.DIRECTORY, 1),
-  SEARCH_UNAVAILABLE(HealthCheck.SEARCH, 1);
+  SEARCH_UNAVAILABLE(HealthCheck.SEARCH, 1),
+  SCANNER_UNAVAILABLE(HealthCheck.SCANNER, 2);
 
   private final HealthCheck check;
   private final Duration notificationDelay;

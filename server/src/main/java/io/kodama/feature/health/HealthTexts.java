@@ -91,6 +91,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
               "The directory sync stopped because it would remove too many users or groups",
               "",
               "Review the changes with `kodama ldap sync --dry-run`. If they are intended, run `kodama ldap sync --force`. Otherwise fix the LDAP filters.");
+      case SCANNER_UNAVAILABLE ->
+          new HealthTexts(
+              "The virus scanner is unavailable, so uploads are rejected",
+              "",
+              "Start `clamd`, and check `uploads.clamd`. Files that have passed a scan can still be downloaded.");
       case SEARCH_UNAVAILABLE ->
           new HealthTexts(
               "Search is not working properly",
@@ -155,6 +160,11 @@ public record HealthTexts(String summary, String detailLabel, String remedy) {
               "削除対象のユーザーやグループが多すぎるため、ディレクトリ同期を中止しました",
               "",
               "`kodama ldap sync --dry-run` で変更内容を確認してください。意図した変更であれば `kodama ldap sync --force` を実行し、そうでなければLDAPフィルターを修正してください。");
+      case SCANNER_UNAVAILABLE ->
+          new HealthTexts(
+              "ウイルススキャナーを利用できないため、アップロードできません",
+              "",
+              "`clamd` を起動し、`uploads.clamd` を確認してください。スキャン済みのファイルは引き続きダウンロードできます。");
       case SEARCH_UNAVAILABLE ->
           new HealthTexts(
               "検索が正常に動作していません", "", "`search.dir` の書き込み権限と空き容量を確認してください。インデックスは自動的に修復されます。");

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.importexport.ExportRunStore.ExportRun;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
@@ -43,6 +44,7 @@ final class DefaultImportExportService implements ImportExportService {
 
   private final Config config;
   private final CoreStores stores;
+  private final UploadPolicy uploads;
   private final LongSupplier ids;
   private final InstantSource clock;
   private final @Nullable BlobStore blobStore;
@@ -52,12 +54,14 @@ final class DefaultImportExportService implements ImportExportService {
   DefaultImportExportService(
       Config config,
       CoreStores stores,
+      UploadPolicy uploads,
       LongSupplier ids,
       JobRunner jobs,
       InstantSource clock,
       @Nullable BlobStore blobStore) {
     this.config = config;
     this.stores = stores;
+    this.uploads = uploads;
     this.ids = ids;
     this.clock = clock;
     this.blobStore = blobStore;
@@ -111,6 +115,7 @@ final class DefaultImportExportService implements ImportExportService {
       throws IOException {
     ExportRunner.write(
         stores,
+        uploads,
         config,
         blobStore,
         out,

@@ -3,9 +3,11 @@ package io.kodama.feature.importexport;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.Action;
 import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.attachments.SharedBlobStore;
+import io.kodama.feature.attachments.StoredFileScanner;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.exports.ExportStore;
@@ -83,6 +85,7 @@ public final class ExportRunner {
       Summary summary =
           write(
               stores,
+              UploadPolicy.load(config, stores.database(), clock),
               config,
               storage == null
                   ? null
@@ -108,6 +111,7 @@ public final class ExportRunner {
    */
   static Summary write(
       CoreStores stores,
+      UploadPolicy uploads,
       Config config,
       @Nullable BlobStore blobStore,
       OutputStream out,
@@ -132,7 +136,8 @@ public final class ExportRunner {
             new SendingRuleStore(stores.database()),
             new SidebarStore(stores.database()),
             new PersonalStateStore(stores.database()),
-            blobStore);
+            blobStore,
+            new StoredFileScanner(uploads, new FileStore(stores.database())));
     return new Exporter(ports, progress).write(out, format, selection);
   }
 

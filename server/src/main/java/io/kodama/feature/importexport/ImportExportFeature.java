@@ -4,6 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
@@ -42,6 +43,7 @@ public final class ImportExportFeature implements Feature {
             new DefaultImportExportService(
                 core.config(),
                 core.stores(),
+                UploadPolicy.of(core),
                 core.ids(),
                 core.jobs(),
                 core.clock(),

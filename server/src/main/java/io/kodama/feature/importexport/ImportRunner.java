@@ -4,6 +4,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.postgres.PostgresMessageStore;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
 import io.kodama.feature.attachments.FileReceiver;
@@ -150,6 +151,7 @@ public final class ImportRunner {
         storage.files(),
         new FileStore(stores.database()),
         new StorageQuotas(new StorageUsageStore(stores.database()), teamSettings::current, clock),
+        UploadPolicy.load(config, stores.database(), clock),
         previews,
         ids,
         clock);

@@ -12,6 +12,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Avatar;
 import io.kodama.model.UserId;
@@ -51,13 +52,18 @@ public final class AvatarRoutes implements Routes {
           "Cross-Origin-Resource-Policy", "cross-origin");
 
   private final ProfileStore profiles;
+  private final UploadPolicy uploads;
   private final ApiRateLimits limits;
   private final TeamSettingsService teamSettings;
   private final AvatarProcessor resizer = new AvatarProcessor(RESIZE_TIMEOUT);
 
   public AvatarRoutes(
-      ProfileStore profiles, ApiRateLimits limits, TeamSettingsService teamSettings) {
+      ProfileStore profiles,
+      UploadPolicy uploads,
+      ApiRateLimits limits,
+      TeamSettingsService teamSettings) {
     this.profiles = profiles;
+    this.uploads = uploads;
     this.limits = limits;
     this.teamSettings = teamSettings;
   }
@@ -74,7 +80,9 @@ public final class AvatarRoutes implements Routes {
 
   private ApiResponse put(ApiRequest request) {
     limits.checkProfileChange(request.userId());
-    return switch (resize(request.body().getBytes())) {
+    byte[] image = request.body().getBytes();
+    uploads.requireUploadable(image);
+    return switch (resize(image)) {
       case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
           replace(request, new Avatar(avatarId(request.userId(), large), small, large));
       case Outcome.InvalidImage() ->
@@ -126,6 +134,7 @@ public final class AvatarRoutes implements Routes {
         profiles
             .findAvatar(request.keyInPath("picture_id"), large)
             .orElseThrow(() -> ApiException.notFound("avatar"));
+    uploads.requireDownloadable(bytes);
     return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }
 

@@ -3,6 +3,7 @@ package io.kodama.feature.users;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.platform.runtime.StartupException;
 
 /** The user directory, profiles, avatars and user lists in CSV. */
@@ -26,7 +27,9 @@ public record UsersFeature(CoreServices core) implements Feature {
             api.limits(),
             core.teamSettings(),
             core.clock()));
-    api.add(new AvatarRoutes(core.stores().profiles(), api.limits(), core.teamSettings()));
+    api.add(
+        new AvatarRoutes(
+            core.stores().profiles(), UploadPolicy.of(core), api.limits(), core.teamSettings()));
     api.add(
         new ReconnectRoutes(
             api.api().parts(),

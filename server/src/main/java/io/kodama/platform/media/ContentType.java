@@ -55,6 +55,13 @@ public final class ContentType {
     return BROWSER_ALIASES.getOrDefault(type, type);
   }
 
+  /** Returns the media type that the last extension of a file name claims. */
+  public static String ofExtension(String name) {
+    int dot = name.lastIndexOf('.');
+    String type = detect(new byte[0], dot < 0 ? null : "file" + name.substring(dot));
+    return BROWSER_ALIASES.getOrDefault(type, type);
+  }
+
   private static String detect(byte[] head, @Nullable String name) {
     Metadata metadata = new Metadata();
     if (name != null) {

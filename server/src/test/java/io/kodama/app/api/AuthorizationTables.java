@@ -172,6 +172,7 @@ final class AuthorizationTables {
       GET     /admin/groups/{group_id}/members | 403 403 404 404
       PUT     /admin/groups/{group_id}/members/{user_id} | 403 403 404 404
       DELETE  /admin/groups/{group_id}/members/{user_id} | 403 403 404 404
+      POST    /admin/uploads/test            | 403 403 200 200
       GET     /admin/ldap                    | 403 403 200 200
       POST    /admin/ldap/test               | 403 403 409 409
       POST    /admin/ldap/sync               | 403 403 409 409

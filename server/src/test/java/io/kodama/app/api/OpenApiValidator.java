@@ -165,6 +165,10 @@ public final class OpenApiValidator {
       return;
     }
     String type = reply.headers().firstValue("Content-Type").orElse("none").split(";", 2)[0];
+    if (!described.get("content").has(type) && !type.endsWith("json")) {
+      String range = type.replaceFirst("/.*", "/*");
+      type = described.get("content").has(range) ? range : "*/*";
+    }
     assertThat(described.get("content").has(type)).as(context + " as " + type).isTrue();
     JsonNode schema = described.get("content").get(type).get("schema");
     JsonNode value =

@@ -35,6 +35,7 @@ class VersionGatingIT {
   private static final Set<String> SAFE_NEW_ROUTES =
       Set.of(
           "POST /admin/user-actions",
+          "POST /admin/uploads/test", // stores nothing
           "PATCH /admin/config", // gated by key
           "POST /admin/email/test",
           "POST /admin/sso/test",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.core.uploads.TestUploadPolicy;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileStore.DeleteResult;
 import io.kodama.feature.attachments.FileStore.NewFile;
@@ -128,7 +129,13 @@ class PostgresFileStoreIT {
               new StorageUsageStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);
       FileReceiver receiver =
           new FileReceiver(
-              blobStore, files, quotas, previews, store.ids::incrementAndGet, () -> NOW);
+              blobStore,
+              files,
+              quotas,
+              TestUploadPolicy.allowingAll(store.database),
+              previews,
+              store.ids::incrementAndGet,
+              () -> NOW);
       IncomingFile plan =
           new IncomingFile(room, ann, "plan.txt", 4, new ByteArrayInputStream(new byte[4]), null);
 

@@ -4,6 +4,7 @@ import static io.kodama.core.store.postgres.StoreFixture.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.core.uploads.TestUploadPolicy;
 import io.kodama.feature.attachments.ResumableUploads.Outcome;
 import io.kodama.feature.attachments.UploadStore.Upload;
 import io.kodama.model.RoomId;
@@ -49,6 +50,7 @@ class PostgresUploadStoreIT {
             files,
             new StorageQuotas(
                 new StorageUsageStore(fixture.database), () -> TeamConfig.DEFAULT, () -> now),
+            TestUploadPolicy.allowingAll(fixture.database),
             previews,
             fixture.ids::incrementAndGet,
             () -> now);

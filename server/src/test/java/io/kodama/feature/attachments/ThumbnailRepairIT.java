@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.core.uploads.TestUploadPolicy;
 import io.kodama.model.Attachment;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
@@ -70,7 +71,14 @@ class ThumbnailRepairIT {
     var quotas =
         new StorageQuotas(
             new StorageUsageStore(store.database), () -> TeamConfig.DEFAULT, () -> now);
-    return new FileReceiver(blobs, store.files(), quotas, generator, store::newId, () -> now);
+    return new FileReceiver(
+        blobs,
+        store.files(),
+        quotas,
+        TestUploadPolicy.allowingAll(store.database),
+        generator,
+        store::newId,
+        () -> now);
   }
 
   private Attachment upload(ThumbnailGenerator generator) throws IOException {

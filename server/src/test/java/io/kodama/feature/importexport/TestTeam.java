@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.rules.SendingRuleStore;
+import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageChangeStore.Change;
@@ -13,6 +14,8 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.uploads.TestUploadPolicy;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.AttachmentSettings;
@@ -99,7 +102,17 @@ final class TestTeam implements AutoCloseable {
             new StorageUsageStore(stores.database()), () -> TeamConfig.DEFAULT, CLOCK);
     receiver =
         new FileReceiver(
-            blobStore, new FileStore(stores.database()), quotas, previews, TestTeam::id, CLOCK);
+            blobStore,
+            new FileStore(stores.database()),
+            quotas,
+            TestUploadPolicy.allowingAll(stores.database()),
+            previews,
+            TestTeam::id,
+            CLOCK);
+  }
+
+  void configure(String key, String value) {
+    new RuntimeSettings(config, stores.database(), CLOCK).updateAsOperator(Map.of(key, value));
   }
 
   static long id() {
@@ -201,6 +214,7 @@ final class TestTeam implements AutoCloseable {
     List<RoomId> rooms = new ExportStore(stores.database()).listRooms(member);
     ExportRunner.write(
         stores,
+        UploadPolicy.load(config, stores.database(), CLOCK),
         config,
         blobStore,
         Files.newOutputStream(zip),

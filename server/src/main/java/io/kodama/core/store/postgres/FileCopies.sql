@@ -14,8 +14,8 @@ WITH available AS (
   INSERT INTO file_copies (file_id, blob_id)
   SELECT s.copy_id, coalesce(c.blob_id, s.file_id) FROM source s LEFT JOIN file_copies c ON c.file_id = s.file_id
 ), copied AS (
-  INSERT INTO files (file_id, room_id, user_id, seq, name, content_type, size, sha256, width, height, duration_ms, previews, created_at)
-  SELECT copy_id, :room_id, :user_id, :seq, name, content_type, size, sha256, width, height, duration_ms, previews, now() FROM source
+  INSERT INTO files (file_id, room_id, user_id, seq, name, content_type, size, sha256, width, height, duration_ms, previews, created_at, is_clean)
+  SELECT copy_id, :room_id, :user_id, :seq, name, content_type, size, sha256, width, height, duration_ms, previews, now(), is_clean FROM source
   RETURNING *
 )
 SELECT {file} FROM copied f JOIN source s ON s.copy_id = f.file_id ORDER BY s.place

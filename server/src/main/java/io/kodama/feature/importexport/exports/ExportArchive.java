@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.feature.attachments.StoredFileScanner;
 import io.kodama.feature.compliance.AbortableZipStream;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
@@ -36,10 +37,12 @@ final class ExportArchive implements AutoCloseable {
 
   private final AbortableZipStream zip;
   private final @Nullable BlobStore blobStore;
+  private final StoredFileScanner scanner;
   private final CustomEmojiStore emoji;
   private final String folder;
   private final ExportOmissions omissions;
-  private final Map<String, Content> pending = new LinkedHashMap<>();
+  private final Map<String, Content> images = new LinkedHashMap<>();
+  private final Map<String, Content> attachments = new LinkedHashMap<>();
 
   /**
    * @param blobStore null if the server stores no files
@@ -48,11 +51,13 @@ final class ExportArchive implements AutoCloseable {
   ExportArchive(
       OutputStream out,
       @Nullable BlobStore blobStore,
+      StoredFileScanner scanner,
       CustomEmojiStore emoji,
       String folder,
       ExportOmissions omissions) {
     this.zip = new AbortableZipStream(new BufferedOutputStream(out));
     this.blobStore = blobStore;
+    this.scanner = scanner;
     this.emoji = emoji;
     this.folder = folder;
     this.omissions = omissions;
@@ -68,9 +73,9 @@ final class ExportArchive implements AutoCloseable {
     startEntry(name).write(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Schedules an entry below the directory for attachments, and returns its path in the zip. */
+  /** Schedules an image below the directory for attachments, and returns its path in the zip. */
   String schedule(String name, Content content) {
-    pending.put(folder + name, content);
+    images.put(folder + name, content);
     return folder + name;
   }
 
@@ -92,7 +97,7 @@ final class ExportArchive implements AutoCloseable {
     return new ByteArrayInputStream(bytes);
   }
 
-  /** Schedules an attachment. Returns its path, or empty if its content is missing. */
+  /** Schedules an attachment. Returns its path, or empty if it is missing or blocked. */
   Optional<String> scheduleAttachment(Attachment file) throws IOException {
     String name = file.fileId() + "/" + FileName.forArchive(file.name());
     Optional<Blob> source = blobStore == null ? Optional.empty() : blobStore.find(file.fileId());
@@ -100,7 +105,12 @@ final class ExportArchive implements AutoCloseable {
       omissions.add(ExportOmissions.Reason.FILE_MISSING, name);
       return Optional.empty();
     }
-    return Optional.of(schedule(name, () -> open(file)));
+    if (!scanner.isExportable(file.fileId(), source.get())) {
+      omissions.add(ExportOmissions.Reason.FILE_BLOCKED, name);
+      return Optional.empty();
+    }
+    attachments.put(folder + name, () -> open(file));
+    return Optional.of(folder + name);
   }
 
   private Optional<InputStream> open(Attachment file) throws IOException {
@@ -110,9 +120,25 @@ final class ExportArchive implements AutoCloseable {
         : Optional.of(source.get().read(0, source.get().size()));
   }
 
+  private void writeImage(String path, Content content) throws IOException {
+    try (InputStream in = content.open().orElse(null)) {
+      byte[] image = in == null ? null : in.readAllBytes();
+      if (image == null) {
+        omissions.add(ExportOmissions.Reason.FILE_MISSING, path);
+      } else if (scanner.policy().isExportable(image)) {
+        startEntry(path).write(image);
+      } else {
+        omissions.add(ExportOmissions.Reason.FILE_BLOCKED, path);
+      }
+    }
+  }
+
   /** Writes the scheduled entries and the archive's central directory, then closes the stream. */
   void finish() throws IOException {
-    for (Map.Entry<String, Content> entry : pending.entrySet()) {
+    for (Map.Entry<String, Content> entry : images.entrySet()) {
+      writeImage(entry.getKey(), entry.getValue());
+    }
+    for (Map.Entry<String, Content> entry : attachments.entrySet()) {
       try (InputStream bytes = entry.getValue().open().orElse(null)) {
         if (bytes == null) {
           omissions.add(ExportOmissions.Reason.FILE_MISSING, entry.getKey());

@@ -15,6 +15,7 @@ final class ExportOmissions {
 
   enum Reason {
     FILE_MISSING("Files omitted because their content is missing from the file store"),
+    FILE_BLOCKED("Files omitted because they did not pass the virus scan"),
     SCHEDULED("Scheduled messages whose files, forward or buttons are omitted"),
     REACTION("Reactions omitted because Mattermost has no name for them"),
     EMOJI("Custom emoji omitted because Mattermost does not accept their names"),

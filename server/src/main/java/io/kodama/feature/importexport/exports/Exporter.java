@@ -15,6 +15,7 @@ import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.user.MeetingUrlTemplate;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserVisibility;
+import io.kodama.feature.attachments.StoredFileScanner;
 import io.kodama.feature.compliance.RetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
@@ -73,7 +74,8 @@ public final class Exporter {
       SendingRuleStore sendingRules,
       SidebarStore sidebars,
       PersonalStateStore personal,
-      @Nullable BlobStore blobStore) {}
+      @Nullable BlobStore blobStore,
+      StoredFileScanner scanner) {}
 
   /** The export format. */
   public enum OutputFormat {
@@ -154,7 +156,8 @@ public final class Exporter {
     ExportedUsers exportedUsers = new ExportedUsers(ports, selection.viewer());
     ExportOmissions omissions = new ExportOmissions(OmittedData.describe(outputFormat, scope));
     try (ExportArchive archive =
-            new ExportArchive(out, ports.blobStore(), ports.emoji(), folder, omissions);
+            new ExportArchive(
+                out, ports.blobStore(), ports.scanner(), ports.emoji(), folder, omissions);
         ExportWriter writer =
             switch (outputFormat) {
               case KODAMA ->

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
@@ -14,6 +15,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -243,6 +245,9 @@ final class AttachmentImporter {
             default -> "there is not enough disk space";
           });
     } catch (IOException e) {
+      if (e instanceof FileRejectedException rejected && rejected.isTemporary()) {
+        throw new UncheckedIOException(e); // stops the import, which can be resumed
+      }
       fail(List.of(pendingFile), Objects.requireNonNullElse(e.getMessage(), e.toString()));
     }
     return Optional.empty();

@@ -57,7 +57,7 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
             .orElseThrow(
                 () -> SlackException.invalidArguments("length must be a positive number of bytes"));
     try {
-      FileId file = uploads.prepare(request.userId(), length);
+      FileId file = uploads.prepare(request.userId(), name, length);
       String path =
           FileTransferRoutes.uploadPath(
               uploads.files().links(), file, name, request.caller().credential());

@@ -13,6 +13,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.UserConcurrencyLimit;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
+import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileDownloads;
 import io.kodama.feature.attachments.FileLinkSigner;
 import io.kodama.feature.attachments.StagedUploads;
@@ -84,13 +85,22 @@ public record FileTransferRoutes(
     try (var _ = uploadsPerBot.acquire(uploader)) {
       uploads.receive(file, uploader, name, Objects.requireNonNull(request.stream()));
       return ApiResponse.ok(SlackJson.ok());
+    } catch (FileRejectedException rejected) {
+      if (rejected.isTemporary()) {
+        throw rejected.toUploadError();
+      }
+      return finalError(rejected.toUploadError());
     } catch (ApiException problem) {
       if (problem.code() != ApiException.Code.OVER_QUOTA) {
         throw problem;
       }
-      // The Node SDK would retry any other status for half an hour. The completion fails instead.
-      return ApiResponse.ok(SlackException.of(problem).toJson());
+      return finalError(problem);
     }
+  }
+
+  /** The Node SDK would retry any other status for half an hour. The completion fails instead. */
+  private static ApiResponse finalError(ApiException problem) {
+    return ApiResponse.ok(SlackException.of(problem).toJson());
   }
 
   private ApiResponse download(ApiRequest request) {

@@ -12,11 +12,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FileMethodsIT extends ChatFixture {
   private static final String START = "files.getUploadURLExternal";
@@ -51,6 +53,26 @@ class FileMethodsIT extends ChatFixture {
     return send(
         HttpRequest.newBuilder(URI.create(file.required("url_private").asText()))
             .header("Authorization", "Bearer xoxb-" + token));
+  }
+
+  @Test
+  void shouldApplyTheUploadPolicy(@TempDir Path folder) {
+    Upload stored = start(bot, "a.txt", 3);
+    send(posting(stored.url(), "one"));
+    JsonNode file = bot.ok(COMPLETE, "files", stored.asFiles()).at("/files/0");
+    try {
+      api.configure("uploads.allowed-types", "txt");
+      assertThat(bot.error(START, "filename", "a.exe", "length", 3)).isEqualTo("invalid_arguments");
+      Upload disguised = start(bot, "a.txt", 8);
+      assertThat(send(posting(disguised.url(), "%PDF-1.7")).body()).contains("type is not allowed");
+      assertThat(bot.error(COMPLETE, "files", disguised.asFiles())).isEqualTo("file_not_found");
+
+      api.configure("uploads.clamd", folder + "/stopped");
+      assertThat(send(posting(start(bot, "b.txt", 3).url(), "two")).statusCode()).isEqualTo(503);
+      assertThat(download(file, bot.user().token()).statusCode()).isEqualTo(503);
+    } finally {
+      api.resetConfig();
+    }
   }
 
   @Test

@@ -1,0 +1,107 @@
+package io.kodama.core.uploads;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.Fuzz;
+import io.kodama.platform.media.ContentType;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UploadSettingsTest {
+
+  private static final Map<String, byte[]> CONTENTS =
+      Map.of(
+          "pdf", "%PDF-1.7\n".getBytes(UTF_8),
+          "png", HexFormat.of().parseHex("89504e470d0a1a0a0000000d49484452"),
+          "zip", HexFormat.of().parseHex("504b030414000000"),
+          "exe", HexFormat.of().parseHex("4d5a90000300000004000000ffff0000"),
+          "html", "<!DOCTYPE html><html>".getBytes(UTF_8),
+          "text", "a,b\n".getBytes(UTF_8),
+          "shift-jis", "花見の予定".getBytes(Charset.forName("Shift_JIS")),
+          "empty", new byte[0]);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      ''              | a.exe     | exe       | true
+      PDF             | A.Pdf     | pdf       | true
+      application/pdf | a.pdf     | pdf       | true
+      image/*         | a.JPG     | png       | true
+      .jpg, *.png     | a.jpg     | png       | true
+      docx            | a.docx    | zip       | true
+      csv             | a.csv     | text      | true
+      txt             | a.txt     | shift-jis | true
+      txt             | a.txt     | empty     | true
+      ourown          | a.ourown  | text      | true
+      ourown          | a.ourown  | exe       | false
+      pdf             | a.pdf     | exe       | false
+      pdf             | a.pdf     | zip       | false
+      pdf             | a.pdf.exe | pdf       | false
+      pdf             | pdf       | pdf       | false
+      docx            | a.docx    | exe       | false
+      txt             | a.txt     | html      | false
+      txt             | a.txt     | exe       | false
+      txt             | a.bat     | text      | false
+      image/*         | a.exe     | png       | false
+      image/*         | a.png     | html      | false
+      ourown, png     | a.png     | empty     | false
+      """)
+  void shouldRequireAnAllowedNameAndContent(
+      String setting, String name, String content, boolean expected) {
+    AllowedTypes types = AllowedTypes.parse(setting);
+    String detected = ContentType.of(CONTENTS.get(content), name);
+
+    assertThat(types.allowsName(name) && types.allowsContent(name, detected))
+        .as(detected)
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void shouldParseOrRejectAnyText() {
+    List<String> tokens = List.of("pdf", ".", "*", "/", ",", " ", ":", "3310", "[::1]", "\0", "%");
+    Fuzz.forEachSeed(
+        random -> {
+          String text = Fuzz.randomText(random, tokens, 5);
+          ifValid(() -> AllowedTypes.parse(text))
+              .ifPresent(
+                  types ->
+                      assertThat(AllowedTypes.parse(String.join(",", types.entries())))
+                          .isEqualTo(types));
+          ifValid(() -> ClamdAddress.parse(text))
+              .ifPresent(
+                  address -> assertThat(ClamdAddress.parse(address.toString())).isEqualTo(address));
+          assertThat(AllowedTypes.parse("image/*").allowsName(text)).isFalse();
+        });
+  }
+
+  @Test
+  void shouldTreatOnlyOneReplyAsClean() {
+    ClamdClient client = new ClamdClient(ClamdAddress.parse("/unused"), 1, Duration.ZERO);
+    Fuzz.forEachSeed(
+        random -> {
+          String reply =
+              Fuzz.randomText(random, List.of("stream: ", "OK", " FOUND", " ERROR", "\n"), 4);
+          assertThat(client.parse(reply) instanceof ScanResult.Clean)
+              .isEqualTo(reply.equals("stream: OK"));
+        });
+  }
+
+  private static <T> Optional<T> ifValid(Supplier<T> parser) {
+    try {
+      return Optional.of(parser.get());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}
