@@ -46,17 +46,13 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
             .map(OpenIdProviderConfig::id)
             .toList();
     Actor actor = request.actor();
-    UserId author = actor.userId();
-    Optional<Authentication> signIn =
-        store
-            .findAuthentication(actor.credential().id())
-            .filter(found -> found.method() != Authentication.Method.APPLICATION);
-    if (author != null && signIn.isPresent()) {
-      checkAuthor(
-          store.findAccount(author, policy).orElseThrow(ApiException::userDeleted),
-          signIn.get(),
-          policy,
-          proven);
+    SignInAccount author =
+        Optional.ofNullable(actor.userId())
+            .flatMap(user -> store.findAccount(user, actor.credential().id(), policy))
+            .orElse(null);
+    Authentication signIn = author == null ? null : author.signIn();
+    if (author != null && signIn != null && signIn.method() != Authentication.Method.APPLICATION) {
+      checkAuthor(author, signIn, policy, proven);
     } else if (policy.ssoOnly()
         && store.listActiveAdmins().stream()
             .flatMap(admin -> store.findAccount(admin, policy).stream())

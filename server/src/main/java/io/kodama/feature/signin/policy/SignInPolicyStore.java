@@ -4,6 +4,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.Authentication;
 import io.kodama.core.user.Authentication.Method;
@@ -25,7 +26,7 @@ public record SignInPolicyStore(ChatDatabase database) {
 
   private static final Sql FIND_ACCOUNT = Sql.of("find_sign_in_account");
   private static final Sql LIST_ADMINS = Sql.of("list_active_admins");
-  private static final Sql FIND_AUTHENTICATION = Sql.of("find_authentication");
+
   private static final Sql RECORD_SECOND_FACTOR = Sql.of("record_second_factor");
   private static final Sql FIND_OLDEST = Sql.of("find_oldest_sign_in");
   private static final Sql REVOKE_VIOLATIONS = Sql.of("revoke_violations");
@@ -34,15 +35,23 @@ public record SignInPolicyStore(ChatDatabase database) {
 
   /** Returns an account, or empty if it is unknown or deactivated. */
   public Optional<SignInAccount> findAccount(UserId user, SignInPolicy policy) {
+    return findAccount(user, Credential.NONE.id(), policy);
+  }
+
+  /** Also returns the sign-in behind a session or a recorded token. */
+  public Optional<SignInAccount> findAccount(UserId user, long credentialId, SignInPolicy policy) {
     return database.autocommit(
-        "find a sign-in account", connection -> findAccount(connection, user, policy));
+        "find a sign-in account",
+        connection -> findAccount(connection, user, credentialId, policy));
   }
 
   static Optional<SignInAccount> findAccount(
-      Connection connection, UserId user, SignInPolicy policy) throws SQLException {
+      Connection connection, UserId user, long credentialId, SignInPolicy policy)
+      throws SQLException {
     return FIND_ACCOUNT
         .on(connection)
         .set("user_id", user)
+        .set("credential_id", credentialId)
         .setLongs("emergency_admins", policy.emergencyAdmins(), UserId::value)
         .one(
             row ->
@@ -52,19 +61,12 @@ public record SignInPolicyStore(ChatDatabase database) {
                     row.getBoolean(7),
                     row.getBoolean(8),
                     row.getInt(9),
-                    List.of((String[]) row.getArray(10).getArray())));
+                    List.of((String[]) row.getArray(10).getArray()),
+                    row.getString(11) == null ? null : Authentication.read(row, 11)));
   }
 
   public List<UserId> listActiveAdmins() {
     return database.query(LIST_ADMINS).all(row -> new UserId(row.getLong(1)));
-  }
-
-  /** Returns the sign-in behind a session or a recorded token. */
-  public Optional<Authentication> findAuthentication(long credentialId) {
-    return database
-        .query(FIND_AUTHENTICATION)
-        .set("credential_id", credentialId)
-        .one(row -> Authentication.read(row, 1));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.kodama.feature.signin.policy;
 
+import io.kodama.core.store.Credential;
 import io.kodama.core.user.Authentication.Method;
 import io.kodama.feature.signin.policy.SignInPolicy.Decision;
 import io.kodama.model.UserId;
@@ -71,7 +72,7 @@ public record SignInRules(SignInPolicyStore store, Supplier<SignInPolicy> polici
       Connection connection, UserId user, Decision forPassword) throws SQLException {
     SignInPolicy policy = policy();
     return policy.restrictsSessions()
-        ? SignInPolicyStore.findAccount(connection, user, policy)
+        ? SignInPolicyStore.findAccount(connection, user, Credential.NONE.id(), policy)
             .filter(account -> policy.decide(account.kind(), Method.PASSWORD) == forPassword)
         : Optional.empty();
   }

@@ -144,6 +144,7 @@ public final class SessionService {
 
   public RefreshResult refresh(String refreshToken) {
     Instant now = clock.instant();
+    SignInPolicy policy = rules.policy();
     String next = secrets.newRefreshToken();
     RotationResult rotation =
         tokens.rotate(
@@ -156,8 +157,9 @@ public final class SessionService {
     return switch (rotation) {
       case RotationResult.Rotated(long sessionId, UserId userId, DeviceId deviceId) ->
           rules
-              .findAccount(userId)
-              .filter(account -> mayContinue(account, sessionId, now))
+              .store()
+              .findAccount(userId, sessionId, policy)
+              .filter(account -> mayContinue(account, policy, now))
               .<RefreshResult>map(
                   account ->
                       new RefreshResult.Granted(issueTokens(account, deviceId, sessionId, next)))
@@ -167,17 +169,11 @@ public final class SessionService {
     };
   }
 
-  private boolean mayContinue(SignInAccount account, long sessionId, Instant now) {
-    SignInPolicy policy = rules.policy();
-    return !policy.restrictsSessions()
-        || rules
-            .store()
-            .findAuthentication(sessionId)
-            .filter(found -> !policy.isExpired(found, now))
-            .filter(
-                found ->
-                    policy.decide(account.kind(), found.method()) == SignInPolicy.Decision.ALLOWED)
-            .isPresent();
+  private static boolean mayContinue(SignInAccount account, SignInPolicy policy, Instant now) {
+    Authentication signIn = account.signIn();
+    return signIn != null
+        && !policy.isExpired(signIn, now)
+        && policy.decide(account.kind(), signIn.method()) == SignInPolicy.Decision.ALLOWED;
   }
 
   private SessionTokens issueTokens(
