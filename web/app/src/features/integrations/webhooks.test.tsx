@@ -1,11 +1,10 @@
 import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
-import { render, screen, within } from "@testing-library/react";
+import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { beforeEach, expect, test, vi } from "vitest";
-import { room } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { ChatProvider } from "../../chat/context";
-import { useLanguage } from "../../i18n/i18n";
+import { expect, test, vi } from "vitest";
+import { showInChat } from "../../../test/show";
+import { member, room } from "../../../test/values";
+
 import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
 
@@ -19,15 +18,16 @@ const ARCHIVE: OutgoingWebhook = {
 };
 
 function show(api: object, Part: typeof OutgoingWebhooksNotice) {
-  const chat = { client: { api } } as unknown as Chat;
-  render(
-    <ChatProvider value={chat}>
-      <Part room={room()} />
-    </ChatProvider>,
-  );
+  showInChat(<Part room={room()} />, api);
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+test("an admin without the permission can only delete webhooks", async () => {
+  const api = { outgoingWebhooks: async () => [{ ...ARCHIVE, untold: 0, paused: "gone" }] };
+  showInChat(<OutgoingWebhooks room={room()} />, api, {
+    self: { ...member("ann"), permissions: [] },
+  });
+  expect(await screen.findByRole("button")).toHaveAccessibleName("Delete");
+});
 
 test("a new incoming webhook shows its URL once", async () => {
   const webhooks = vi.fn(async () => [CI]);

@@ -205,7 +205,9 @@ final class ExampleCalls {
                               api.admin()
                                   .guests()
                                   .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
-                      : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
+                      : b.has("user_manager")
+                          ? withoutResult(() -> api.admin().setUserManager("1", true))
+                          : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
           entry("getSettings", (api, b) -> api.admin().settings()),
           entry("changeSettings", (api, b) -> changeSettings(api.admin(), b)),
           entry("getCall", (api, b) -> api.calls().get("5")),

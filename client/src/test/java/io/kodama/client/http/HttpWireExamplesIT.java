@@ -53,6 +53,8 @@ class HttpWireExamplesIT {
           "link_previews",
           "offline_storage",
           "server_retention_days",
+          "user_manager",
+          "permissions",
           "included",
           "audit_retention_days",
           "meeting_url_template",

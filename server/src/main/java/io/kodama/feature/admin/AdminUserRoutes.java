@@ -32,6 +32,7 @@ import io.kodama.feature.users.UserAdminStore.UpdateResult;
 import io.kodama.feature.users.UserAdminStore.UserDetails;
 import io.kodama.feature.users.UserSearchStore;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -57,7 +58,7 @@ public record AdminUserRoutes(
 
   /** An address or a username leads into the account, and the other fields extend its rights. */
   private static final Set<String> USER_MANAGER_FIELDS =
-      Set.of("display_name", "deactivated", "expires_at");
+      Set.of("displayName", "deactivated", "expiresAt");
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -161,9 +162,11 @@ public record AdminUserRoutes(
     };
   }
 
+  /** Checks the parsed request, so that a repeated JSON key cannot hide a value. */
   private static void requirePermittedFields(ApiRequest request) {
+    JsonNode fields = Json.JSON.valueToTree(request.body(UpdateUserRequest.class));
     if (!request.caller().isAdministrator()
-        && request.body(JsonNode.class).properties().stream()
+        && fields.properties().stream()
             .anyMatch(
                 field ->
                     !field.getValue().isNull() && !USER_MANAGER_FIELDS.contains(field.getKey()))) {

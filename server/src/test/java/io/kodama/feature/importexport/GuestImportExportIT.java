@@ -125,6 +125,22 @@ class GuestImportExportIT {
   }
 
   @Test
+  void shouldKeepTheUserManagerRoleOnlyOfMembers() throws Exception {
+    String export =
+        """
+        {"type":"kodama","kodama":{"version":1}}
+        {"type":"person","person":{"id":"1","username":"ext","active":true,"guest":true,"user_manager":true}}
+        {"type":"person","person":{"id":"2","username":"desk","active":true,"user_manager":true}}
+        """;
+
+    team.importFrom(TestZips.write(folder, "kodama.jsonl", export));
+
+    assertThat(TestZips.read(team.export(OutputFormat.KODAMA, Scope.SERVER)).get("kodama.jsonl"))
+        .containsOnlyOnce("user_manager");
+    assertThat(team.account("desk").userManager()).isTrue();
+  }
+
+  @Test
   void shouldExportOnlyGuestRolesForAMattermostGuest() throws Exception {
     UserId guest = team.user("ext", "", false);
     team.room(RoomType.GROUP, "owned", List.of(guest));
