@@ -1,10 +1,20 @@
 import { useT } from "../../../i18n/i18n";
+import { AllowedNetworks } from "../access/AllowedNetworks";
 import { ConfigSelect, ConfigSwitch, ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 import { EmergencyAdmins } from "./EmergencyAdmins";
 
-/** The form for the sign-in policy. */
+/** The sign-in policy and the allowed networks. */
 export default function SignInPolicySection() {
+  return (
+    <>
+      <PolicyForm />
+      <AllowedNetworks />
+    </>
+  );
+}
+
+function PolicyForm() {
   const t = useT();
   return (
     <ConfigForm label={t("section.sign-in")}>
