@@ -3,8 +3,9 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 
-/** Starts an OpenID Connect provider that signs in every visitor as the same user. */
-export async function startIdentityProvider(username: string) {
+/** Starts an OpenID Connect provider that signs in every visitor as the chosen user. */
+export async function startIdentityProvider(firstUsername: string) {
+  let username = firstUsername;
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -58,5 +59,8 @@ export async function startIdentityProvider(username: string) {
         .end(JSON.stringify(documents[pathname]));
     }
   });
-  return { issuer, close: () => server.close() };
+  const signInAs = (other: string) => {
+    username = other;
+  };
+  return { issuer, signInAs, close: () => server.close() };
 }

@@ -62,19 +62,24 @@ export async function checkScreen(page: Page, name: string): Promise<void> {
 
 /** Opens each section in the navigation of the Administration area, and yields once it has loaded. */
 export async function* adminSections(page: Page): AsyncGenerator<string> {
-await page.goto("/manage");
-const links = page.getByRole("navigation", { name: "Administration" }).locator("li a");
-await links.first().waitFor();
-for (const [index, name] of (await links.allTextContents()).entries()) {
-await links.nth(index).click();
-await page.getByRole("heading", { name, level: 1 }).waitFor();
-await page.waitForFunction(() => !document.querySelector("main :is([aria-busy=true], .animate-spin)"));
-// `overflowing` ignores the content of a scrolling element.
-const content = page.locator("main [data-scroller]");
-expect.soft(await content.evaluate((it) => it.scrollWidth - it.clientWidth), name).toBe(0);
-yield `Administration > ${name}`;
-if ((await links.count()) === 0) { await page.goBack(); }
-}}
+  await page.goto("/manage");
+  const links = page.getByRole("navigation", { name: "Administration" }).locator("li a");
+  await links.first().waitFor();
+  for (const [index, name] of (await links.allTextContents()).entries()) {
+    await links.nth(index).click();
+    await page.getByRole("heading", { name, level: 1 }).waitFor();
+    await page.waitForFunction(
+      () => !document.querySelector("main :is([aria-busy=true], .animate-spin)"),
+    );
+    // `overflowing` ignores the content of a scrolling element.
+    const content = page.locator("main [data-scroller]");
+    expect.soft(await content.evaluate((it) => it.scrollWidth - it.clientWidth), name).toBe(0);
+    yield `Administration > ${name}`;
+    if ((await links.count()) === 0) {
+      await page.goBack();
+    }
+  }
+}
 
 /** Waits until an image has loaded. */
 export function expectLoaded(image: Locator): Promise<void> {

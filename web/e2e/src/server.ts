@@ -81,7 +81,7 @@ export class KodamaServer {
    * Starts a server without users. If `TEST_DATA_TEMPLATE` is set, the data is a copy of that
    * directory, which saves `initdb` and the migrations. The first call creates it if necessary.
    *
-   * @param flags additional flags for `kodama run`
+   * @param flags additional flags for `kodama run`, in which `{url}` is the server's address
    */
   static async start(...flags: string[]): Promise<KodamaServer> {
     const template = process.env["TEST_DATA_TEMPLATE"];
@@ -132,7 +132,8 @@ export class KodamaServer {
       [
         ...JAR_ARGS,
         ...["run", "--port", String(this.#port), "--http.host", "127.0.0.1"],
-        ...["--data", this.dataDirectory, ...SETTINGS.map((setting) => `--${setting}`), ...flags],
+        ...["--data", this.dataDirectory, ...SETTINGS.map((setting) => `--${setting}`)],
+        ...flags.map((flag) => flag.replace("{url}", this.url)),
       ],
       { stdio: ["ignore", log.fd, log.fd], env: { ...process.env, ...SECRETS } },
     );

@@ -169,7 +169,7 @@ async function* offices(visitor: Visitor): AsyncGenerator<string> {
   await page.getByLabel("Name your team").waitFor();
   yield "first questions";
   yield* adminSections(page);
-await page.goto("/manage/users");
+  await page.goto("/manage/users");
   await page.getByRole("button", { name: "Invite", exact: true }).click();
   await page.getByRole("button", { name: "Revoke" }).first().waitFor();
   yield "invitations";

@@ -63,7 +63,8 @@ function RoutedPage() {
 }
 
 async function openSection(name: string) {
-  await userEvent.click(screen.getByRole("link", { name }));
+  await userEvent.click(screen.getByRole("link", { name: "Back to Administration" }));
+  await userEvent.click(await screen.findByRole("link", { name }));
   await screen.findByRole("heading", { name, level: 1 });
   await act(() => vi.dynamicImportSettled());
 }

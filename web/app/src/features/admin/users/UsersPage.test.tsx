@@ -88,10 +88,16 @@ it("confirms a bulk action for all matches, resumes it, and names rejected users
   expect(dialog.querySelector("ul")).toHaveTextContent(/^boss.*administrator/);
 });
 
+it("gives a user manager no other section", () => {
+  const self = { ...member(SELF), userManager: true };
+  showInChat(<AdminPage sectionId={undefined} />, {}, { self });
+  expect(texts("listitem")).toEqual(["Users"]);
+  showInChat(<AdminPage sectionId="export" />, {}, { self });
+  expect(screen.getByText(/Only administrators/)).toBeVisible();
+});
+
 it("shows a user manager only what the role allows", async () => {
   const admin = await show({ userManager: true });
-  expect(texts("link")).toContain("Users");
-  expect(texts("link")).not.toContain("Export");
   expect(admin.health).not.toHaveBeenCalled();
   expect(screen.queryByLabelText(/boss/)).toBeNull();
 

@@ -18,6 +18,7 @@ import io.kodama.platform.db.Sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class UsageIT {
 
   private final ApiFixture api = ApiFixture.shared();
-  private final Instant now = ApiFixture.now();
+  private final Instant now = ApiFixture.now().truncatedTo(ChronoUnit.SECONDS);
 
   private Instant daysAgo(int days) {
     return now.minus(Duration.ofDays(days));
