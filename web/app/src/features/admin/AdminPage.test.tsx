@@ -2,8 +2,8 @@ import type { AdminRoom, HealthProblem, UserAccount } from "@kodama/client";
 import { act, render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { create } from "zustand";
 import { SELF } from "../../../test/values";
-import { useRoute } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
@@ -57,20 +57,20 @@ const HOLD = {
   createdAt: "2026-01-01T00:00:00.000Z",
 };
 
-function RoutedPage() {
-  const route = useRoute();
-  return route.page === "manage" && <AdminPage sectionId={route.section} />;
+const useSection = create(() => ({ id: "users" }));
+
+function CurrentSection() {
+  return <AdminPage sectionId={useSection().id} />;
 }
 
-async function openSection(name: string) {
-  await userEvent.click(screen.getByRole("link", { name: "Back to Administration" }));
-  await userEvent.click(await screen.findByRole("link", { name }));
-  await screen.findByRole("heading", { name, level: 1 });
+async function openSection(id: string) {
+  act(() => useSection.setState({ id }));
   await act(() => vi.dynamicImportSettled());
 }
 
 function show(admin = true, problems: readonly HealthProblem[] = []) {
-  history.replaceState(null, "", "/manage/users");
+  useSection.setState({ id: "users" });
+  history.replaceState(history.state, "", "/manage/users");
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self", admin });
   const api = {
     people: vi.fn(async () => ({ users: [BEN] })),
@@ -131,7 +131,7 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
   };
   render(
     <ChatProvider value={chat as unknown as Chat}>
-      <RoutedPage />
+      <CurrentSection />
     </ChatProvider>,
   );
   const choose = async (item: string) => {
@@ -223,7 +223,7 @@ describe("user administration", () => {
 describe("server settings", () => {
   it("apply immediately and mark those fixed by configuration", async () => {
     const { api } = show();
-    await openSection("Settings");
+    await openSection("settings");
     const emoji = await screen.findByRole("radiogroup", { name: "Who can add custom emoji" });
     await userEvent.click(within(emoji).getByRole("radio", { name: "Administrators" }));
     expect(api.changeSettings).toHaveBeenCalledWith({ emoji: "admins" });
@@ -234,7 +234,7 @@ describe("server settings", () => {
 
   it("let an administrator turn on link previews", async () => {
     const { api } = show();
-    await openSection("Settings");
+    await openSection("settings");
     await userEvent.click(
       await screen.findByRole("switch", { name: "Link previews", checked: false }),
     );
@@ -244,7 +244,7 @@ describe("server settings", () => {
 
   it("turn off offline reading", async () => {
     const { api } = show();
-    await openSection("Settings");
+    await openSection("settings");
     await userEvent.click(
       await screen.findByRole("switch", { name: "Offline reading", checked: true }),
     );
@@ -254,7 +254,7 @@ describe("server settings", () => {
 
   it("update the team name across the app", async () => {
     show();
-    await openSection("Settings");
+    await openSection("settings");
     const name = await screen.findByRole("textbox", { name: "Team name" });
     await userEvent.clear(name);
     await userEvent.type(name, "Yakushima");
@@ -308,7 +308,7 @@ it("lists every page of credentials and revokes one", async () => {
 
 it("filters the audit log by user, action and inclusive dates", async () => {
   const { api } = show();
-  await openSection("Audit log");
+  await openSection("audit");
   await userEvent.type(screen.getByLabelText("User"), "ben");
   await userEvent.selectOptions(screen.getByLabelText("Action"), "Settings changed");
   await userEvent.type(screen.getByLabelText("To", { selector: "input" }), "2026-12-24");
@@ -337,7 +337,7 @@ it("shows old and new values, and hides sign-ins at first", async () => {
     changes: [{ field: "role", before: "member", after: "admin" }],
   };
   api.audit.mockResolvedValue({ entries: [entry] });
-  await openSection("Audit log");
+  await openSection("audit");
   expect(await screen.findByText("Payroll")).toBeVisible();
   expect(screen.getByRole("listitem")).toHaveTextContent("Role: Member → Admin");
   expect(screen.getByRole("listitem")).not.toHaveTextContent("room_id");
@@ -349,7 +349,7 @@ it("shows old and new values, and hides sign-ins at first", async () => {
 
 it("asks for confirmation before audit log entries expire", async () => {
   const { api } = show();
-  await openSection("Settings");
+  await openSection("settings");
   await userEvent.selectOptions(await screen.findByLabelText("Audit log retention"), "3 years");
   expect(api.changeSettings).not.toHaveBeenCalled();
   await userEvent.click(screen.getByRole("button", { name: "Delete older entries" }));
@@ -358,7 +358,7 @@ it("asks for confirmation before audit log entries expire", async () => {
 
 it("pages through the audit log", async () => {
   show();
-  await openSection("Audit log");
+  await openSection("audit");
   expect(await screen.findByText("User deactivated", { selector: "span" })).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Load more" }));
   expect(await screen.findByText("of_a_later_server")).toBeVisible();
@@ -370,14 +370,14 @@ it("shows an invited registration without the invitation ID", async () => {
   const entry = { timestamp: "2026-01-02T03:00:00.000Z", userId: "u-ben", target: "u-ben" };
   const came = { ...entry, action: "user_registered", detail: "invitation 128884679599194112" };
   api.audit.mockResolvedValue({ entries: [{ ...came, address: "192.0.2.1" }] });
-  await openSection("Audit log");
+  await openSection("audit");
   expect(await screen.findByText("by invitation")).toBeVisible();
   expect(screen.queryByText(/128884679599194112/)).toBeNull();
 });
 
 it("asks for confirmation before shortening retention", async () => {
   const { api } = show();
-  await openSection("Settings");
+  await openSection("settings");
   const stored = await screen.findByLabelText("Message retention");
   expect(await screen.findByText(/remain in backups for 7 days/)).toBeVisible();
   await userEvent.selectOptions(stored, "3 years");
@@ -403,7 +403,7 @@ it("assigns an external identity to a user", async () => {
 describe("room administration", () => {
   const open = async () => {
     const shown = show();
-    await openSection("Channels");
+    await openSection("channels");
     await screen.findByText("Design");
     return shown;
   };
@@ -444,7 +444,7 @@ it("places and releases a legal hold on a user", async () => {
   await userEvent.type(screen.getByLabelText(/^Reason/), "Case 26-114");
   await userEvent.click(screen.getByRole("button", { name: "Legal hold" }));
   expect(api.hold).toHaveBeenCalledWith({ userId: "u-ben", reason: "Case 26-114" });
-  await openSection("Legal holds");
+  await openSection("legal-holds");
   expect(await screen.findByText("<i>Ben</i> (@ben)")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Release" }));
   api.holds.mockResolvedValue([]);
