@@ -20,7 +20,7 @@ export function Page({
   /** Where the back button leads. The default is the room list. */
   readonly parent?: { readonly route: Route; readonly label: string };
   /** Whether the content uses the full width. */
-  readonly wide?: boolean | undefined;
+  readonly wide?: boolean;
   readonly children: ReactNode;
 }) {
   const t = useT();

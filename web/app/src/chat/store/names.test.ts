@@ -10,7 +10,7 @@ import { createChatStore } from "./store";
 const group = (membersCount: number) => room({ roomType: "group", name: null, membersCount });
 
 test.each([
-  [1, [], "Group", "グループ"],
+  [1, [], "Group message", "グループメッセージ"],
   [2, ["Ken"], "Ken", "Ken"],
   [3, ["Ken", "Mei"], "Ken, Mei", "Ken、Mei"],
   [4, ["Ken", "Mei"], "Ken, Mei and 1 other", "Ken、Mei、ほか1人"],

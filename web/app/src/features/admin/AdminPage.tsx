@@ -52,7 +52,7 @@ export default function AdminPage({ sectionId }: { readonly sectionId: string | 
         <Page
           key={id}
           title={t(section ? `section.${section.id}` : "admin.title")}
-          wide={section?.wide}
+          wide
           parent={
             id && canAdminister
               ? { route: { page: "manage" }, label: t("sections.back") }
@@ -62,7 +62,9 @@ export default function AdminPage({ sectionId }: { readonly sectionId: string | 
           <HealthProblems problems={problems} />
           {section ? (
             <Suspense fallback={<Loading />}>
-              <section.Content />
+              <div className={section.wide ? undefined : "max-w-[42rem]"}>
+                <section.Content />
+              </div>
             </Suspense>
           ) : canAdminister && id === undefined ? (
             <nav aria-label={t("admin.title")}>

@@ -57,7 +57,7 @@ export function LineChart({
   };
 
   return (
-    <figure aria-labelledby={id} className="min-w-0 rounded-xl bg-surface p-4">
+    <figure aria-labelledby={id} className="min-w-0 rounded-xl border border-line p-4">
       <figcaption className="mb-3 flex flex-wrap items-baseline justify-between gap-x-4 gap-y-1">
         <span id={id} className="text-sm font-bold">
           {title}

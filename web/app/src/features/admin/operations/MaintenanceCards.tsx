@@ -91,8 +91,8 @@ const ICONS = {
 };
 
 const TONES = {
-  unknown: "bg-surface",
-  good: "bg-surface",
+  unknown: "border border-line",
+  good: "border border-line",
   soon: "bg-warn-soft text-warn-ink",
   now: "bg-danger-soft text-danger",
 };

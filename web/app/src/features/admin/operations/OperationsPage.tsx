@@ -211,7 +211,7 @@ function Totals({ samples }: { readonly samples: readonly Sample[] }) {
   return (
     <dl className="mt-4 grid grid-cols-2 gap-3 md:grid-cols-4 md:gap-4">
       {totals.map(([label, count]) => (
-        <div key={label} className="rounded-xl bg-surface px-4 py-3">
+        <div key={label} className="rounded-xl border border-line px-4 py-3">
           <dt className="text-xs text-ink-faint">{label}</dt>
           <dd className="tabular text-lg font-bold">{formatNumber(count)}</dd>
         </div>

@@ -27,7 +27,7 @@ export function Pipeline({
       : `${all.filter((process) => process.ready).length}/${all.length}`;
   };
   return (
-    <ol className="grid gap-0 wide:grid-cols-[1fr_6.5rem_1fr_2rem_1fr_6.5rem_1fr_6.5rem_1fr] wide:items-stretch">
+    <ol className="grid gap-0 wide:grid-cols-[1fr_5.75rem_1fr_2rem_1fr_5.75rem_1fr_5.75rem_1fr] wide:items-stretch">
       <Stage
         icon={<RadioTower size={18} />}
         name={t("ops.stage.gateways")}
@@ -93,8 +93,8 @@ function Stage({
   readonly children: ReactNode;
 }) {
   return (
-    <li className="rounded-xl bg-surface p-4">
-      <h3 className="flex items-center gap-2 text-sm font-bold">
+    <li className="min-w-0 rounded-xl border border-line p-3">
+      <h3 className="flex flex-wrap items-center gap-x-2 text-sm font-bold">
         <span aria-hidden="true" className="text-ink-faint">
           {icon}
         </span>

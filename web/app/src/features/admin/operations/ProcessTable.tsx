@@ -27,7 +27,7 @@ export function ProcessTable({
       // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no mouse must be able to scroll it
       tabIndex={0}
       aria-label={t("ops.processes")}
-      className="quiet-scroll overflow-x-auto rounded-xl bg-surface"
+      className="quiet-scroll overflow-x-auto rounded-xl border border-line"
     >
       <table className="w-full text-sm">
         <thead className="border-b border-line">

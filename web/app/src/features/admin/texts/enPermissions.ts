@@ -11,7 +11,7 @@ export const texts = {
   "permissions.groups.deleted": "Deleted group",
   "permissions.groups.none": "No group is chosen, so this is the same as Administrators.",
   "permissions.create-channels": "Create channels",
-  "permissions.create-channels.hint": "Private groups and direct messages are not restricted.",
+  "permissions.create-channels.hint": "Private channels and direct messages are not restricted.",
   "permissions.invite-members": "Invite members",
   "permissions.invite-members.hint":
     "For invitations, user managers count as administrators. Without the permission, a user’s open invitations create no accounts.",

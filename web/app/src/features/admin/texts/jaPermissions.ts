@@ -14,7 +14,7 @@ export const texts: Translated<typeof english> = {
   "permissions.groups.deleted": "削除されたグループ",
   "permissions.groups.none": "グループが未選択のため、「管理者」と同じ扱いになります。",
   "permissions.create-channels": "チャンネルの作成",
-  "permissions.create-channels.hint": "非公開グループとダイレクトメッセージは制限されません。",
+  "permissions.create-channels.hint": "非公開チャンネルとダイレクトメッセージは制限されません。",
   "permissions.invite-members": "メンバーの招待",
   "permissions.invite-members.hint":
     "招待では、ユーザー管理者も管理者として扱われます。権限を失った人の招待では登録できなくなります。",

@@ -30,6 +30,7 @@ export default function Bots() {
     (bots.items || bots.failure != null) && (
       <>
         <div className="py-2">
+          <p className="phrases mb-3 text-ink-soft">{t("bots.hint")}</p>
           <LoadStatus of={bots} quiet />
           {bots.error !== null && <ErrorNotice>{bots.error}</ErrorNotice>}
           <ul>
