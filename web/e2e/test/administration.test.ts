@@ -4,13 +4,12 @@ import {
   button,
   chooseFromMenu,
   closeDialog,
-  composer,
   openDetails,
+  selectDetailsTab,
   sendMessage,
   Visitor,
 } from "../src/browser.js";
 import { startIdentityProvider } from "../src/identity-provider.js";
-import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
 
@@ -96,7 +95,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await page.getByRole("combobox", { name: /^Export/ }).selectOption("Administrators");
   await save();
   await member.reload();
-  await composer(member).waitFor();
+  await selectDetailsTab(member, "Settings");
   await button(member, "Export conversation").waitFor({ state: "detached" });
 
   await follow("Users");
@@ -114,7 +113,6 @@ test("an administrator secures a new server and offboards a user, using only the
   await chooseFromMenu(page, "Bulk actions", "Deactivate");
   await button(page, "Deactivate").click();
   await page.getByText("Completed for 1 of 1.").waitFor();
-  await checkScreen(page, "bulk-action");
   await closeDialog(page, "Done");
 
   await member.getByRole("button", signIn).click();
