@@ -42,17 +42,14 @@ class MonitoringIT {
           "\\b(?:kodama|jvm|process|rabbitmq|pg|redis|node|probe)_(?!runbooks)[a-z0-9_]+");
 
   /**
-   * Metrics that this cluster lacks because they require standbys, LDAP, a public TLS endpoint, a
-   * local data disk, backups or a push subscription.
+   * Metrics that this cluster lacks because they require standbys, a public TLS endpoint, a local
+   * data disk, backups or a push subscription.
    */
   private static final Set<String> UNAVAILABLE_METRICS =
       Set.of(
           "kodama_backup_timestamp_seconds",
           "kodama_disk_free_bytes",
           "kodama_disk_total_bytes",
-          "kodama_ldap_sync_failed",
-          "kodama_ldap_sync_problems",
-          "kodama_ldap_sync_stopped",
           "kodama_push_notifications_total",
           "kodama_standby_lag_seconds",
           "kodama_standby_reads_total",

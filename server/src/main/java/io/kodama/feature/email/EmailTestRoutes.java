@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Tests email settings before they are saved. */
-record EmailTestRoutes(RuntimeSettings settings, TeamSettingsService team, InstantSource clock)
-    implements Routes {
+public record EmailTestRoutes(
+    RuntimeSettings settings, TeamSettingsService team, InstantSource clock) implements Routes {
 
   public record Recipient(@Nullable String to) {}
 

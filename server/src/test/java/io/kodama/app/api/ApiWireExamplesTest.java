@@ -13,6 +13,7 @@ import io.kodama.core.api.MessageRoutes;
 import io.kodama.core.api.SettingsUpdate;
 import io.kodama.core.api.SyncRoutes;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.settings.ConfigChange;
 import io.kodama.docs.ApiSpecification;
 import io.kodama.docs.WireExamples;
 import io.kodama.feature.admin.AdminRoomRoutes;
@@ -28,6 +29,7 @@ import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
 import io.kodama.feature.drafts.SaveDraftRequest;
 import io.kodama.feature.email.EmailRoutes;
+import io.kodama.feature.email.EmailTestRoutes;
 import io.kodama.feature.groups.AdminGroupRoutes;
 import io.kodama.feature.inbox.ReadPositionList;
 import io.kodama.feature.integrations.BotInteractionRoutes;
@@ -67,6 +69,7 @@ import io.kodama.feature.signin.SessionRoutes;
 import io.kodama.feature.signin.SignInCodeRoutes;
 import io.kodama.feature.signin.SingleSignOnRoutes;
 import io.kodama.feature.signin.TwoFactorRoutes;
+import io.kodama.feature.signin.oidc.OpenIdTestRoutes;
 import io.kodama.feature.streams.StreamRoutes;
 import io.kodama.feature.threads.ThreadRoutes;
 import io.kodama.feature.users.UserRoutes;
@@ -177,6 +180,10 @@ class ApiWireExamplesTest {
           entry("sendEvents", LiveEventRoutes.PublishEventsRequest.class),
           entry("createGroup", AdminGroupRoutes.GroupRequest.class),
           entry("updateGroup", AdminGroupRoutes.GroupRequest.class),
+          entry("updateConfig", ConfigChange.class),
+          entry("testEmail", ConfigChange.class),
+          entry("testSso", ConfigChange.class),
+          entry("testLdapConnection", ConfigChange.class),
           entry("startLdapSync", LdapRoutes.SyncRequest.class),
           entry("banUser", BanRoutes.BanRequest.class),
           entry("reportMessage", ReportRoutes.ReportRequest.class),
@@ -222,6 +229,10 @@ class ApiWireExamplesTest {
               ServerSettingsRoutes.LinkPreviewsUpdate.class,
               ServerSettingsRoutes.AuditUpdate.class,
               ServerSettingsRoutes.MeetingsUpdate.class),
+          "testEmail",
+          List.of(EmailTestRoutes.Recipient.class),
+          "testSso",
+          List.of(OpenIdTestRoutes.Selection.class),
           "scheduleMessage",
           List.of(MessageRoutes.SendMessageRequest.class));
 
