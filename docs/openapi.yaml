@@ -22,6 +22,8 @@ info:
     - String lengths are measured in Unicode code points.
     - Request bodies are parsed as UTF-8 JSON, regardless of `Content-Type`. Values are never converted between types.
     - The server ignores unknown fields. Clients must do the same, because responses can gain new fields.
+    - An update returns 422 if it would change a field of the resource that the operation does not write. You can send a resource back as
+      you read it, even if values such as `last_seq` or `reactions` have moved on.
     - An optional field that is `null` is treated as omitted.
     - A string that contains a NUL character or an unpaired surrogate cannot be stored and returns 422.
     - `seq` is a message's sequence number in its room: 1, 2, 3 and so on, without gaps. `rev` is the room's revision number, which
@@ -1683,9 +1685,12 @@ paths:
       tags: [users]
       summary: Update the current user
       description: |
-        Updates the caller's display name and profile. Omitted fields are unchanged, and the username cannot be changed. Leading and
+        Updates the caller's names and profile. Omitted fields are unchanged. Leading and
         trailing whitespace is trimmed. Send an empty string to clear `reading`, or an empty object to clear `status` or
         `working_hours`. A status is cleared automatically when it expires.
+
+        A new `username` requires a session, and a user can choose three in 30 days (403). The old name stays reserved and still mentions
+        the user. To change the email address, use `PUT /users/me/email`.
 
         The server sends the change to all online users. The rate limit is one update every two seconds, with a burst of 30.
       requestBody:
@@ -1709,7 +1714,110 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/AccountConflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/email:
+    get:
+      operationId: getEmailAddress
+      x-permission: user_read
+      tags: [accounts]
+      summary: Get the email address
+      responses:
+        "200":
+          description: The caller's addresses.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EmailAddress"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: changeEmailAddress
+      x-permission: user_write
+      tags: [accounts]
+      summary: Change the email address
+      description: |
+        Emails a verification link to the new address. The account keeps its current address until the link is used. An empty `email`
+        removes the address at once. The response does not reveal whether another account has the address.
+
+        Requires a session and reauthentication. A user can request five links in an hour, and each replaces the previous one.
+        If `email_domains` is set, the address must be in one of them, unless the caller is a guest.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EmailAddressChange"}
+            examples:
+              change:
+                value: {email: sakura@example.com, password: correct horse battery}
+      responses:
+        "200":
+          description: The caller's addresses.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EmailAddress"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/WrongPassword"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/EmailConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/email/verify:
+    post:
+      operationId: verifyEmailAddress
+      x-permission: user_write
+      tags: [accounts]
+      summary: Verify a new email address
+      description: |
+        Makes the pending address the caller's, revokes the caller's password reset links and notifies the previous address.
+        The code works once, for 24 hours, and only in a session of the user who requested it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [code]
+              properties:
+                code: {type: string, description: The `verify` parameter of the link.}
+            examples:
+              code:
+                value: {code: 4kq0v7d1m9x2c8b5n3z6w0r7t1y4u9e}
+      responses:
+        "200":
+          description: The caller's addresses.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/EmailAddress"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/VerificationInvalid"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/EmailConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/email/pending:
+    delete:
+      operationId: cancelEmailAddressChange
+      x-permission: user_write
+      tags: [accounts]
+      summary: Cancel a change of the email address
+      responses:
+        "204": {description: No address is pending.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -6790,6 +6898,9 @@ paths:
       description: |
         Updates a user's details, administrator role or deactivation status. Omitted fields are unchanged.
 
+        A new `email` needs no verification, and revokes the user's password reset links. After a change of `username`, the old name stays
+        reserved and still mentions the user.
+
         Deactivating a user signs them out. Within a second, their tokens return 401 and their WebSocket connections are closed with
         code 4401. Sign-in attempts fail as if the password were wrong. Their refresh tokens, notifications, invitations and password
         reset links are deleted permanently, but their messages are kept. Set `deactivated: false` to let them sign in again.
@@ -6818,7 +6929,7 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/LastAdmin"}
+        "409": {$ref: "#/components/responses/AccountConflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -7448,7 +7559,7 @@ paths:
       summary: Update server settings
       description: |
         Changes take effect on all servers immediately. Omitted fields are unchanged. A value in the configuration file or environment
-        (`team.*` and `files.*` in `docs/reference/settings.md`) takes precedence, and the setting is listed in `fixed`.
+        (`team.*` and `files.*` in `docs/reference/settings.md`) takes precedence, and the setting is listed in `fixed`. Changing it returns 422.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -8952,6 +9063,33 @@ components:
             properties:
               status: {const: 409}
               code: {const: managed}
+    EmailConflict:
+      description: A directory manages the address, the server cannot send email, or another account has the verified address.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {enum: [managed, not_configured, taken]}
+    VerificationInvalid:
+      description: The code is invalid, or the caller has no session.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 403}
+              code: {enum: [wrong_code, not_allowed]}
+    AccountConflict:
+      description: The username is taken or reserved, a directory manages it, or the server would have no administrator.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            properties:
+              status: {const: 409}
+              code: {enum: [username_taken, managed, last_admin]}
     LdapConflict:
       description: LDAP is not configured (`not_configured`), or a sync is in progress (`sync_running`).
       content:
@@ -9675,9 +9813,28 @@ components:
         admin: {type: boolean, description: Whether the user is a server administrator.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         guest: {const: true, description: True for a guest. Otherwise absent.}
+    EmailAddress:
+      type: object
+      required: [managed, available]
+      properties:
+        email: {type: string, description: Absent if the account has no address.}
+        pending_email: {type: string, description: The address that awaits verification.}
+        managed: {type: boolean, description: Whether LDAP or SCIM manages the address and the username.}
+        available: {type: boolean, description: Whether the server can send email.}
+    EmailAddressChange:
+      type: object
+      required: [email, password]
+      properties:
+        email: {type: string}
+        language: {type: [string, "null"], enum: [en, ja, null], description: The language of the emails. The default is `en`.}
+        password: {type: string, description: The current password. Empty if the caller has none.}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     SelfChange:
       type: object
       properties:
+        username:
+          oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
         display_name:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
         reading: {type: [string, "null"], maxLength: 64}
@@ -10814,15 +10971,15 @@ components:
         keywords:
           type: array
           items: {type: string}
-          description: Absent if there are none. Ignored in a request; use `PUT /users/me/notifications/keywords`.
+          description: Absent if there are none. To change it, use `PUT /users/me/notifications/keywords`.
         paused_until:
           type: string
           format: date-time
-          description: Absent unless notifications are paused. Ignored in a request; use `PUT /users/me/notifications/pause`.
+          description: Absent unless notifications are paused. To change it, use `PUT /users/me/notifications/pause`.
         large_channel_level:
           type: string
           enum: [all, mentions]
-          description: Absent until it is set, which means `all`. Ignored in a request; use `PUT /users/me/notifications/large-channels`.
+          description: Absent until it is set, which means `all`. To change it, use `PUT /users/me/notifications/large-channels`.
         quiet_hours:
           description: |
             A daily period without notifications. When it ends, the server sends notifications for messages that are still unread.
@@ -11055,6 +11212,7 @@ components:
               display_name:
                 oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
               external_id: {$ref: "#/components/schemas/ExternalId"}
+              email: {type: [string, "null"], description: The verified address of a new user. An existing account is unchanged.}
               guest: {type: [boolean, "null"], description: Whether a new user is a guest. An existing account is unchanged.}
               expires_at: {$ref: "#/components/schemas/AccountExpiry"}
         reject_existing:
@@ -11985,6 +12143,8 @@ components:
     PersonChange:
       type: object
       properties:
+        username:
+          oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
         display_name:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
         email: {type: [string, "null"], description: The user's email address. An empty string removes it.}

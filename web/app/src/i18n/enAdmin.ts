@@ -1,4 +1,5 @@
 import { texts as access } from "../features/admin/texts/enAccess";
+import { texts as accounts } from "../features/admin/texts/enAccounts";
 import { texts as admin } from "../features/admin/texts/enAdmin";
 import { texts as calls } from "../features/admin/texts/enCalls";
 import { texts as config } from "../features/admin/texts/enConfig";
@@ -15,6 +16,7 @@ import { texts as integrations } from "../features/integrations/texts/enAdmin";
 
 /** The English texts that only the administration pages use. */
 export const enAdmin = {
+  ...accounts,
   ...admin,
   ...calls,
   ...uploads,

@@ -1,4 +1,5 @@
 import { texts as access } from "../features/admin/texts/jaAccess";
+import { texts as accounts } from "../features/admin/texts/jaAccounts";
 import { texts as admin } from "../features/admin/texts/jaAdmin";
 import { texts as calls } from "../features/admin/texts/jaCalls";
 import { texts as config } from "../features/admin/texts/jaConfig";
@@ -15,6 +16,7 @@ import { texts as integrations } from "../features/integrations/texts/jaAdmin";
 
 /** The Japanese texts that only the administration pages use. */
 export const jaAdmin = {
+  ...accounts,
   ...admin,
   ...calls,
   ...uploads,

@@ -25,6 +25,8 @@ import { SecurityDialog } from "../signin/security/SecurityDialog";
 import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
 import { UserBadge } from "../users/UserBadges";
+import { AccountDialog } from "./AccountDialog";
+import { EmailVerification } from "./EmailVerification";
 import ShortcutsDialog from "./ShortcutsDialog";
 
 const ROW = "flex min-h-13 w-full items-center justify-between gap-4 text-left hover:text-ink-soft";
@@ -40,7 +42,7 @@ export default function SettingsPage({
   const t = useT();
   const self = useChatState((state) => state.self);
   const [dialog, setDialog] = useState<
-    "profile" | "status" | "security" | "qr" | "assistants" | "keys" | "blocked" | null
+    "profile" | "account" | "status" | "security" | "qr" | "assistants" | "keys" | "blocked" | null
   >(null);
   const canAdminister = useCanAdminister();
   const hasSidebar = useWidth() !== "narrow";
@@ -89,6 +91,7 @@ export default function SettingsPage({
         {hasKeyboard() && <LinkRow onPress={() => setDialog("keys")}>{t("keys.title")}</LinkRow>}
       </SettingGroup>
       <SettingGroup title={t("settings.account")}>
+        <LinkRow onPress={() => setDialog("account")}>{t("account.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("security")}>{t("security.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("qr")}>{t("qr.title")}</LinkRow>
         <LinkRow onPress={() => setDialog("blocked")}>{t("blocks.title")}</LinkRow>
@@ -99,6 +102,8 @@ export default function SettingsPage({
         <AccountArchiveButton />
         <SignOut />
       </SettingGroup>
+      <EmailVerification />
+      {dialog === "account" && <AccountDialog onClose={close} />}
       {dialog === "profile" && <ProfileDialog onClose={close} />}
       {dialog === "status" && <StatusDialog emojiSlot={emojiSlot} onClose={close} />}
       {dialog === "security" && <SecurityDialog onClose={close} />}

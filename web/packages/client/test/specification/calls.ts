@@ -50,6 +50,11 @@ export const CALLS = {
     api.changePassword(proofOf(body), body.newPassword),
   getSelf: (api) => api.me(),
   changeSelf: (api, body: Parameters<Api["updateMe"]>[0]) => api.updateMe(body),
+  getEmailAddress: (api) => api.access.email(),
+  changeEmailAddress: (api, body: ProofBody & Parameters<Api["access"]["changeEmail"]>[0]) =>
+    api.access.changeEmail({ email: body.email, language: body.language }, proofOf(body)),
+  verifyEmailAddress: (api, { code }: { code: string }) => api.access.verifyEmail(code),
+  cancelEmailAddressChange: (api) => api.access.cancelEmailChange(),
   putPicture: (api) => api.setPicture(new Blob(["a"])),
   deletePicture: (api) => api.removePicture(),
   getUserState: async (api): Promise<{ included: UserState }> => ({

@@ -5,6 +5,7 @@ import { CopyField } from "../../../ui/CopyField";
 import { SettingGroup } from "../../../ui/Setting";
 import { LdapForm } from "./LdapForm";
 import { LdapSection } from "./LdapSection";
+import { ScimForm } from "./ScimForm";
 
 /** Directory sync: the LDAP state and settings, and what an identity provider needs for SCIM. */
 export default function DirectoryPage() {
@@ -30,6 +31,7 @@ export default function DirectoryPage() {
             value="kodama apikey create scim --rights manage"
           />
         </div>
+        <ScimForm />
       </SettingGroup>
     </>
   );

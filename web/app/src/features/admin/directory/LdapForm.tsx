@@ -70,6 +70,12 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
           multiline
         />
         <ConfigText name="ldap.ca-file" label={t("config.ldap.ca-file")} />
+        <ConfigText
+          name="ldap.client-certificate"
+          label={t("config.ldap.client-certificate")}
+          multiline
+        />
+        <ConfigSecret name="ldap.client-key" label={t("config.ldap.client-key")} />
       </MoreFields>
       <MoreFields title={t("config.ldap.selection")}>
         <p className="phrases text-fine text-ink-soft">{t("config.ldap.selection.hint")}</p>
@@ -91,6 +97,16 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
           name="ldap.users.link-by"
           label={t("config.ldap.users.link-by")}
           hint={t("config.ldap.users.link-by.hint")}
+          options={{
+            none: t("config.ldap.match.none"),
+            email: t("config.ldap.match.email"),
+            username: t("config.ldap.match.username"),
+          }}
+        />
+        <ConfigSelect
+          name="ldap.users.relink-by"
+          label={t("config.ldap.relink-by")}
+          hint={t("config.ldap.relink-by.hint")}
           options={{
             none: t("config.ldap.match.none"),
             email: t("config.ldap.match.email"),

@@ -1,6 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
+import type { EmailAddress, EmailAddressChange } from "../users/types.js";
 import type {
   ConfirmedIdentity,
   Grant,
@@ -151,6 +152,28 @@ export class AccessApi extends ApiBase {
 
   disableTwoFactor(proof: Proof, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/second-step/end", proofBody(proof), options);
+  }
+
+  email(options?: CallOptions): Promise<EmailAddress> {
+    return this.http.get("/users/me/email", options);
+  }
+
+  /** Emails a verification link. The account keeps its address until {@link verifyEmail}. */
+  changeEmail(
+    change: EmailAddressChange,
+    proof: Proof,
+    options?: CallOptions,
+  ): Promise<EmailAddress> {
+    return this.http.put("/users/me/email", { ...change, ...proofBody(proof) }, options);
+  }
+
+  /** Completes the change with the `verify` parameter of the link. */
+  verifyEmail(code: string, options?: CallOptions): Promise<EmailAddress> {
+    return this.http.post("/users/me/email/verify", { code }, options);
+  }
+
+  cancelEmailChange(options?: CallOptions): Promise<void> {
+    return this.http.delete("/users/me/email/pending", options);
   }
 
   /** Creates a single-use code that signs another device in. Show its `url` as a QR code. */

@@ -26,6 +26,8 @@ export abstract class AdminUserMethods extends ApiBase {
       readonly username: string;
       readonly displayName?: string | undefined;
       readonly externalId?: string | undefined;
+      /** A verified address, which can receive password reset links. */
+      readonly email?: string | undefined;
       readonly guest?: boolean | undefined;
       /** When to deactivate the account. */
       readonly expiresAt?: string | undefined;

@@ -39,6 +39,8 @@ export interface WorkingHours {
 
 /** Absent fields are unchanged. */
 export interface ProfileChange {
+  /** The old name stays reserved and still mentions the user. */
+  readonly username?: string | undefined;
   readonly displayName?: string | undefined;
   /** An empty string clears the field. */
   readonly reading?: string | undefined;
@@ -70,6 +72,23 @@ export interface Self extends User {
   readonly createdAt?: string;
   /** Whether clients may store messages on the device. Older servers omit the field. */
   readonly offlineStorage?: boolean;
+}
+
+export interface EmailAddress {
+  readonly email?: string;
+  /** The address that awaits verification. */
+  readonly pendingEmail?: string;
+  /** Whether a directory manages the address and the username. */
+  readonly managed: boolean;
+  /** Whether the server can send email. */
+  readonly available: boolean;
+}
+
+export interface EmailAddressChange {
+  /** An empty string removes the address. */
+  readonly email: string;
+  /** The language of the emails. */
+  readonly language?: "en" | "ja" | undefined;
 }
 
 export interface ChangedProfiles {
@@ -161,6 +180,8 @@ export interface UserAccountPage {
 
 /** Absent fields are unchanged. */
 export interface UserAccountChange {
+  /** The old name stays reserved and still mentions the user. */
+  readonly username?: string | undefined;
   readonly displayName?: string | undefined;
   /** An empty string clears the field. */
   readonly email?: string | undefined;

@@ -15,6 +15,7 @@ import io.kodama.feature.health.HealthSettings;
 import io.kodama.feature.ldap.LdapSettings;
 import io.kodama.feature.mcp.McpSettings;
 import io.kodama.feature.notifications.push.PushSettings;
+import io.kodama.feature.scim.ScimSettings;
 import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.feature.signin.policy.SignInPolicySettings;
@@ -76,6 +77,7 @@ public final class SettingsCatalog {
           TeamSettings.LINK_PREVIEWS,
           PermissionSettings.GROUP,
           LdapSettings.GROUP,
+          ScimSettings.GROUP,
           OpenIdProviderSettings.GROUP);
 
   private SettingsCatalog() {}

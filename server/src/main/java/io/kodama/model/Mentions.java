@@ -3,6 +3,7 @@ package io.kodama.model;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -80,6 +81,25 @@ public final class Mentions {
       }
     }
     return List.copyOf(mentions);
+  }
+
+  /** Returns the users of a text's resolved mentions, by the normalized name that was typed. */
+  public static Map<String, UserId> usersByName(String text, List<Mention> mentions) {
+    if (mentions.isEmpty()) {
+      return Map.of();
+    }
+    int[] points = text.codePoints().toArray();
+    Map<String, UserId> users = new HashMap<>();
+    for (Mention mention : mentions) {
+      int start = mention.from() + 1;
+      if (mention.userId() != null && start < mention.to() && mention.to() <= points.length) {
+        String name = new String(points, start, mention.to() - start);
+        users.put(
+            Normalization.of(name, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT),
+            mention.userId());
+      }
+    }
+    return users;
   }
 
   /**

@@ -99,6 +99,8 @@ record MarkerScenario(
         "{'display_name':'Dr. %1$s','email':'%1$s@example.com'}",
         marker);
     user.call("PATCH /users/me", "{'reading':'%1$s','status':{'text':'%1$s'}}", marker);
+    user.call("PATCH /users/me", "{'username':'was-%s'}", marker);
+    user.call("PATCH /users/me", "{'username':'%s'}", marker);
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(64, 64, BufferedImage.TYPE_INT_RGB), "png", png);
     user.upload("PUT /users/me/picture", png.toByteArray());
@@ -203,10 +205,15 @@ record MarkerScenario(
 
   private void invite() {
     services.stopMail();
+    user.call(
+        "PUT /users/me/email",
+        "{'email':'%s@new.example.com','password':'%s'}",
+        marker,
+        ScenarioUser.PASSWORD);
     admin.call("POST /invites/emails", "{'emails':['%s@scim.example.com']}", marker);
     user.call("POST /invites/emails", "{'emails':['friend@example.com']}");
     user.api().call("POST", "/auth/forgotten", null, Map.of("name", marker)).requireSuccess();
-    awaitRow("letters WHERE user_id = " + user.id());
+    awaitRow("letters WHERE kind = 'reset' AND user_id = " + user.id());
   }
 
   private void takePart() {

@@ -38,6 +38,33 @@ public final class AccountApi {
         "PUT", "/auth/password", Map.of("password", password, "new_password", newPassword));
   }
 
+  /**
+   * Changes the caller's username. The old one still mentions the caller. Requires server 0.4.0.
+   */
+  public User changeUsername(String username) {
+    return transport.call("PATCH", "/users/me", Map.of("username", username), User.class);
+  }
+
+  public EmailAddress emailAddress() {
+    return transport.call("GET", "/users/me/email", null, EmailAddress.class);
+  }
+
+  /** Emails a verification link to a new address. An empty string removes the address. */
+  public EmailAddress changeEmailAddress(String email, String password) {
+    return transport.call(
+        "PUT", "/users/me/email", Map.of("email", email, "password", password), EmailAddress.class);
+  }
+
+  /** Completes the change with the {@code verify} parameter of the link. */
+  public EmailAddress verifyEmailAddress(String code) {
+    return transport.call(
+        "POST", "/users/me/email/verify", Map.of("code", code), EmailAddress.class);
+  }
+
+  public void cancelEmailAddressChange() {
+    transport.call("DELETE", "/users/me/email/pending", null);
+  }
+
   /** Returns the push notification services that the server supports. */
   public PushOffer pushOffer() {
     return transport.call("GET", "/push", null, PushOffer.class);

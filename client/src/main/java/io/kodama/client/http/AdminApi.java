@@ -124,6 +124,15 @@ public final class AdminApi {
         "PATCH", "/admin/users/" + QueryBuilder.encode(userId), change, Person.class);
   }
 
+  /** Changes a username. The old one stays reserved. Requires server 0.4.0. */
+  public Person changeUsername(String userId, String username) {
+    return transport.call(
+        "PATCH",
+        "/admin/users/" + QueryBuilder.encode(userId),
+        Map.of("username", username),
+        Person.class);
+  }
+
   /** Creates a password reset link that is valid for a day. */
   public ResetLink resetPassword(String userId) {
     return transport.call(

@@ -17,21 +17,32 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.RoomId;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Edits and deletes messages, and lists the changes since a revision. */
 public record MessageChangeRoutes(
-    MessageChangeStore store, MessageChangeService changes, RoomAccess access) implements Routes {
+    MessageChangeStore store,
+    MessageStore messages,
+    MessageChangeService changes,
+    RoomAccess access)
+    implements Routes {
 
   /** The path of a single message. */
   public static final String MESSAGE_PATH = "/rooms/:room_id/messages/:seq";
+
+  @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(MESSAGE_PATH, this::read);
+  }
 
   @Override
   public List<Endpoint> endpoints() {
@@ -62,6 +73,19 @@ public record MessageChangeRoutes(
           ? problem
           : ApiException.editConflict(viewer.mayRead() ? personalize(viewer, current) : null);
     }
+  }
+
+  private ApiResponse read(ApiRequest request) {
+    RoomId room = requireMembership(request).room().roomId();
+    long seq = request.seqInPath();
+    List<Message> found = seq == 0 ? List.of() : messages.readRange(room, seq, seq, 1);
+    Message message =
+        found.stream().findFirst().orElseThrow(() -> ApiException.notFound("message"));
+    Viewer viewer = request.viewer();
+    return ApiResponse.ok(
+        viewer.mayRead()
+            ? personalize(viewer, message)
+            : MessageReceipt.of(message, Viewer.WITHHELD));
   }
 
   private Message personalize(Viewer viewer, Message message) {

@@ -27,6 +27,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
+import io.kodama.model.UserId;
 import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -133,12 +134,17 @@ public record ApiContext(
   private void addMessagingRoutes(CoreServices core) throws StartupException {
     CoreStores stores = core.stores();
     add(new MessageRoutes(messageSubmitter, stores.profiles()));
-    add(new MessageChangeRoutes(stores.changes(), messageChanges, access));
+    add(new MessageChangeRoutes(stores.changes(), stores.messages(), messageChanges, access));
     add(new HistoryRoutes(stores, access, api.parts(), status, core.metrics()));
     add(new SyncRoutes(new DeviceCursorStore(stores.database())));
     add(
         new LiveEventRoutes(
             stores.messages(), core.adapters().live(), settings.eventBytes(), core.clock()));
+  }
+
+  /** Returns whether a directory manages a user's username and email address. Blocks. */
+  public boolean isManaged(UserId user) {
+    return features.stream().anyMatch(feature -> feature.managesAccount(user));
   }
 
   public void add(Routes routes) {

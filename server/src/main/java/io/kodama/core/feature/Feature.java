@@ -30,6 +30,14 @@ public interface Feature {
   default void exportUserData(UserId user, UserDataExport export) {}
 
   /**
+   * Returns whether this feature takes a user's username and email address from a directory.
+   * Blocks.
+   */
+  default boolean managesAccount(UserId user) {
+    return false;
+  }
+
+  /**
    * Returns the statements that delete what this feature stores about a user. Each has the
    * parameter {@code :user_id}. They run in the transaction that deletes the user, before the
    * account is anonymized, and again a minute later.

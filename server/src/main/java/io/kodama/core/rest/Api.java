@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ public final class Api {
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
   private final RequestAuthenticator authentication;
+  private final Map<String, Endpoint.Handler> readers = new HashMap<>();
   private final RequestDispatcher front;
   private final PartRegistry parts;
   private final ApiKeyService apiKeys;
@@ -86,6 +88,10 @@ public final class Api {
   public void add(Routes routes) {
     declared("", routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
     parts.add(routes);
+    readers.putAll(routes.readers());
+    routes.endpoints().stream()
+        .filter(endpoint -> endpoint.method().equals("GET"))
+        .forEach(endpoint -> readers.putIfAbsent(endpoint.path(), endpoint.handler()));
   }
 
   public PartRegistry parts() {
@@ -155,6 +161,7 @@ public final class Api {
     routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
     return routes.endpoints().stream()
         .map(authentication::guardAccount)
+        .map(endpoint -> ReadOnlyFields.guard(endpoint, readers))
         .map(endpoint -> GatedRoutes.guard(base, endpoint, versions));
   }
 

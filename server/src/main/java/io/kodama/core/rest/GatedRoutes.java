@@ -12,6 +12,8 @@ public final class GatedRoutes {
       Map.ofEntries(
           Map.entry("POST /rooms/:room_id/streams", GatedFeature.STREAMS),
           Map.entry("POST /scheduled", GatedFeature.SCHEDULED_MESSAGES),
+          Map.entry("PUT /users/me/email", GatedFeature.EMAIL_CHANGES),
+          Map.entry("POST /users/me/email/verify", GatedFeature.EMAIL_CHANGES),
           Map.entry("PUT /drafts", GatedFeature.DRAFTS),
           Map.entry("POST /rooms/:room_id/call", GatedFeature.CALLS),
           Map.entry("GET /slack/api/:method", GatedFeature.SLACK_BOTS),

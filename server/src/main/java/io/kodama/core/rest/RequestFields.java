@@ -61,7 +61,7 @@ public final class RequestFields {
         .orElseThrow(RequestFields::invalidUsername);
   }
 
-  private static ApiException invalidUsername() {
+  public static ApiException invalidUsername() {
     return ApiException.invalid(
         "username must have 1 to 64 letters, digits or . _ - and start with a letter or digit");
   }

@@ -10,6 +10,14 @@ public interface Routes {
 
   List<Endpoint> endpoints();
 
+  /**
+   * Returns, by path, how {@link ReadOnlyFields} reads a resource instead of with its GET endpoint.
+   * A reader must withhold what the caller may not read.
+   */
+  default Map<String, Endpoint.Handler> readers() {
+    return Map.of();
+  }
+
   /** Returns the endpoints of this group that other endpoints can include. */
   default List<Part> parts() {
     return List.of();

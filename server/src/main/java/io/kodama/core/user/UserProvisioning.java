@@ -32,6 +32,8 @@ final class UserProvisioning {
   private static final Sql LOCK = Sql.of("lock_user_ids");
   private static final Sql FIND_UNASSIGNABLE_USERS = Sql.of("find_unassignable_users");
 
+  private static final Sql FIND_SELF_RENAMED_USERS = Sql.of("find_self_renamed_users");
+
   private final Connection connection;
   private final boolean rejectExisting;
 
@@ -40,6 +42,9 @@ final class UserProvisioning {
 
   /** Why an account cannot receive a new external id. */
   private final Map<UserId, Reason> unavailable = new HashMap<>();
+
+  /** A user who takes a name must not receive what the application intends for that name. */
+  private final Set<UserId> selfRenamed = new HashSet<>();
 
   private final Map<String, Long> assigned = new LinkedHashMap<>();
   private final Map<UserId, AccountAccess> created = new LinkedHashMap<>();
@@ -60,7 +65,7 @@ final class UserProvisioning {
       User user = byExternalId.get(request.externalId());
       if (user == null) {
         user = byName.get(SqlValues.nameKey(request.user().username()));
-        if (user == null) { // the name is a group's handle
+        if (user == null) { // the name is a group's handle or a former username
           connection.rollback(start);
           return new ProvisioningResult.Conflict(request.user().username(), Reason.EXISTS);
         }
@@ -118,6 +123,11 @@ final class UserProvisioning {
                 unavailable.put(
                     new UserId(row.getLong(1)),
                     row.getBoolean(2) ? Reason.PRIVILEGED : Reason.OTHER_EXTERNAL_ID));
+    selfRenamed.addAll(
+        FIND_SELF_RENAMED_USERS
+            .on(connection)
+            .setLongs("user_ids", byName.values(), user -> user.userId().value())
+            .all(row -> new UserId(row.getLong(1))));
     return byName;
   }
 
@@ -125,7 +135,7 @@ final class UserProvisioning {
   private @Nullable Reason claim(Request request, User user) {
     if (user.userId().equals(request.user().userId())) {
       created.put(user.userId(), request.access());
-    } else if (rejectExisting) {
+    } else if (rejectExisting || selfRenamed.contains(user.userId())) {
       return Reason.EXISTS;
     }
     String externalId = request.externalId();

@@ -7,3 +7,6 @@ SELECT pg_advisory_xact_lock(7205759403792793642)
 SELECT u.user_id, u.is_admin OR u.is_bot FROM users u
 WHERE u.user_id = ANY (:user_ids)
   AND (u.is_admin OR u.is_bot OR EXISTS (SELECT FROM external_ids e WHERE e.kind = 'user' AND e.id = u.user_id))
+
+-- name: find_self_renamed_users
+SELECT user_id FROM users WHERE user_id = ANY (:user_ids) AND self_renamed

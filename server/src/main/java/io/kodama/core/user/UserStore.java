@@ -89,7 +89,7 @@ public record UserStore(ChatDatabase database) {
                     .orElseThrow(
                         () ->
                             new IllegalStateException(
-                                "the username " + user.username() + " is the handle of a group")))
+                                "the username " + user.username() + " is reserved")))
         .toList();
   }
 
@@ -131,7 +131,9 @@ public record UserStore(ChatDatabase database) {
     }
   }
 
-  /** Returns the accounts by name. A name that is a group's handle has none. */
+  /**
+   * Returns the accounts by name. A name that is a group's handle or a former username has none.
+   */
   static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
       throws SQLException {
     Collection<NewUser> users = byKey.values();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ public final class Usernames {
   private static final Sql FIND_TAKEN = Sql.of("find_taken");
   private static final Sql SET_USERNAME = Sql.of("set_username");
 
+  private static final Sql VACATE_USERNAMES = Sql.of("vacate_usernames");
+  private static final Sql RELEASE_DIRECTORY_NAMES = Sql.of("release_directory_names");
   private static final Set<String> RESERVED = Set.of("all", "here");
 
   /** Leaves room for a numeric suffix. */
@@ -68,7 +71,7 @@ public final class Usernames {
     LOCK_NAMESPACE.on(connection).run();
   }
 
-  /** Returns those of the names that a user or a group has, in lowercase. */
+  /** Returns those of the names that a user has or had, or that a group has, in lowercase. */
   public static Set<String> findTaken(Connection connection, Collection<String> names)
       throws SQLException {
     return Set.copyOf(
@@ -123,14 +126,56 @@ public final class Usernames {
     return names;
   }
 
-  /** Changes a username to one that this transaction has {@linkplain #allocate allocated}. */
-  public static void rename(Connection connection, UserId user, String username)
+  /**
+   * Like {@link #allocate}, for users of LDAP or SCIM. A directory can pass a login on to another
+   * user, so the former usernames of its accounts count as free.
+   */
+  public static List<String> allocateForDirectory(Connection connection, List<String> logins)
+      throws SQLException {
+    lock(connection);
+    RELEASE_DIRECTORY_NAMES
+        .on(connection)
+        .setTexts("keys", logins, login -> SqlValues.nameKey(suggest(login)))
+        .update();
+    return allocate(connection, logins);
+  }
+
+  /**
+   * Derives new usernames from the changed logins of directory users, who may have swapped them.
+   */
+  public static void followLogins(Connection connection, Map<UserId, String> logins)
+      throws SQLException {
+    if (logins.isEmpty()) {
+      return;
+    }
+    lock(connection);
+    VACATE_USERNAMES
+        .on(connection)
+        .setLongs("user_ids", logins.keySet(), UserId::value)
+        .setTexts("reserved", RESERVED, name -> name)
+        .update();
+    Iterator<String> names =
+        allocateForDirectory(connection, List.copyOf(logins.values())).iterator();
+    for (UserId user : logins.keySet()) {
+      rename(connection, user, names.next(), false);
+    }
+  }
+
+  /**
+   * Changes a username and reserves the old one. The caller holds the {@linkplain #lock lock}, and
+   * has checked that the name is free.
+   *
+   * @param bySelf whether the user chose the name
+   */
+  public static void rename(Connection connection, UserId user, String username, boolean bySelf)
       throws SQLException {
     Optional<String> displayName =
         SET_USERNAME
             .on(connection)
             .set("user_id", user)
             .set("username", username)
+            .set("self_renamed", bySelf)
+            .setTexts("reserved", RESERVED, name -> name)
             .set("username_key", SqlValues.nameKey(username))
             .one(row -> row.getString(1));
     if (displayName.isPresent()) {

@@ -7,6 +7,13 @@ users:
   export: partial. No passwords.
   expiry: grows. One row for each account, including deleted ones.
 
+former_usernames:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: grows. One row for each replaced username.
+
 profiles:
   erasure: deleted
   retention: none

@@ -63,6 +63,21 @@ public record AdminUserRoutes(
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(
+        "/admin/users/:user_id",
+        request ->
+            ApiResponse.ok(
+                views(
+                        List.of(
+                            userService
+                                .store()
+                                .find(request.userInPath())
+                                .orElseThrow(() -> ApiException.notFound("user"))))
+                    .getFirst()));
+  }
+
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users", ACCOUNTS_READ, this::list),
@@ -83,6 +98,7 @@ public record AdminUserRoutes(
   }
 
   public record UpdateUserRequest(
+      @Nullable String username,
       @Nullable String displayName,
       @Nullable String email,
       @Nullable Boolean admin,
@@ -145,14 +161,17 @@ public record AdminUserRoutes(
   }
 
   private ApiResponse update(ApiRequest request) {
-    Update change = request.body(UpdateUserRequest.class).toChange();
+    UpdateUserRequest body = request.body(UpdateUserRequest.class);
+    Update change = body.toChange();
     requirePermittedFields(request);
-    UserDetails changed = updateUser(request.userInPath(), change, request.actor());
+    UserDetails changed = updateUser(request.userInPath(), change, body.username(), request.actor());
     return ApiResponse.ok(views(List.of(changed)).getFirst());
   }
 
   UserDetails updateUser(UserId user, Update change, Actor actor) {
-    return switch (userService.update(user, change, actor)) {
+    return updateUser(user, change, null, actor); }
+
+private UserDetails updateUser(UserId user, Update change, @Nullable String username, Actor actor) { return switch (userService.update(user, change, username, actor)) {
       case UpdateResult.Done(UserDetails person, _) -> person;
       case UpdateResult.LastAdmin() -> throw lastAdmin();
       case UpdateResult.IsBot() ->

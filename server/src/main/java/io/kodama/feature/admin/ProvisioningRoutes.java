@@ -11,7 +11,6 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.ProvisioningResult;
@@ -23,7 +22,9 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -48,6 +49,7 @@ public record ProvisioningRoutes(
       @Nullable String username,
       @Nullable String displayName,
       @Nullable String externalId,
+      @Nullable String email,
       @Nullable Boolean guest,
       @Nullable String expiresAt) {}
 
@@ -72,9 +74,20 @@ public record ProvisioningRoutes(
         requested.stream()
             .map(user -> toProvisionRequest(user, known.contains(user.externalId()), now))
             .toList();
+    Map<UserId, String> emails = new HashMap<>();
+    for (int i = 0; i < requested.size(); i++) {
+      String email = requested.get(i).email();
+      if (email != null) {
+        emails.put(requests.get(i).user().userId(), RequestFields.email(email));
+      }
+    }
     boolean rejectExisting = Boolean.TRUE.equals(body.rejectExisting());
     return switch (users.provision(
-        requests, rejectExisting, request.actor(), now, DefaultChannels::join)) {
+        requests,
+        rejectExisting,
+        request.actor(),
+        now,
+        new ProvisionedAccountSetup(emails, request.actor()))) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);

@@ -12,6 +12,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.rules.SendingRules;
@@ -116,15 +117,19 @@ public record ServerSettingsRoutes(
   /** The audit log's part of a settings update. */
   public record AuditUpdate(@Nullable Long auditRetentionDays) {}
 
-  private ApiResponse get(ApiRequest request) {
+  private List<String> fixedFields() {
     List<String> fixed = new ArrayList<>(SettingsUpdate.fieldNames(teamSettings.fixed()));
     if (linkPreviewsFixed) {
       fixed.add("link_previews");
     }
+    return fixed;
+  }
+
+  private ApiResponse get(ApiRequest request) {
     return ApiResponse.ok(
         SettingsView.of(
             teamSettings.current(),
-            fixed,
+            fixedFields(),
             rules.store().findBlockedWords(),
             store.linkPreviewsEnabled(),
             store.auditRetentionDays(),
@@ -133,6 +138,11 @@ public record ServerSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     TeamOverrides choices = request.body(SettingsUpdate.class).choices();
+    ReadOnlyFields.requireUnchanged(
+        request,
+        fixedFields(),
+        this::get,
+        "here, because the configuration file or the environment sets it. Change it there.");
     if (!emailEnabled.getAsBoolean()
         && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       throw ApiException.invalid(

@@ -4,9 +4,12 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.invitations.InviteValidator;
 import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.users.UsersFeature;
+import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.mail.MailSettings;
@@ -17,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Outgoing email: invitations, password resets and address verification. */
-@DependsOn({SignInFeature.class, InvitationsFeature.class})
+@DependsOn({UsersFeature.class, SignInFeature.class, InvitationsFeature.class})
 public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsFeature invitations)
     implements Feature {
 
@@ -63,6 +66,15 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
   public void registerRoutes(ApiContext api) {
     api.add(new EmailTestRoutes(core.settings(), core.teamSettings(), core.clock()));
     api.add(
+        new EmailAddressRoutes(
+            new EmailChangeStore(core.database()),
+            () -> outbox().isPresent(),
+            api::isManaged,
+            signIn.reauthenticator(),
+            core.teamSettings(),
+            core.stores().profiles(),
+            core.clock()));
+    api.add(
         new EmailRoutes(
             this::outbox,
             core.teamSettings(),
@@ -75,6 +87,19 @@ public record EmailFeature(CoreServices core, SignInFeature signIn, InvitationsF
 
   @Override
   public List<Sql> userErasureStatements() {
-    return List.of(EmailOutbox.ERASE_USER);
+    return List.of(EmailOutbox.ERASE_USER, EmailChangeStore.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(EmailChangeStore.DELETE_EXPIRED);
+  }
+
+  @Override
+  public void exportUserData(UserId user, UserDataExport export) {
+    new EmailChangeStore(core.database())
+        .find(user, core.clock().instant())
+        .map(EmailChangeStore.Addresses::pending)
+        .ifPresent(email -> export.addField("email.json", "pending_email", email));
   }
 }

@@ -169,15 +169,14 @@ public record EmailOutbox(ChatDatabase database) {
     return enqueue(connection, purpose, language, now, MAX_QUEUE_SIZE);
   }
 
-  private static boolean enqueue(
+  static boolean enqueue(
       Connection connection, Purpose purpose, String language, Instant now, int capacity)
       throws SQLException {
     return ENQUEUE_EMAIL
         .on(connection)
         .set("kind", kind(purpose))
         .set("typed", userInput(purpose))
-        .setOrNull(
-            "user_id", purpose instanceof Purpose.PasswordReset(UserId user) ? user.value() : null)
+        .setOrNull("user_id", purpose instanceof Purpose.ForUser own ? own.user().value() : null)
         .setOrNull("code_id", purpose instanceof Purpose.Invite(long id) ? id : null)
         .set("language", language)
         .set("now", now)
@@ -189,6 +188,8 @@ public record EmailOutbox(ChatDatabase database) {
     return switch (purpose) {
       case Purpose.ForgotPassword(String usernameOrEmail) -> usernameOrEmail;
       case Purpose.SelfRegistration(String email) -> email;
+      case Purpose.VerifyAddress(_, String email) -> email;
+      case Purpose.AddressChanged(_, String oldEmail) -> oldEmail;
       case Purpose.PasswordReset _, Purpose.Invite _ -> null;
     };
   }
@@ -199,6 +200,8 @@ public record EmailOutbox(ChatDatabase database) {
       case Purpose.SelfRegistration _ -> "join";
       case Purpose.PasswordReset _ -> "reset";
       case Purpose.Invite _ -> "invite";
+      case Purpose.VerifyAddress _ -> "verify";
+      case Purpose.AddressChanged _ -> "changed";
     };
   }
 
@@ -220,6 +223,9 @@ public record EmailOutbox(ChatDatabase database) {
           case "forgotten" -> new Purpose.ForgotPassword(row.getString(3));
           case "join" -> new Purpose.SelfRegistration(row.getString(3));
           case "reset" -> new Purpose.PasswordReset(new UserId(row.getLong(4)));
+          case "verify" -> new Purpose.VerifyAddress(new UserId(row.getLong(4)), row.getString(3));
+          case "changed" ->
+              new Purpose.AddressChanged(new UserId(row.getLong(4)), row.getString(3));
           default -> new Purpose.Invite(row.getLong(5));
         };
     return new QueuedEmail(
@@ -315,8 +321,8 @@ public record EmailOutbox(ChatDatabase database) {
         "discard undeliverable email",
         connection -> {
           String target = address;
-          if (email.purpose() instanceof Purpose.PasswordReset(UserId user)) {
-            target = user.toString();
+          if (email.purpose() instanceof Purpose.ForUser own) {
+            target = own.user().toString();
           }
           if (email.purpose() instanceof Purpose.Invite(long id)) {
             MARK_UNDELIVERABLE.on(connection).set("reason", reason).set("code_id", id).update();
@@ -348,7 +354,16 @@ public record EmailOutbox(ChatDatabase database) {
 
     record SelfRegistration(String email) implements Purpose {}
 
-    record PasswordReset(UserId user) implements Purpose {}
+    /** An email about an existing account. */
+    sealed interface ForUser extends Purpose {
+      UserId user();
+    }
+
+    record PasswordReset(UserId user) implements ForUser {}
+
+    record VerifyAddress(UserId user, String email) implements ForUser {}
+
+    record AddressChanged(UserId user, String oldEmail) implements ForUser {}
 
     record Invite(long id) implements Purpose {}
   }

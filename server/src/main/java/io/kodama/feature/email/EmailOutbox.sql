@@ -32,8 +32,9 @@ WITH invited AS (
 INSERT INTO letters (kind, code_id, language, created_at, due_at) SELECT 'invite', code_id, :language, :now, :now FROM invited
 
 -- name: find_recipient
+-- Waits for a concurrent change of the address.
 SELECT username, display_name, email FROM users
-WHERE user_id = :user_id AND email IS NOT NULL AND NOT deactivated AND NOT former
+WHERE user_id = :user_id AND email IS NOT NULL AND NOT deactivated AND NOT former FOR SHARE
 
 -- name: reschedule_email
 UPDATE letters SET due_at = :due WHERE letter_id = :letter_id

@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 enum EmailRateLimit {
   INVITATIONS("invite", EmailOutbox.MAX_INVITATIONS_PER_DAY, Duration.ofDays(1)),
+  VERIFICATIONS("verify", 5, Duration.ofHours(1)),
   RESETS("reset", EmailOutbox.MAX_RESETS_PER_HOUR, Duration.ofHours(1));
 
   private static final Sql LOCK = Sql.of("lock_email_usage");

@@ -169,7 +169,14 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
 
   private Optional<Email> compose(QueuedEmail queued) {
     EmailTemplates templates = EmailTemplates.of(queued.language());
+    AddressTemplates addressTemplates = AddressTemplates.of(queued.language());
     return switch (queued.purpose()) {
+      case Purpose.VerifyAddress(UserId user, String email) ->
+          changes()
+              .recipient(user, email)
+              .flatMap(to -> composeVerification(user, to, addressTemplates));
+      case Purpose.AddressChanged(UserId user, String oldEmail) ->
+          changes().recipient(user, oldEmail).map(to -> addressTemplates.notice(to, teamName()));
       case Purpose.ForgotPassword _, Purpose.SelfRegistration _ -> Optional.empty();
       case Purpose.PasswordReset(UserId user) ->
           dependencies
@@ -191,7 +198,27 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
     return dependencies
         .resets()
         .create(user, MAIL_ACTOR)
+        // A change of address revokes only the links that existed before it.
+        .filter(
+            _ ->
+                dependencies
+                    .outbox()
+                    .findRecipient(user)
+                    .map(Recipient::address)
+                    .equals(Optional.of(to.address())))
         .map(created -> templates.reset(to, teamName(), publicUrl + "/reset/" + created.code()));
+  }
+
+  private Optional<Email> composeVerification(
+      UserId user, Recipient to, AddressTemplates templates) {
+    return changes()
+        .issueCode(user, to.address(), clock.instant())
+        .map(
+            code -> templates.verification(to, teamName(), publicUrl + "/settings?verify=" + code));
+  }
+
+  private EmailChangeStore changes() {
+    return new EmailChangeStore(dependencies.outbox().database());
   }
 
   private String teamName() {

@@ -13,3 +13,10 @@ email_usage:
   hold: none
   export: internal
   expiry: limited. Each check of the rate limit deletes the user's expired rows.
+
+email_changes:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: internal
+  expiry: job database-cleanup. After 24 hours.

@@ -14,6 +14,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,19 @@ public record AdminGroupRoutes(
     GroupStore groups, UserStore users, LongSupplier ids, InstantSource clock) implements Routes {
 
   private static final int MAX_ROOMS = 1_000;
+
+  @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(
+        "/admin/groups/:group_id",
+        request ->
+            ApiResponse.ok(
+                GroupView.of(
+                    groups
+                        .find(request.idInPath("group_id"))
+                        .orElseThrow(() -> ApiException.notFound("group")),
+                    true)));
+  }
 
   @Override
   public List<Endpoint> endpoints() {

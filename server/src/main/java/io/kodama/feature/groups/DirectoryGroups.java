@@ -26,6 +26,7 @@ public record DirectoryGroups(
     GroupStore store, GroupSource source, LongSupplier ids, InstantSource clock) {
 
   private static final Sql LIST_GROUPS = Sql.of("list_groups");
+  private static final Sql REPLACE_EXTERNAL_ID = Sql.of("replace_external_id");
   private static final Sql FIND_GROUP = Sql.of("find_group");
   private static final Sql LIST_GROUPS_OF_USER = Sql.of("list_groups_of_user");
 
@@ -119,6 +120,17 @@ public record DirectoryGroups(
     for (String externalId : remaining) {
       changeExisting(externalId, by, (writer, group) -> writer.removeMembers(group, List.of(user)));
     }
+  }
+
+  /** Links a group to another entry of the directory. */
+  public void replaceExternalId(String oldId, String newId) {
+    store
+        .database()
+        .query(REPLACE_EXTERNAL_ID)
+        .set("source", source)
+        .set("old_id", oldId)
+        .set("new_id", newId)
+        .update();
   }
 
   /** Stores the entry's name and adds its members. */

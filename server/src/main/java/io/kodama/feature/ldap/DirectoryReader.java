@@ -137,7 +137,10 @@ final class DirectoryReader {
   private Optional<DirectoryUser> findUnique(Filter condition) throws DirectoryException {
     List<DirectoryUser> found =
         searchUsers(Filter.createANDFilter(parseFilter(config.users().filter()), condition));
-    return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    // As in a sync, a disabled entry does not make an enabled one ambiguous.
+    List<DirectoryUser> candidates =
+        found.size() == 1 ? found : found.stream().filter(DirectoryUser::enabled).toList();
+    return candidates.size() == 1 ? Optional.of(candidates.getFirst()) : Optional.empty();
   }
 
   private List<DirectoryUser> searchUsers(Filter filter) throws DirectoryException {
@@ -228,7 +231,7 @@ final class DirectoryReader {
         .orElse(null);
   }
 
-  private static List<String> values(Entry entry, String attribute) {
+  static List<String> values(Entry entry, String attribute) {
     return entry.hasAttribute(attribute) ? List.of(entry.getAttributeValues(attribute)) : List.of();
   }
 }

@@ -109,19 +109,20 @@ public final class DirectorySync {
     Snapshot directory = read(problems::add);
     UserPlan plan =
         new UserPlan(
-            directory.users(),
-            linked,
-            accounts,
-            config.sync().linkBy(),
-            clock.instant(),
-            problems::add);
-    List<DirectoryGroups.Entry> entries = groupEntries(directory, plannedIds(linked, plan));
+            directory.users(), linked, accounts, config.sync(), clock.instant(), problems::add);
+    Map<String, String> movedGroups =
+        config.sync().relinkBy() == LdapConfig.LinkBy.NONE
+            ? Map.of()
+            : RelinkPlan.pairGroups(directory.groups(), groups.list());
+    List<DirectoryGroups.Entry> entries =
+        groupEntries(directory, movedGroups, plannedIds(linked, plan));
     String stopReason = options.force() ? null : checkThreshold(linked, plan, entries).orElse(null);
     boolean write = !options.dryRun() && stopReason == null;
     if (write) {
       state.renew(lease);
       new UserPlanWriter(accounts.database(), ids, clock, options.by()).apply(plan);
-      entries = groupEntries(directory, idsOf(accounts.list()));
+      movedGroups.forEach((newId, oldId) -> groups.replaceExternalId(oldId, newId));
+      entries = groupEntries(directory, Map.of(), idsOf(accounts.list()));
       state.renew(lease);
     }
     return report(stopReason, plan, groups.replaceAll(entries, !write, options.by()), problems);
@@ -154,17 +155,18 @@ public final class DirectorySync {
   private Map<String, UserId> plannedIds(List<LinkedAccount> linked, UserPlan plan) {
     Map<String, UserId> planned = new HashMap<>(idsOf(linked));
     plan.link.forEach(match -> planned.put(match.entry().id(), match.id()));
+    plan.relink.forEach(match -> planned.put(match.entry().id(), match.id()));
     plan.create.forEach(entry -> planned.put(entry.id(), new UserId(ids.getAsLong())));
     return planned;
   }
 
   private static List<DirectoryGroups.Entry> groupEntries(
-      Snapshot directory, Map<String, UserId> userIds) {
+      Snapshot directory, Map<String, String> storedIds, Map<String, UserId> userIds) {
     return directory.groups().stream()
         .map(
             group ->
                 new DirectoryGroups.Entry(
-                    group.id(),
+                    storedIds.getOrDefault(group.id(), group.id()),
                     group.name(),
                     group.members().stream()
                         .filter(DirectoryUser::enabled)

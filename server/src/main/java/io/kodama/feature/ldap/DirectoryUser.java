@@ -2,6 +2,7 @@ package io.kodama.feature.ldap;
 
 import io.kodama.core.user.Usernames;
 import io.kodama.platform.db.SqlValues;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param id empty if the entry has no usable identifier
  * @param login empty if the entry has no usable login
  * @param email null if the entry has no valid address
+ * @param uids the names by which a posixGroup can list the entry
  */
 record DirectoryUser(
     String dn,
@@ -18,7 +20,8 @@ record DirectoryUser(
     String login,
     String displayName,
     @Nullable String email,
-    boolean enabled) {
+    boolean enabled,
+    List<String> uids) {
   boolean isComplete() {
     return !id.isEmpty() && !login.isEmpty();
   }

@@ -2,12 +2,18 @@ package io.kodama.feature.ldap;
 
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.RDN;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.ldap.SyncReport.Problem;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Date;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Interprets the attributes of entries, and reports those that are unusable. */
@@ -38,7 +44,11 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
       "userAccountControl",
       "accountExpires",
       "pwdAccountLockedTime",
-      "nsAccountLock"
+      "pwdStartTime",
+      "pwdEndTime",
+      "nsAccountLock",
+      "suspended",
+      "uid"
     };
   }
 
@@ -49,12 +59,17 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
         Usernames.displayName(
             text(entry, users.nameAttribute()),
             Usernames.displayName(text(entry, "cn"), Usernames.displayName(login, "user")));
-    String address = text(entry, users.emailAttribute());
-    String email = AccountRules.email(address).orElse(null);
-    if (email == null && !address.isEmpty()) {
+    List<String> addresses = values(entry, users.emailAttribute());
+    String email =
+        addresses.stream()
+            .flatMap(address -> AccountRules.email(address).stream())
+            .findFirst()
+            .orElse(null);
+    if (email == null && addresses.stream().anyMatch(address -> !address.isEmpty())) {
       problems.accept(new Problem(entry.getDN(), "The email address is invalid and was ignored."));
     }
-    return new DirectoryUser(entry.getDN(), id(entry), login, name, email, isEnabled(entry));
+    return new DirectoryUser(
+        entry.getDN(), id(entry), login, name, email, isEnabled(entry), values(entry, "uid"));
   }
 
   /** Returns the entry's permanent identifier, or an empty string. */
@@ -81,7 +96,32 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
   }
 
   static String text(Entry entry, String attribute) {
-    return Objects.requireNonNullElse(entry.getAttributeValue(attribute), "");
+    return values(entry, attribute).stream().findFirst().orElse("");
+  }
+
+  /**
+   * Returns the values of an attribute. The one in the entry's DN is first, because a rename can
+   * leave the old one behind.
+   */
+  private static List<String> values(Entry entry, String attribute) {
+    List<String> values = DirectoryReader.values(entry, attribute);
+    if (values.size() < 2) {
+      return values;
+    }
+    try {
+      RDN name = entry.getRDN();
+      return name == null
+          ? values
+          : values.stream()
+              .sorted(Comparator.comparing(value -> !name.hasAttributeValue(attribute, value)))
+              .toList();
+    } catch (LDAPException malformedDn) {
+      return values;
+    }
+  }
+
+  private static Optional<Instant> time(Entry entry, String attribute) {
+    return Optional.ofNullable(entry.getAttributeValueAsDate(attribute)).map(Date::toInstant);
   }
 
   private boolean hasBinaryId() {
@@ -107,6 +147,9 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
     return (flags & ACCOUNT_DISABLED) == 0
         && (expires <= 0 || WINDOWS_EPOCH.plusSeconds(expires / 10_000_000).isAfter(now))
         && !text(entry, "pwdAccountLockedTime").equals(PERMANENT_LOCK)
+        && time(entry, "pwdStartTime").filter(now::isBefore).isEmpty()
+        && time(entry, "pwdEndTime").map(now::isBefore).orElse(true)
+        && !text(entry, "suspended").equalsIgnoreCase("true")
         && !text(entry, "nsAccountLock").equalsIgnoreCase("true");
   }
 }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The directory's groups, which can contain each other, even in cycles. Not thread-safe. */
 final class GroupTree {
@@ -25,16 +24,28 @@ final class GroupTree {
   private record Node(List<DirectoryUser> users, List<String> otherDns) {}
 
   private final Map<String, DirectoryUser> usersByDn = new HashMap<>();
-  private final Map<String, List<DirectoryUser>> usersByLogin;
+  private final Map<String, Set<DirectoryUser>> usersByLogin = new HashMap<>();
+  private final Map<String, Set<DirectoryUser>> usersByUid = new HashMap<>();
   private final Map<String, Node> nodes = new HashMap<>();
 
   GroupTree(List<DirectoryUser> users) {
     users.forEach(user -> usersByDn.put(normalize(user.dn()), user));
-    usersByLogin = users.stream().collect(Collectors.groupingBy(DirectoryUser::loginKey));
+    for (DirectoryUser user : users) {
+      if (user.enabled()) {
+        usersByLogin.computeIfAbsent(user.loginKey(), _ -> new HashSet<>()).add(user);
+        user.uids()
+            .forEach(
+                uid ->
+                    usersByUid
+                        .computeIfAbsent(SqlValues.nameKey(uid), _ -> new HashSet<>())
+                        .add(user));
+      }
+    }
   }
 
   /**
-   * Adds a group. Members that are neither a user nor a group, and ambiguous logins, are ignored.
+   * Adds a group. Members that are neither a user nor a group, and ambiguous names, are ignored. A
+   * memberUid is a uid, or else a login.
    */
   void add(String dn, List<String> memberDns, List<String> memberLogins) {
     Node node = new Node(new ArrayList<>(), new ArrayList<>());
@@ -48,7 +59,9 @@ final class GroupTree {
       }
     }
     for (String login : memberLogins) {
-      List<DirectoryUser> matches = usersByLogin.getOrDefault(SqlValues.nameKey(login), List.of());
+      String key = SqlValues.nameKey(login);
+      Set<DirectoryUser> matches =
+          usersByUid.getOrDefault(key, usersByLogin.getOrDefault(key, Set.of()));
       if (matches.size() == 1) {
         node.users().addAll(matches);
       }

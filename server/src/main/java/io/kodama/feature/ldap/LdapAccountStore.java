@@ -24,7 +24,8 @@ record LdapAccountStore(Database database) {
   /**
    * @param emailKey the address in lowercase, or an empty string
    */
-  record LocalAccount(UserId id, String username, String emailKey, boolean admin) {}
+  record LocalAccount(
+      UserId id, String username, String emailKey, boolean admin, boolean selfRenamed) {}
 
   List<LinkedAccount> list() {
     return database.query(LIST_LINKED).all(LdapAccountStore::read);
@@ -60,7 +61,8 @@ record LdapAccountStore(Database database) {
                     new UserId(row.getLong(1)),
                     row.getString(2),
                     row.getString(3).toLowerCase(Locale.ROOT),
-                    row.getBoolean(4)));
+                    row.getBoolean(4),
+                    row.getBoolean(5)));
   }
 
   /** Returns the active administrators, oldest first. */
@@ -105,6 +107,7 @@ record LdapAccountStore(Database database) {
         row.getString(8),
         row.getString(9),
         row.getBoolean(10),
-        row.getString(11));
+        row.getString(11),
+        row.getBoolean(12));
   }
 }

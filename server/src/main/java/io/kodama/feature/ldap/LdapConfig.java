@@ -1,5 +1,6 @@
 package io.kodama.feature.ldap;
 
+import io.kodama.platform.tls.ServerCertificate;
 import java.net.URI;
 import java.security.cert.Certificate;
 import java.time.Duration;
@@ -50,6 +51,7 @@ public record LdapConfig(
       List<URI> urls,
       boolean startTls,
       List<Certificate> authorities,
+      Optional<ServerCertificate> clientCertificate,
       String bindDn,
       String bindPassword,
       Duration timeout) {
@@ -72,5 +74,6 @@ public record LdapConfig(
   /**
    * @param interval zero if syncs are only started manually
    */
-  record Sync(Duration interval, int pageSize, int maxRemovalPercent, LinkBy linkBy) {}
+  record Sync(
+      Duration interval, int pageSize, int maxRemovalPercent, LinkBy linkBy, LinkBy relinkBy) {}
 }

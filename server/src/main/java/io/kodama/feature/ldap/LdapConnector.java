@@ -8,6 +8,7 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import io.kodama.feature.ldap.DirectoryException.Step;
+import io.kodama.platform.tls.ServerCertificate;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -15,7 +16,10 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -33,7 +37,7 @@ final class LdapConnector {
 
   LdapConnector(LdapConfig.Server server) {
     this.server = server;
-    this.tls = socketFactory(server.authorities());
+    this.tls = socketFactory(server.authorities(), server.clientCertificate());
   }
 
   /** Connects to the first replica that works. The caller closes the connection. */
@@ -143,9 +147,22 @@ final class LdapConnector {
     return url.getHost().replace("[", "").replace("]", "");
   }
 
-  private static SSLSocketFactory socketFactory(List<Certificate> authorities) {
+  private static KeyManager[] keyManagers(ServerCertificate client)
+      throws GeneralSecurityException, IOException {
+    char[] noPassword = {};
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    store.setKeyEntry(
+        "client", client.key(), noPassword, client.chain().toArray(Certificate[]::new));
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(store, noPassword);
+    return keys.getKeyManagers();
+  }
+
+  private static SSLSocketFactory socketFactory(
+      List<Certificate> authorities, Optional<ServerCertificate> client) {
     try {
-      if (authorities.isEmpty()) {
+      if (authorities.isEmpty() && client.isEmpty()) {
         return SSLContext.getDefault().getSocketFactory();
       }
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -154,9 +171,10 @@ final class LdapConnector {
         store.setCertificateEntry("ca-" + store.size(), authority);
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-      trust.init(store);
+      trust.init(authorities.isEmpty() ? null : store);
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
+      context.init(
+          client.isPresent() ? keyManagers(client.get()) : null, trust.getTrustManagers(), null);
       return context.getSocketFactory();
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("Failed to set up TLS for LDAP", e);

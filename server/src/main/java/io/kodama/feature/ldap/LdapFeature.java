@@ -84,6 +84,12 @@ public final class LdapFeature implements Feature {
   }
 
   @Override
+  public boolean managesAccount(UserId user) {
+    return core.settings().get(LdapSettings.GROUP).isPresent()
+        && new LdapAccountStore(core.database()).find(user).isPresent();
+  }
+
+  @Override
   public List<Sql> userErasureStatements() {
     return List.of(LdapAccountStore.ERASE_USER);
   }

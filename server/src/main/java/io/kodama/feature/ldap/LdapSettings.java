@@ -14,6 +14,7 @@ import io.kodama.platform.config.Setting;
 import io.kodama.platform.config.SettingType;
 import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
+import io.kodama.platform.tls.ServerCertificate;
 import io.kodama.platform.tls.TrustedCertificates;
 import java.net.URI;
 import java.security.cert.Certificate;
@@ -74,6 +75,17 @@ public final class LdapSettings {
           "ldap.bind-password",
           List.of(URL, START_TLS, CA_CERTIFICATE),
           "The password of the service account.");
+  private static final Setting<String> CLIENT_CERTIFICATE =
+      GROUP.add(
+          "ldap.client-certificate",
+          "",
+          text(),
+          "The PEM text of a client certificate and its chain, for a directory that requires mutual TLS.");
+  private static final Setting<String> CLIENT_KEY =
+      GROUP.secretFor(
+          "ldap.client-key",
+          List.of(URL),
+          "The PEM text of the unencrypted private key of ldap.client-certificate.");
   private static final Setting<String> BASE_DN =
       GROUP.add(
           "ldap.base-dn",
@@ -129,6 +141,12 @@ public final class LdapSettings {
           "none",
           oneOf(LinkBy.class),
           "Links an existing local account to the entry with the same email address or username. Off by default, because a wrong match gives the account to another person. Administrators, guests and bots are never linked.");
+  private static final Setting<LinkBy> RELINK_BY =
+      GROUP.add(
+          "ldap.users.relink-by",
+          "none",
+          oneOf(LinkBy.class),
+          "Links an account whose entry no longer exists to a new entry with the same email address or login. Set it only while you move to another directory, because a new employee with a reused name would get the old account.");
   private static final Setting<Boolean> GROUPS =
       GROUP.add("ldap.groups.enabled", "true", flag(), "Whether to sync groups.");
   private static final Setting<String> GROUP_BASE =
@@ -194,6 +212,7 @@ public final class LdapSettings {
                 v.get(CA).isEmpty()
                     ? v.get(CA_CERTIFICATE)
                     : TrustedCertificates.read(CA.key(), v.get(CA)),
+                clientCertificate(v),
                 v.get(BIND_DN),
                 v.get(BIND_PASSWORD),
                 v.get(TIMEOUT)),
@@ -211,7 +230,22 @@ public final class LdapSettings {
                 : Optional.empty(),
             orElse(v.get(ID), type.idAttribute),
             new LdapConfig.Sync(
-                v.get(INTERVAL), v.get(PAGE_SIZE), v.get(MAX_REMOVAL), v.get(LINK_BY))));
+                v.get(INTERVAL),
+                v.get(PAGE_SIZE),
+                v.get(MAX_REMOVAL),
+                v.get(LINK_BY),
+                v.get(RELINK_BY))));
+  }
+
+  private static Optional<ServerCertificate> clientCertificate(SettingValues v) {
+    return v.get(CLIENT_CERTIFICATE).isEmpty() && v.get(CLIENT_KEY).isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ServerCertificate.parse(
+                CLIENT_CERTIFICATE.key(),
+                v.get(CLIENT_CERTIFICATE),
+                CLIENT_KEY.key(),
+                v.get(CLIENT_KEY)));
   }
 
   private static String orElse(String value, String fallback) {

@@ -159,14 +159,26 @@ final class LdapSignIn implements PasswordDirectory {
       LOG.warn("Rejected an LDAP sign-in, because the server has no administrator yet");
       return new Result.Rejected(null);
     }
+    if (known.isEmpty() && config.sync().relinkBy() != LdapConfig.LinkBy.NONE) {
+      LOG.warn(
+          "Rejected a first LDAP sign-in until the next sync, because ldap.users.relink-by is set");
+      new SyncStateStore(core.database()).requestSync();
+      return new Result.Rejected(null);
+    }
     UserPlan plan =
         new UserPlan(
             List.of(entry),
             known.stream().toList(),
             accounts,
-            config.sync().linkBy(),
+            config.sync(),
             core.clock().instant(),
             problem -> LOG.warn("Rejected an LDAP sign-in. {}", problem.detail()));
+    // Only a sync knows whether the holder of the new username was renamed too.
+    if (plan.update.removeIf(
+        match ->
+            match.needsNewUsername() && accounts.findByUsername(entry.usernameKey()).isPresent())) {
+      new SyncStateStore(core.database()).requestSync();
+    }
     if (plan.link.isEmpty()) {
       new UserPlanWriter(core.database(), core.ids(), core.clock(), DirectorySync.ACTOR)
           .apply(plan);

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param suspended whether a sync, rather than an administrator, deactivated it
  * @param fallbackHash see {@link LdapSignIn}
+ * @param hasEmail whether the entry had an address at the last sync
  */
 record LinkedAccount(
     UserId id,
@@ -21,7 +22,8 @@ record LinkedAccount(
     String externalId,
     String login,
     boolean suspended,
-    @Nullable String fallbackHash) {
+    @Nullable String fallbackHash,
+    boolean hasEmail) {
   boolean differsFrom(DirectoryUser entry) {
     return !login.equals(entry.login())
         || !displayName.equals(entry.displayName())

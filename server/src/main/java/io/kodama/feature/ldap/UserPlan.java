@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -22,11 +23,25 @@ import org.jspecify.annotations.Nullable;
 /** The changes that make the accounts match the directory's entries. Planning writes nothing. */
 final class UserPlan {
   /** An account and its entry. The username changes only if the login did. */
-  record Match(UserId id, String username, DirectoryUser entry, boolean loginChanged) {}
+  record Match(UserId id, String username, DirectoryUser entry, boolean loginChanged) {
+    boolean needsNewUsername() {
+      return loginChanged && !entry.usernameKey().equals(SqlValues.nameKey(username));
+    }
+  }
 
   final List<DirectoryUser> create = new ArrayList<>();
   final List<Match> link = new ArrayList<>();
   final List<Match> update = new ArrayList<>();
+
+  /** Accounts whose entry has a new identifier. */
+  final List<Match> relink = new ArrayList<>();
+
+  /** The updated accounts that lose their email address. */
+  final Set<UserId> clearEmail = new HashSet<>();
+
+  /** Unchanged accounts whose address is not yet recorded as the directory's. */
+  final List<UserId> markEmail = new ArrayList<>();
+
   final List<LinkedAccount> deactivate = new ArrayList<>();
   final List<LinkedAccount> reactivate = new ArrayList<>();
 
@@ -43,13 +58,14 @@ final class UserPlan {
   private final Set<String> duplicateIds;
   private final Set<String> duplicateLogins;
   private final Set<String> duplicateEmails;
+  private final Set<String> emails;
 
   /** Plans the changes. An account without an entry counts as removed from the directory. */
   UserPlan(
       List<DirectoryUser> entries,
       List<LinkedAccount> accounts,
       LdapAccountStore store,
-      LinkBy linkBy,
+      LdapConfig.Sync settings,
       Instant now,
       Consumer<Problem> problems) {
     this.problems = problems;
@@ -67,6 +83,7 @@ final class UserPlan {
             enabled,
             DirectoryUser::emailKey,
             "Another entry has the same email address, so it cannot be used to sign in or to link an account.");
+    emails = enabled.stream().map(DirectoryUser::emailKey).collect(Collectors.toSet());
     Map<String, DirectoryUser> unmatched = new LinkedHashMap<>();
     enabled.forEach(entry -> unmatched.put(entry.id(), entry));
     Set<String> unidentified =
@@ -74,13 +91,20 @@ final class UserPlan {
             .filter(entry -> entry.id().isEmpty())
             .map(DirectoryUser::login)
             .collect(Collectors.toSet());
+    RelinkPlan moved = new RelinkPlan(entries, accounts, settings.relinkBy(), problems);
+    unmatched.keySet().removeAll(moved.claimedIds);
     for (LinkedAccount account : accounts) {
-      if (unmatched.containsKey(account.externalId()) || !unidentified.contains(account.login())) {
+      DirectoryUser successor = moved.successors.get(account.id());
+      if (successor != null && isUsable(successor)) {
+        relink.add(new Match(account.id(), account.username(), successor, false));
+        planExisting(account, successor, now);
+      } else if (unmatched.containsKey(account.externalId())
+          || !unidentified.contains(account.login())) {
         planExisting(account, unmatched.remove(account.externalId()), now);
       }
     }
     List<DirectoryUser> added = unmatched.values().stream().filter(this::isUsable).toList();
-    planNew(added, store.findUnlinked(added), linkBy);
+    planNew(added, store.findUnlinked(added), settings.linkBy());
     departures = deactivate.size();
     if (deactivate.stream().anyMatch(LinkedAccount::admin)) {
       spareLastAdmin(store.listAdmins());
@@ -89,7 +113,11 @@ final class UserPlan {
 
   SyncReport.UserCounts counts() {
     return new SyncReport.UserCounts(
-        create.size(), link.size() + update.size(), deactivate.size(), reactivate.size());
+        create.size(),
+        (int)
+            Stream.of(link, relink, update).flatMap(List::stream).map(Match::id).distinct().count(),
+        deactivate.size(),
+        reactivate.size());
   }
 
   /** Returns one line for each change, with those that most need a review first. */
@@ -99,6 +127,8 @@ final class UserPlan {
     link.forEach(
         match ->
             lines.add("Link user " + match.username() + " to the login " + match.entry().login()));
+    relink.forEach(
+        match -> lines.add("Relink user " + match.username() + " to " + match.entry().dn()));
     reactivate.forEach(account -> lines.add("Reactivate user " + account.username()));
     update.forEach(
         match ->
@@ -126,10 +156,19 @@ final class UserPlan {
       if (account.canBeReactivated(now)) {
         reactivate.add(account);
       }
-      if (account.differsFrom(entry)) {
+      // An address that an administrator gave to the account stays, unless another entry has it.
+      String email = account.email();
+      if (entry.email() == null
+          && (account.hasEmail()
+              || (email != null && emails.contains(email.toLowerCase(Locale.ROOT))))) {
+        clearEmail.add(account.id());
+      }
+      if (account.differsFrom(entry) || clearEmail.contains(account.id())) {
         update.add(
             new Match(
                 account.id(), account.username(), entry, !account.login().equals(entry.login())));
+      } else if (entry.email() != null && !account.hasEmail()) {
+        markEmail.add(account.id());
       }
     }
   }
@@ -157,6 +196,13 @@ final class UserPlan {
                     ? List.of()
                     : byName.getOrDefault(entry.loginKey(), List.of());
           };
+      if (linkBy == LinkBy.USERNAME && candidates.stream().anyMatch(LocalAccount::selfRenamed)) {
+        problems.accept(
+            new Problem(
+                entry.dn(),
+                "Skipped, because a local user has changed their username to this login. Link the account by email, or rename it."));
+        continue;
+      }
       if (candidates.size() == 1 && !candidates.getFirst().admin()) {
         link.add(
             new Match(candidates.getFirst().id(), candidates.getFirst().username(), entry, false));

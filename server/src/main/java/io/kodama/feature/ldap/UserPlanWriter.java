@@ -22,14 +22,21 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Applies a {@link UserPlan} in short transactions. The next sync completes an interrupted one. */
 record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, Actor by) {
   private static final Sql FIND_KNOWN_IDS = Sql.of("find_known_ids");
   private static final Sql LINK_USERS = Sql.of("link_users");
+  private static final Sql RELINK_USERS = Sql.of("relink_users");
+  private static final Sql MARK_EMAIL = Sql.of("mark_email");
   private static final Sql UPDATE_USER = Sql.of("update_user");
   private static final Sql SET_SUSPENDED = Sql.of("set_suspended");
   private static final Sql REACTIVATE_USERS = Sql.of("reactivate_users");
@@ -45,10 +52,38 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
   void apply(UserPlan plan) {
     plan.clearFallback.forEach(user -> new LdapAccountStore(database).setFallbackHash(user, null));
     inBatches(plan.deactivate, this::deactivate);
+    inBatches(plan.relink, this::relink);
     inBatches(plan.reactivate, this::reactivate);
-    inBatches(plan.update, this::update);
+    updateAll(plan);
+    inBatches(
+        plan.markEmail,
+        (connection, users) ->
+            MARK_EMAIL.on(connection).setLongs("user_ids", users, UserId::value).update());
     inBatches(plan.link, this::link);
     inBatches(plan.create, this::create);
+  }
+
+  /** Accounts that take each other's usernames are renamed in one transaction, after all others. */
+  private void updateAll(UserPlan plan) {
+    Set<String> vacated =
+        plan.update.stream()
+            .filter(Match::needsNewUsername)
+            .map(match -> SqlValues.nameKey(match.username()))
+            .collect(Collectors.toSet());
+    Predicate<Match> takesVacatedName =
+        match -> match.needsNewUsername() && vacated.contains(match.entry().usernameKey());
+    inBatches(
+        plan.update.stream().filter(takesVacatedName.negate()).toList(),
+        (connection, matches) -> update(connection, matches, plan.clearEmail));
+    List<Match> dependent = plan.update.stream().filter(takesVacatedName).toList();
+    if (!dependent.isEmpty()) {
+      database.transact(
+          "rename LDAP users",
+          connection -> {
+            update(connection, dependent, plan.clearEmail);
+            return true;
+          });
+    }
   }
 
   private <T> void inBatches(List<T> items, Batch<T> batch) {
@@ -92,11 +127,13 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
     audit(connection, Action.USER_REACTIVATED, users);
   }
 
-  private void update(Connection connection, List<Match> matches) throws SQLException {
+  private void update(Connection connection, List<Match> matches, Set<UserId> clearEmail)
+      throws SQLException {
     if (matches.stream().anyMatch(Match::loginChanged)) {
       Usernames.lock(connection); // before any row lock, to avoid deadlocks
     }
-    List<AuditEvent> updated = new ArrayList<>();
+    List<AccountNames> previous = new ArrayList<>();
+    Map<UserId, String> newLogins = new LinkedHashMap<>();
     for (Match match : matches) {
       DirectoryUser entry = match.entry();
       AccountNames before = AccountNames.lock(connection, match.id());
@@ -104,18 +141,20 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
           .on(connection)
           .set("user_id", match.id())
           .set("email", entry.email())
+          .set("clear_email", clearEmail.contains(match.id()))
           .set("login", entry.login())
           .updateAny()) {
-        if (match.loginChanged()
-            && !entry.usernameKey().equals(SqlValues.nameKey(match.username()))) {
-          Usernames.rename(
-              connection,
-              match.id(),
-              Usernames.allocate(connection, List.of(entry.login())).getFirst());
+        if (match.needsNewUsername()) {
+          newLogins.put(match.id(), entry.login());
         }
         UserStore.rename(connection, match.id(), entry.displayName());
-        updated.add(before.changes(connection, Action.USER_CHANGED).withDetail(AUDIT_DETAIL));
+        previous.add(before);
       }
+    }
+    Usernames.followLogins(connection, newLogins);
+    List<AuditEvent> updated = new ArrayList<>();
+    for (AccountNames before : previous) {
+      updated.add(before.changes(connection, Action.USER_CHANGED).withDetail(AUDIT_DETAIL));
     }
     new AuditLogWriter(connection, by, clock.instant()).addAll(updated);
   }
@@ -132,6 +171,18 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
     audit(connection, Action.IDENTITY_LINKED, linked);
   }
 
+  private void relink(Connection connection, List<Match> matches) throws SQLException {
+    List<UserId> linked =
+        RELINK_USERS
+            .on(connection)
+            .setLongs("user_ids", matches, match -> match.id().value())
+            .setTexts("external_ids", matches, match -> match.entry().id())
+            .all(row -> new UserId(row.getLong(1)));
+    CredentialRevocation.revokeAll(connection, linked, clock.instant());
+    VoteScope.renew(connection, linked);
+    audit(connection, Action.IDENTITY_LINKED, linked);
+  }
+
   private void create(Connection connection, List<DirectoryUser> planned) throws SQLException {
     Usernames.lock(connection); // a concurrent first sign-in may be creating one of these accounts
     List<String> known =
@@ -142,7 +193,8 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
     List<DirectoryUser> entries =
         planned.stream().filter(entry -> !known.contains(entry.id())).toList();
     List<String> names =
-        Usernames.allocate(connection, entries.stream().map(DirectoryUser::login).toList());
+        Usernames.allocateForDirectory(
+            connection, entries.stream().map(DirectoryUser::login).toList());
     List<Match> matches =
         IntStream.range(0, entries.size())
             .mapToObj(

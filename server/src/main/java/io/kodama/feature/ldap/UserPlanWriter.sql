@@ -11,14 +11,25 @@ WITH entries AS (
   SELECT e.* FROM unnest(:user_ids::bigint[], :external_ids::text[], :logins::text[], :emails::text[]) AS e (user_id, external_id, login, email)
   JOIN users u USING (user_id) WHERE NOT u.former AND NOT u.is_admin FOR NO KEY UPDATE OF u),
 linked AS (
-  INSERT INTO ldap_users (user_id, external_id, login) SELECT user_id, external_id, login FROM entries
+  INSERT INTO ldap_users (user_id, external_id, login, has_email) SELECT user_id, external_id, login, email IS NOT NULL FROM entries
   ON CONFLICT DO NOTHING RETURNING user_id)
 UPDATE users u SET password_hash = NULL, email = coalesce(e.email, u.email) FROM entries e JOIN linked USING (user_id)
 WHERE u.user_id = e.user_id RETURNING u.user_id
 
 -- name: update_user
-WITH updated AS (UPDATE users SET email = coalesce(:email, email) WHERE user_id = :user_id AND NOT former RETURNING user_id, deactivated)
-UPDATE ldap_users l SET login = :login, suspended = l.suspended AND u.deactivated FROM updated u WHERE l.user_id = u.user_id
+WITH updated AS (
+  UPDATE users SET email = CASE WHEN NOT :clear_email THEN coalesce(:email, email) END WHERE user_id = :user_id AND NOT former RETURNING user_id, deactivated)
+UPDATE ldap_users l SET login = :login, has_email = :email::text IS NOT NULL,
+  suspended = l.suspended AND u.deactivated FROM updated u WHERE l.user_id = u.user_id
+
+-- name: relink_users
+UPDATE ldap_users l SET external_id = e.external_id, fallback_hash = NULL
+FROM unnest(:user_ids::bigint[], :external_ids::text[]) AS e (user_id, external_id) JOIN users u USING (user_id)
+WHERE l.user_id = e.user_id AND NOT u.is_admin AND NOT EXISTS (SELECT FROM ldap_users WHERE external_id = e.external_id)
+RETURNING l.user_id
+
+-- name: mark_email
+UPDATE ldap_users SET has_email = true WHERE user_id = ANY (:user_ids)
 
 -- name: set_suspended
 UPDATE ldap_users SET suspended = :suspended WHERE user_id = ANY (:user_ids)

@@ -26,6 +26,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,11 @@ public record ReportRoutes(
     InstantSource clock)
     implements Routes {
   private static final int MAX_REASON_LENGTH = 1_000;
+
+  @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of("/admin/reports/:report_id", this::get);
+  }
 
   @Override
   public List<Endpoint> endpoints() {
@@ -116,6 +122,10 @@ public record ReportRoutes(
   private ApiResponse update(ApiRequest request) {
     State state = parseState(request.body(ReportUpdate.class).state());
     reports.setState(request.idInPath("report_id"), state, request.actor(), clock.instant());
+    return get(request);
+  }
+
+  private ApiResponse get(ApiRequest request) {
     Report report = requireReport(request);
     return ApiResponse.ok(request.caller().mayRead() ? report : report.withoutText());
   }

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The usernames that messages mention. At each position, the longest username of a member applies.
@@ -33,13 +34,13 @@ record ResolvedMentions(Map<MessageId, Set<String>> names) {
         inMessage.forEach(names -> names.forEach(name -> possible.add(name(message, name))));
       }
     }
-    Set<MentionName> known = possible.isEmpty() ? Set.of() : store.findKnownNames(possible);
+    Map<MentionName, String> known = possible.isEmpty() ? Map.of() : store.findKnownNames(possible);
     Map<MessageId, Set<String>> mentioned = new HashMap<>(store.findGroupRecipients(messages));
     candidates.forEach(
         (message, inMessage) -> {
           for (List<String> names : inMessage) {
             names.stream()
-                .filter(name -> known.contains(name(message, name)))
+                .flatMap(name -> Stream.ofNullable(known.get(name(message, name))))
                 .findFirst()
                 .ifPresent(
                     name ->

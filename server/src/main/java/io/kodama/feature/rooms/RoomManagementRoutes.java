@@ -26,6 +26,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,12 @@ import org.jspecify.annotations.Nullable;
 public record RoomManagementRoutes(
     RoomAdminStore store, UserStore users, RoomViews views, RoomAdminService roomAdmin)
     implements Routes {
+
+  @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(
+        "/admin/rooms/:room_id", request -> ApiResponse.ok(AdminRoomView.of(requireRoom(request))));
+  }
 
   @Override
   public List<Endpoint> endpoints() {

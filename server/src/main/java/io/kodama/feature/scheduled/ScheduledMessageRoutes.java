@@ -58,6 +58,15 @@ public record ScheduledMessageRoutes(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(
+        ITEM_PATH,
+        request ->
+            ApiResponse.ok(
+                ScheduledMessageJson.afterChange(request.viewer(), messageInPath(request), null)));
+  }
+
+  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/scheduled", Permission.READ, this::list),

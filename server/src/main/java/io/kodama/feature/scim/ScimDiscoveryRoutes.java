@@ -2,6 +2,7 @@ package io.kodama.feature.scim;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -12,6 +13,7 @@ import java.util.List;
 
 /** Describes the supported features, resource types and schemas (RFC 7644, 4). */
 record ScimDiscoveryRoutes(PublicUrls urls) implements Routes {
+  private static final String SEARCH_ADVICE = "Use GET /Users or GET /Groups with a filter.";
 
   @Override
   public List<Endpoint> endpoints() {
@@ -20,7 +22,24 @@ record ScimDiscoveryRoutes(PublicUrls urls) implements Routes {
         ScimHttp.endpoint("GET", "/ResourceTypes", this::resourceTypes),
         ScimHttp.endpoint("GET", "/ResourceTypes/:id", this::resourceTypes),
         ScimHttp.endpoint("GET", "/Schemas", this::schemas),
-        ScimHttp.endpoint("GET", "/Schemas/:id", this::schemas));
+        ScimHttp.endpoint("GET", "/Schemas/:id", this::schemas),
+        unsupported("POST", "/.search", SEARCH_ADVICE),
+        unsupported("POST", "/Users/.search", SEARCH_ADVICE),
+        unsupported("POST", "/Groups/.search", SEARCH_ADVICE),
+        unsupported("POST", "/Bulk", "Send one request for each resource."),
+        unsupported("GET", "/Me", "Use GET /Users/{id}."));
+  }
+
+  /** An optional operation that is not implemented returns 501 (RFC 7644, 3.12). */
+  private static Endpoint unsupported(String method, String path, String advice) {
+    return ScimHttp.endpoint(
+            method,
+            path,
+            _ -> {
+              throw new ScimException(
+                  501, null, method + " " + path + " is not supported. " + advice);
+            })
+        .notAudited(Exemption.READ_ONLY);
   }
 
   private ApiResponse config(ApiRequest request) {
@@ -33,7 +52,8 @@ record ScimDiscoveryRoutes(PublicUrls urls) implements Routes {
     config
         .putObject("bulk")
         .put("supported", false)
-        .put("maxOperations", 0)
+        // Authentik splits its PATCH requests by this value, and reads 0 as unlimited.
+        .put("maxOperations", ScimPatch.MAX_OPERATIONS)
         .put("maxPayloadSize", 0);
     List.of("changePassword", "sort", "etag")
         .forEach(name -> config.putObject(name).put("supported", false));

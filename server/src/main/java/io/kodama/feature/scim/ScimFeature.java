@@ -17,7 +17,12 @@ public record ScimFeature(CoreServices core, GroupsFeature groups) implements Fe
 
   private ScimUserStore users() {
     return new ScimUserStore(
-        core.database(), groups.store(), core.revocations(), core.ids(), core.clock());
+        core.database(),
+        groups.store(),
+        () -> core.settings().get(ScimSettings.GROUP),
+        core.revocations(),
+        core.ids(),
+        core.clock());
   }
 
   @Override
@@ -30,6 +35,11 @@ public record ScimFeature(CoreServices core, GroupsFeature groups) implements Fe
             new ScimResourceRoutes("/Users", users(), api.urls()),
             new ScimResourceRoutes("/Groups", groupStore, api.urls()),
             new ScimDiscoveryRoutes(api.urls()));
+  }
+
+  @Override
+  public boolean managesAccount(UserId user) {
+    return users().find(user.value()).filter(ScimUser::managed).isPresent();
   }
 
   @Override

@@ -80,7 +80,7 @@ record ScimUser(
   }
 
   /** Returns the primary address, else the work address, else the first. Empty if none is valid. */
-  private static String email(JsonNode resource) {
+  static String email(JsonNode resource) {
     List<JsonNode> emails = new ArrayList<>();
     resource.path("emails").forEach(emails::add);
     return emails.stream()

@@ -25,15 +25,18 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Accounts as SCIM users. */
 record ScimUserStore(
     Database database,
     GroupStore groups,
+    Supplier<ScimSettings> settings,
     RevocationCache revocations,
     LongSupplier ids,
     InstantSource clock)
@@ -44,7 +47,7 @@ record ScimUserStore(
   private static final Sql MATCH_USERS = Sql.of("match_users");
   private static final Sql LOCK_USER = Sql.of("lock_user");
   private static final Sql FIND_USER_NAME = Sql.of("find_user_name");
-  private static final Sql FIND_ADOPTABLE_USERS = Sql.of("find_adoptable_users");
+
   private static final Sql SAVE_USER = Sql.of("save_user");
   private static final Sql MARK_DELETED = Sql.of("mark_deleted");
   private static final Sql LIST_GROUPS = Sql.of("list_groups");
@@ -131,7 +134,7 @@ record ScimUserStore(
         SqlValues.instant(row, 9));
   }
 
-  /** Adopts the account whose email address is the {@code userName}, if there is exactly one. */
+  /** Adopts an existing account if {@link ScimAccountMatcher} finds one. */
   @Override
   public long create(ObjectNode resource, Actor by) {
     String userName = ScimJson.requireName(resource, "userName");
@@ -140,19 +143,22 @@ record ScimUserStore(
             "create a SCIM user",
             connection -> {
               requireUnique(connection, userName, 0);
-              List<Long> existing =
-                  FIND_ADOPTABLE_USERS
-                      .on(connection)
-                      .set("email", userName)
-                      .all(row -> row.getLong(1));
-              long id = existing.size() == 1 ? existing.getFirst() : ids.getAsLong();
+              ScimAccountMatcher matcher = new ScimAccountMatcher(connection, settings.get());
+              Optional<Long> returning = matcher.findReturning(resource, userName);
+              Optional<Long> existing =
+                  returning.isPresent() ? returning : matcher.findLocal(resource, userName);
+              if (returning.isPresent() && !resource.has("active")) {
+                resource.put("active", true);
+              }
+              long id = existing.orElseGet(ids::getAsLong);
               Instant now = clock.instant();
               AuditLogWriter audit = new AuditLogWriter(connection, by, now);
-              if (existing.size() == 1) {
+              if (existing.isPresent()) {
                 ERASE_USER.on(connection).set("user_id", id).update();
                 audit.add(Action.USER_CHANGED, Long.toString(id), "scim");
               } else {
-                String username = Usernames.allocate(connection, List.of(userName)).getFirst();
+                String username =
+                    Usernames.allocateForDirectory(connection, List.of(userName)).getFirst();
                 String displayName = ScimUser.displayName(resource).orElse(username);
                 UserStore.insertAll(
                     connection,
@@ -161,7 +167,7 @@ record ScimUserStore(
                 audit.add(Action.USER_CREATED, Long.toString(id));
               }
               Saved saved = save(connection, lock(connection, id), resource, by);
-              if (existing.size() != 1) {
+              if (existing.isEmpty()) {
                 DefaultChannels.join(connection, List.of(new UserId(id)), audit, now);
               }
               return saved;
@@ -181,9 +187,9 @@ record ScimUserStore(
                 requireUnique(connection, userName, id);
               }
               if (user.needsNewUsername(userName)) {
-                String username = Usernames.allocate(connection, List.of(userName)).getFirst();
                 AccountNames before = AccountNames.lock(connection, user.id());
-                Usernames.rename(connection, user.id(), username);
+                Usernames.followLogins(connection, Map.of(user.id(), userName));
+                String username = AccountNames.lock(connection, user.id()).username();
                 new AuditLogWriter(connection, by, clock.instant())
                     .add(
                         before

@@ -19,12 +19,6 @@ SELECT FROM users WHERE user_id = :user_id FOR NO KEY UPDATE
 -- name: find_user_name
 SELECT FROM scim_users WHERE user_name_key = :user_name_key AND user_id <> :user_id
 
--- name: find_adoptable_users
--- Users cannot set their own address without verifying it. An account that SCIM deleted counts only if it was reactivated.
-SELECT u.user_id FROM users u LEFT JOIN scim_users s USING (user_id)
-WHERE lower(u.email) = lower(:email) AND NOT u.is_bot AND NOT u.former
-  AND (s.user_id IS NULL OR s.attributes IS NULL AND NOT u.deactivated)
-
 -- name: save_user
 INSERT INTO scim_users (user_id, user_name_key, attributes, search, modified_at)
 VALUES (:user_id, :user_name_key, :attributes::jsonb, :search::jsonb, :now)
@@ -33,7 +27,8 @@ ON CONFLICT (user_id) DO UPDATE SET user_name_key = excluded.user_name_key, attr
 
 -- name: mark_deleted
 INSERT INTO scim_users (user_id, modified_at) VALUES (:user_id, :now)
-ON CONFLICT (user_id) DO UPDATE SET user_name_key = NULL, attributes = NULL, search = NULL, modified_at = excluded.modified_at
+ON CONFLICT (user_id) DO UPDATE SET deleted_external_id = nullif(scim_users.attributes ->> 'externalId', ''),
+  user_name_key = NULL, attributes = NULL, search = NULL, modified_at = excluded.modified_at
 
 -- name: list_groups
 SELECT group_id FROM group_members JOIN user_groups USING (group_id) WHERE user_id = :user_id AND source = 'scim' ORDER BY group_id

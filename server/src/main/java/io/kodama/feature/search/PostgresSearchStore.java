@@ -10,6 +10,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.HashSet;
@@ -116,6 +117,7 @@ public record PostgresSearchStore(ChatDatabase database, boolean previews) imple
         database
             .read(FIND_USERS_BY_NAME)
             .set("name", part)
+            .set("key", SqlValues.nameKey(name))
             .set("viewer", viewer)
             .all(row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
     boolean hasExactMatch = found.stream().anyMatch(NameMatch::isExact);

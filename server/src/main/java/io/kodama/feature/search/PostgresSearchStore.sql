@@ -39,6 +39,9 @@ UNION
 
 -- name: find_users_by_name
 -- Also returns whether each match is exact. The search key has each name on a separate line.
+SELECT u.user_id, true FROM former_usernames f JOIN users u USING (user_id)
+WHERE f.username_key = :key AND ({user_visible} OR {user_is_author})
+UNION ALL
 SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
 FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0
   AND ({user_visible} OR {user_is_author}) LIMIT 1000

@@ -69,7 +69,7 @@ public record Reauthenticator(
    *
    * @throws ApiException otherwise
    */
-  void require(ApiRequest request) {
+  public void require(ApiRequest request) {
     String password =
         RequestFields.required(request.body(ProofFields.class).password(), "password");
     if (password.isEmpty() && isVerifiedWithoutPassword(request)) {

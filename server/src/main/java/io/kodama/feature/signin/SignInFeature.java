@@ -47,6 +47,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -65,6 +66,7 @@ public final class SignInFeature implements Feature {
   private static final String EXPORT_FILE = "sign-ins.json";
   private static final long NO_SESSION = 0;
 
+  private @Nullable Reauthenticator reauthenticator;
   private final CoreServices core;
   private final UsersFeature usersFeature;
   private final Supplier<List<OpenIdProviderConfig>> providerConfigs;
@@ -167,6 +169,11 @@ public final class SignInFeature implements Feature {
         core.clock());
   }
 
+  /** Returns the check for changes to sign-in methods. Call it after {@link #registerRoutes}. */
+  public Reauthenticator reauthenticator() {
+    return Objects.requireNonNull(reauthenticator);
+  }
+
   /**
    * Returns the source of reset codes, which creates none for a user who must use single sign-on.
    */
@@ -207,6 +214,7 @@ public final class SignInFeature implements Feature {
         new TwoFactorService(core.database(), core.accessTokens(), sessions, rules, twoFactorClock);
     Reauthenticator proof =
         new Reauthenticator(accounts, identities, passkeys, api.limits(), api.urls());
+    reauthenticator = proof;
     GroupSynchronizer groups =
         new GroupSynchronizer(
             identities,

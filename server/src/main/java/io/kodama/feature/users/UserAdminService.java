@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UserAdminService(
     UserAdminStore store,
+    UsernameChanges usernames,
     List<Sql> erasureStatements,
     RevocationCache revocations,
     InstantSource clock) {
@@ -36,7 +37,12 @@ public record UserAdminService(
   }
 
   public UpdateResult update(UserId user, Update change, Actor actor) {
-    UpdateResult outcome = store.update(user, change, actor, clock.instant());
+    return update(user, change, null, actor);
+  }
+
+  /** Also changes the username, unless it is null. */
+  public UpdateResult update(UserId user, Update change, @Nullable String username, Actor actor) {
+    UpdateResult outcome = usernames.update(user, change, username, actor);
     if (outcome instanceof UpdateResult.Done(_, AccountStatus status)) {
       if (change.deactivated().isPresent()) {
         revocations.refresh(); // load the revoked sessions before applying a reactivation

@@ -77,11 +77,24 @@ public record UserAdminStore(ChatDatabase database) {
    * revokes the credentials that the user issued.
    */
   public UpdateResult update(UserId user, Update change, Actor by, Instant now) {
+    return update(user, change, by, now, _ -> {});
+  }
+
+  /** Runs a preparation in the transaction of an update, and rolls it back if the update fails. */
+  UpdateResult update(UserId user, Update change, Actor by, Instant now, Preparation preparation) {
     if (change.guest().orElse(false)) {
       database.versions().require(GatedFeature.GUESTS);
     }
     return database.transact(
-        "change user " + user, connection -> update(connection, user, change, by, now));
+        "change user " + user,
+        connection -> {
+          preparation.run(connection);
+          UpdateResult result = update(connection, user, change, by, now);
+          if (!(result instanceof UpdateResult.Done)) {
+            connection.rollback();
+          }
+          return result;
+        });
   }
 
   /** Updates a user in the caller's transaction. */
@@ -179,6 +192,21 @@ public record UserAdminStore(ChatDatabase database) {
         connection -> new UserErasure(connection, user).listAllRooms());
   }
 
+  public Optional<UserDetails> find(UserId user) {
+    return database.autocommit("find user " + user, connection -> lock(connection, user));
+  }
+
+  /** Sets and audits an email address in the caller's transaction. An empty string removes it. */
+  public static void setEmail(
+      Connection connection, UserId user, String email, Actor by, Instant now) throws SQLException {
+    update(
+        connection,
+        user,
+        new Update(Optional.empty(), Optional.of(email), Optional.empty(), Optional.empty()),
+        by,
+        now);
+  }
+
   private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
     return UserStore.findStatuses(connection, List.of(user)).getFirst();
   }
@@ -247,6 +275,10 @@ public record UserAdminStore(ChatDatabase database) {
     if (!Objects.equals(before.email(), after.email())) {
       log.add(changed.withDetail("email").changed("email", before.email(), after.email()));
     }
+  }
+
+  interface Preparation {
+    void run(Connection connection) throws SQLException;
   }
 
   /** How an email address is in use. */

@@ -6,7 +6,7 @@ import static io.kodama.core.rest.Permission.WRITE;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
-import io.kodama.core.audit.Exemption;
+import io.kodama.core.audit.Action;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Serves user profiles, user search and presence. */
@@ -44,6 +45,8 @@ public final class UserRoutes implements Routes {
 
   private final UserVisibility visibility;
   private final ProfileStore profiles;
+  private final UsernameChanges usernames;
+  private final Predicate<UserId> isManaged;
   private final Presence presence;
   private final RoomViews views;
   private final ApiRateLimits limits;
@@ -52,6 +55,8 @@ public final class UserRoutes implements Routes {
 
   public UserRoutes(
       CoreStores stores,
+      UsernameChanges usernames,
+      Predicate<UserId> isManaged,
       Presence presence,
       RoomViews views,
       ApiRateLimits limits,
@@ -59,6 +64,8 @@ public final class UserRoutes implements Routes {
       InstantSource clock) {
     this.visibility = stores.visibility();
     this.profiles = stores.profiles();
+    this.usernames = usernames;
+    this.isManaged = isManaged;
     this.presence = presence;
     this.views = views;
     this.limits = limits;
@@ -71,7 +78,7 @@ public final class UserRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/users/me", READ, this::getCurrentUser),
         Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser)
-            .notAudited(Exemption.PERSONAL),
+            .audited(Action.USER_CHANGED),
         Endpoint.of("GET", "/users", READ, this::list),
         Endpoint.of("GET", "/users/:user_id", READ, this::get),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));
@@ -85,6 +92,7 @@ public final class UserRoutes implements Routes {
   }
 
   public record UpdateProfileRequest(
+      @Nullable String username,
       @Nullable String displayName,
       @Nullable String reading,
       @Nullable StatusFields status,
@@ -118,13 +126,39 @@ public final class UserRoutes implements Routes {
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
-    Update change = request.body(UpdateProfileRequest.class).toChange(clock.instant());
+    UpdateProfileRequest body = request.body(UpdateProfileRequest.class);
+    Update change = body.toChange(clock.instant());
     limits.checkProfileChange(request.userId());
+    if (body.username() != null) {
+      changeUsername(request, body.username());
+    }
     return ApiResponse.ok(
         SelfView.of(
             profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted),
             request.requireUser(),
             teamSettings));
+  }
+
+  private void changeUsername(ApiRequest request, String username) {
+    UserId user = request.userId();
+    if (findProfile(request, user)
+        .orElseThrow(ApiException::userDeleted)
+        .user()
+        .username()
+        .equals(username)) {
+      return;
+    }
+    if (isManaged.test(user)) {
+      throw ApiException.of(
+          ApiException.Code.MANAGED,
+          "Your organization's directory manages your username. Change it there.");
+    }
+    // An application that issues tokens may identify its users by name.
+    if (request.requireUser().sessionId() == 0) {
+      throw ApiException.notAllowed(
+          "Changing your username requires a session. Sign in, or ask an administrator.");
+    }
+    usernames.changeOwn(user, username, request.actor());
   }
 
   private ApiResponse list(ApiRequest request) {

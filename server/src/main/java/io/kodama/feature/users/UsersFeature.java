@@ -3,8 +3,14 @@ package io.kodama.feature.users;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.feature.UserDataExport;
 import io.kodama.core.uploads.UploadPolicy;
+import io.kodama.core.user.FormerUsernames;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
+import java.time.Instant;
+import java.util.List;
 
 /** The user directory, profiles, avatars and user lists in CSV. */
 public record UsersFeature(CoreServices core) implements Feature {
@@ -12,9 +18,31 @@ public record UsersFeature(CoreServices core) implements Feature {
   public UserAdminService administration(ApiContext api) {
     return new UserAdminService(
         new UserAdminStore(core.database()),
+        usernames(),
         UserErasure.statementsOf(api.features()),
         core.revocations(),
         core.clock());
+  }
+
+  private UsernameChanges usernames() {
+    return new UsernameChanges(core.database(), core.config().auth().admins(), core.clock());
+  }
+
+  @Override
+  public void exportUserData(UserId user, UserDataExport export) {
+    List<String> names =
+        core.database()
+            .autocommit(
+                "list former usernames",
+                connection -> FormerUsernames.list(connection, user, Instant.EPOCH));
+    if (!names.isEmpty()) {
+      export.addField("usernames.json", "former_usernames", names);
+    }
+  }
+
+  @Override
+  public List<Sql> userErasureStatements() {
+    return List.of(FormerUsernames.ERASE_USER);
   }
 
   @Override
@@ -22,6 +50,8 @@ public record UsersFeature(CoreServices core) implements Feature {
     api.add(
         new UserRoutes(
             core.stores(),
+            usernames(),
+            api::isManaged,
             core.adapters().presence(),
             api.views(),
             api.limits(),

@@ -3,7 +3,6 @@ package io.kodama.platform.tls;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
 import java.io.ByteArrayInputStream;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
@@ -42,24 +41,35 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
     return of(CertificateFiles.read(files));
   }
 
+  /**
+   * Parses a certificate and its key from the PEM text of two settings.
+   *
+   * @throws ConfigException with the setting and the problem
+   */
+  public static ServerCertificate parse(
+      String certificateSetting, String certificate, String keySetting, String key) {
+    return parse(
+        new Pem(certificateSetting, "the text", certificate), new Pem(keySetting, "the text", key));
+  }
+
   static ServerCertificate of(CertificateFiles read) {
-    Path certificateFile = read.files().certificate();
-    Path keyFile = read.files().key();
-    List<X509Certificate> chain = parseChain(read.certificate(), certificateFile);
+    return parse(
+        new Pem(
+            CertificateFiles.CERTIFICATE_SETTING,
+            read.files().certificate().toString(),
+            read.certificate()),
+        new Pem(CertificateFiles.KEY_SETTING, read.files().key().toString(), read.key()));
+  }
+
+  private static ServerCertificate parse(Pem certificate, Pem keySource) {
+    List<X509Certificate> chain = parseChain(certificate);
     PemBlock key =
-        PemBlock.parseAll(read.key()).stream()
+        PemBlock.parseAll(keySource.text()).stream()
             .filter(PemBlock::isKey)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    invalid(
-                        CertificateFiles.KEY_SETTING,
-                        keyFile,
-                        "contains no private key in PEM format"));
+            .orElseThrow(() -> keySource.invalid("contains no private key in PEM format"));
     if (key.encrypted()) {
-      throw invalid(
-          CertificateFiles.KEY_SETTING,
-          keyFile,
+      throw keySource.invalid(
           "is encrypted: remove its passphrase (openssl pkey -in OLD -out NEW) and make it readable"
               + " only by the server's user");
     }
@@ -68,39 +78,37 @@ public record ServerCertificate(List<X509Certificate> chain, PrivateKey key) {
           .map(own -> new ServerCertificate(chain, own))
           .orElseThrow(
               () ->
-                  invalid(
-                      CertificateFiles.KEY_SETTING,
-                      keyFile,
-                      "does not match the first certificate in " + certificateFile));
+                  keySource.invalid(
+                      "does not match the first certificate in " + certificate.origin()));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw invalid(
-          CertificateFiles.KEY_SETTING, keyFile, "cannot be used (" + e.getMessage() + ")");
+      throw keySource.invalid("cannot be used (" + e.getMessage() + ")");
     }
   }
 
-  private static List<X509Certificate> parseChain(String file, Path path) {
+  private static List<X509Certificate> parseChain(Pem source) {
     List<X509Certificate> chain = new ArrayList<>();
     try {
       CertificateFactory x509 = CertificateFactory.getInstance("X.509");
-      for (PemBlock part : PemBlock.parseAll(file)) {
+      for (PemBlock part : PemBlock.parseAll(source.text())) {
         if (part.isCertificate()) {
           chain.add(
               (X509Certificate) x509.generateCertificate(new ByteArrayInputStream(part.content())));
         }
       }
     } catch (CertificateException | IllegalArgumentException e) {
-      throw invalid(
-          CertificateFiles.CERTIFICATE_SETTING, path, "is malformed (" + e.getMessage() + ")");
+      throw source.invalid("is malformed (" + e.getMessage() + ")");
     }
     if (chain.isEmpty()) {
-      throw invalid(
-          CertificateFiles.CERTIFICATE_SETTING, path, "contains no certificate in PEM format");
+      throw source.invalid("contains no certificate in PEM format");
     }
     return chain;
   }
 
-  private static ConfigException invalid(String setting, Path file, String problem) {
-    return new ConfigException(List.of("%s: %s %s".formatted(setting, file, problem)));
+  /** PEM text, and its source for error messages. */
+  private record Pem(String setting, String origin, String text) {
+    ConfigException invalid(String problem) {
+      return new ConfigException(List.of("%s: %s %s".formatted(setting, origin, problem)));
+    }
   }
 
   Duration lifetime() {

@@ -43,6 +43,9 @@ public enum GatedFeature {
   PRIVATE_CHANNELS(V0_4_0, "Making a channel private", "Keeps sending live events to non-members."),
   API_KEY_EXPIRY(V0_4_0, "Creating an API key that expires", "Does not expire the key."),
   NOTES_TO_SELF(V0_4_0, "Opening notes to self", "Expects two members in a direct room."),
+  USERNAME_CHANGES(
+      V0_4_0, "Changing a username", "Does not resolve mentions of the former username."),
+  EMAIL_CHANGES(V0_4_0, "Changing your email address", "Discards the verification email."),
   DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
   RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.auth.Secrets;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
@@ -65,6 +66,7 @@ class AuditedOperationsIT {
 
     useSessions();
     useTwoFactor();
+    changeOwnAccount();
     usePasskeys();
     useSingleSignOn();
     useAssistants();
@@ -158,6 +160,21 @@ class AuditedOperationsIT {
         "/auth/reset",
         Map.of(
             "code", admin.post(account + "/reset").text("code"), "password", ApiFixture.PASSWORD));
+  }
+
+  private void changeOwnAccount() {
+    ApiUser user = api.registerUser();
+    user.patch("/users/me", Map.of("username", api.newUsername()));
+    user.put(
+        "/users/me/email",
+        Map.of("email", user.username() + "@example.org", "password", ApiFixture.PASSWORD));
+    api.database
+        .query(Sql.parse("UPDATE email_changes SET code_hash = :hash WHERE user_id = :id"))
+        .set("hash", Secrets.hash("code").value())
+        .set("id", user.userId())
+        .update();
+    user.post("/users/me/email/verify", Map.of("code", "code"));
+    user.put("/users/me/email", Map.of("email", "", "password", ApiFixture.PASSWORD));
   }
 
   private ApiUser userWithTwoFactor() {

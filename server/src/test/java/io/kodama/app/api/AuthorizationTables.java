@@ -66,6 +66,10 @@ final class AuthorizationTables {
       PUT     /users/me/notifications/pause  | 204 204 204 403
       DELETE  /users/me/notifications/pause  | 204 204 204 403
       PUT     /users/me/notifications/large-channels | 204 204 204 403
+      GET     /users/me/email                | 200 200 200 403
+      PUT     /users/me/email                | 200 403 403 403
+      POST    /users/me/email/verify         | 403 403 403 403
+      DELETE  /users/me/email/pending        | 204 204 204 403
       GET     /users/me/notifications/email  | 200 200 200 403
       PATCH   /users/me/notifications/email  | 204 204 204 403
       POST    /push/test                     | 200 200 200 403

@@ -46,6 +46,7 @@ class VersionGatingIT {
           "POST /auth/enrollment/passkey",
           "POST /admin/api-keys", // gated if the key expires
           "DELETE /admin/api-keys/:key_id",
+          "DELETE /users/me/email/pending",
           "POST /inbox/read",
           "POST /inbox/unread");
 
@@ -128,6 +129,9 @@ class VersionGatingIT {
                   admin.post(
                       "/admin/api-keys",
                       Map.of("name", api.newUsername(), "expires_in", 31_536_000)));
+      case USERNAME_CHANGES ->
+          List.of(
+              () -> admin.patch("/admin/users/" + ann.id(), Map.of("username", api.newUsername())));
       case NOTES_TO_SELF ->
           List.of(
               () ->

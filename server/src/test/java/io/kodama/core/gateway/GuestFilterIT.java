@@ -12,6 +12,7 @@ import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.users.UserAdminService;
 import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UsernameChanges;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -64,6 +65,7 @@ class GuestFilterIT {
             Optional.empty());
     new UserAdminService(
             new UserAdminStore(FIXTURE.database),
+            new UsernameChanges(FIXTURE.database, List.of(), InstantSource.system()),
             List.of(),
             FIXTURE.revocations,
             InstantSource.system())

@@ -72,7 +72,23 @@ class ConnectionCheckIT {
   }
 
   @Test
+  void shouldPresentClientCertificate(@TempDir Path otherFolder) throws Exception {
+    try (Slapd other = new Slapd(otherFolder, "localhost", true)) {
+      other.addGroup("Staff", other.addUser("ann"));
+      for (String url : urls(other)) {
+        assertThat(ConnectionCheck.run(other.config("ldap.url", url), Instant.now()).ok()).isTrue();
+        LdapConfig without =
+            other.config("ldap.url", url, "ldap.client-certificate", "", "ldap.client-key", "");
+        assertThat(ConnectionCheck.run(without, Instant.now()).steps().getLast().detail())
+            .contains("ldap.client-certificate");
+      }
+    }
+  }
+
+  @Test
   void shouldExplainWrongSettings() {
+    assertFails(
+        ldap.config("ldap.groups.base-dn", "ou=wrong," + BASE), "groups", "ldap.groups.base-dn");
     assertFails(ldap.config("ldap.url", "ldaps://localhost:" + ldap.port), "tls", "StartTLS port");
     assertFails(
         ldap.config("ldap.url", "ldap://localhost:" + ldap.tlsPort), "tls", "StartTLS port");

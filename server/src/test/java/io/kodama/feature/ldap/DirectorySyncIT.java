@@ -234,6 +234,87 @@ class DirectorySyncIT {
     assertThat(activeUsers()).contains("bob");
   }
 
+  @Test
+  void shouldFollowRenamesInAnyOrder() throws Exception {
+    for (String login : List.of("lee2", "lee", "x", "y", "maiden")) {
+      ldap.addUser(login);
+    }
+    sync();
+    for (String move : List.of("lee lee-old", "lee2 lee", "x z", "y x", "z y", "maiden married")) {
+      String[] names = move.split(" ", 2);
+      ldap.admin.modifyDN(
+          "uid=" + names[0] + "," + BASE, "uid=" + names[1], !names[0].equals("maiden"));
+    }
+    sync();
+
+    assertThat(query("SELECT display_name || ' ' || username FROM users"))
+        .containsExactlyInAnyOrder(
+            "root root", "lee lee-old", "lee2 lee", "x y", "y x", "maiden married");
+    assertThat(query("SELECT username_key FROM former_usernames"))
+        .containsExactlyInAnyOrder("lee2", "maiden");
+  }
+
+  @Test
+  void shouldReadIrregularEntries() throws Exception {
+    String ann = ldap.addUser("ann", "mail: ann@example.test", "mail: alias@example.test");
+    String bob = ldap.addUser("bob", "mail: bob@example.test");
+    String locked =
+        ldap.add(
+            "Old Ann", "objectClass: inetOrgPerson", "sn: x", "uid: ann", "mail: ann@example.test");
+    ldap.set(locked, "pwdAccountLockedTime", "000001010000Z");
+    ldap.add("Staff", "objectClass: posixGroup", "gidNumber: 7", "memberUid: ann");
+    sync("ldap.users.login-attribute", "mail");
+    assertThat(memberships()).containsExactly("Staff ann");
+    DirectoryReader reader = new DirectoryReader(ldap.admin, ldap.config(), now, _ -> {});
+    assertThat(reader.findByLogin("ann").map(DirectoryUser::dn)).contains(ann);
+    assertThat(reader.findByLogin("ann@example.test").map(DirectoryUser::dn)).contains(ann);
+
+    ldap.set(ann, "mail");
+    sync();
+    assertThat(query("SELECT username FROM users WHERE email IS NULL")).containsExactly("ann");
+    update("ann", "email = 'local@example.test'");
+    assertThat(sync().changes()).isEmpty();
+    ldap.set(bob, "mail", "local@example.test");
+    sync();
+    assertThat(query("SELECT username FROM users WHERE email = 'local@example.test'"))
+        .containsExactly("bob");
+
+    ldap.set(ann, "pwdEndTime", "29990101000000Z");
+    ldap.set(bob, "pwdEndTime", "20200101000000Z");
+    assertThat(sync().changes()).containsExactly("Deactivate user bob");
+
+    addLocal("ceo", "intern@example.test");
+    update("ceo", "self_renamed = true");
+    ldap.addUser("ceo");
+    assertThat(sync("ldap.users.link-by", "username").changes()).isEmpty();
+  }
+
+  @Test
+  void shouldRelinkEntriesWithNewIdentifiers() throws Exception {
+    String ann = ldap.addUser("ann", "mail: ann@example.test");
+    String boss = ldap.addUser("boss", "mail: boss@example.test");
+    ldap.addGroup("Staff", ann);
+    sync();
+    update("boss", "is_admin = true");
+    ldap.admin.delete(ann);
+    ldap.admin.delete(boss);
+    ldap.admin.delete("cn=Staff," + BASE);
+    ldap.addGroup("Staff", ann);
+    ldap.addUser("ann", "mail: ann@example.test");
+    ldap.addUser("boss", "mail: boss@example.test");
+
+    SyncReport report = sync("ldap.users.relink-by", "email");
+    assertThat(report.changes())
+        .containsExactly("Deactivate user boss", "Relink user ann to " + ann);
+    assertThat(report.problems()).singleElement().asString().contains("administrator");
+    update("boss", "is_admin = false");
+    sync("ldap.users.relink-by", "username");
+
+    assertThat(sync().changes()).isEmpty();
+    assertThat(activeUsers()).containsExactlyInAnyOrder("root", "ann", "boss");
+    assertThat(memberships()).containsExactly("Staff ann");
+  }
+
   private DirectorySync synchronizer(String... settings) {
     return new DirectorySync(
         ldap.config(settings),

@@ -17,6 +17,8 @@ final class Slapd extends TestDirectory {
 
   final int port = ClusterComponent.freePort();
   final int tlsPort = ClusterComponent.freePort();
+  private final String clientCertificate;
+  private final String clientKey;
 
   /** Starts an empty directory. */
   Slapd(Path folder) throws Exception {
@@ -24,8 +26,15 @@ final class Slapd extends TestDirectory {
   }
 
   Slapd(Path folder, String certifiedHost) throws Exception {
+    this(folder, certifiedHost, false);
+  }
+
+  /** With {@code mutualTls}, clients must present the server's own certificate. */
+  Slapd(Path folder, String certifiedHost, boolean mutualTls) throws Exception {
     super(folder);
     TestAuthority.issue(folder, certifiedHost);
+    clientCertificate = mutualTls ? Files.readString(folder.resolve("cert.pem")) : "";
+    clientKey = mutualTls ? Files.readString(folder.resolve("key.pem")) : "";
     Files.writeString(
         folder.resolve("slapd.conf"),
 """
@@ -41,6 +50,8 @@ security simple_bind=128
 sizelimit 2
 TLSCertificateFile cert.pem
 TLSCertificateKeyFile key.pem
+TLSCACertificateFile ca.pem
+TLSVerifyClient %4$s
 database mdb
 directory .
 dbnosync
@@ -51,7 +62,7 @@ rootpw %2$s
 limits dn.exact="%3$s" size=500 size.prtotal=unlimited
 overlay ppolicy
 """
-            .formatted(BASE, ADMIN_PASSWORD, SERVICE));
+            .formatted(BASE, ADMIN_PASSWORD, SERVICE, mutualTls ? "demand" : "never"));
     start();
     admin.add("dn: " + BASE, "objectClass: domain", "dc: example");
     admin.add("dn: " + SERVICE, "objectClass: person", "sn: service", "userPassword: " + PASSWORD);
@@ -72,7 +83,15 @@ overlay ppolicy
 
   @Override
   Map<String, String> connectionSettings() {
-    return Map.of("ldap.url", "ldap://localhost:" + port, "ldap.bind-dn", SERVICE);
+    return Map.of(
+        "ldap.url",
+        "ldap://localhost:" + port,
+        "ldap.bind-dn",
+        SERVICE,
+        "ldap.client-certificate",
+        clientCertificate,
+        "ldap.client-key",
+        clientKey);
   }
 
   /** Adds a user with further LDIF lines, and returns its DN. */

@@ -319,7 +319,12 @@ class ScimIT {
         .isEqualTo("invalidFilter");
     assertThat(scim.get("/Users?count=x").status()).isEqualTo(400);
     assertThat(scim.get("/Users/x").status()).isEqualTo(404);
-    assertThat(scim.get("/Bulk").status()).isEqualTo(404);
+    assertThat(scim.get("/Other").status()).isEqualTo(404);
+    for (String unsupported : List.of("/.search", "/Users/.search", "/Groups/.search", "/Bulk")) {
+      TestResponse reply = scim.send("POST", unsupported, "{}");
+      assertThat(reply.status()).isEqualTo(501);
+      assertThat(reply.text("detail")).contains("not supported");
+    }
     assertThat(scim.send("DELETE", "/Schemas", "").status()).isEqualTo(405);
   }
 

@@ -158,7 +158,7 @@ public final class ChangeBatch {
     List<Mention> mentions =
         content == null
             ? List.of()
-            : mentionResolver.resolve(request.roomId(), request.userId(), content);
+            : mentionResolver.resolveEdit(message, request.userId(), content);
     return switch (MessageChangeRules.evaluate(
         message, request, mentions, reacted, response, pinned)) {
       case Verdict.Unchanged() -> new Outcome.Done(message);

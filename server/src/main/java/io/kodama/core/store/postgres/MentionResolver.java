@@ -128,8 +128,25 @@ final class MentionResolver {
 
   /** Returns the allowed mentions of one member or all members in a collected text. */
   List<Mention> resolve(RoomId room, UserId author, String text) {
+    return toMentions(match(room, author, text));
+  }
+
+  /**
+   * Like {@link #resolve}, but a name keeps the user that it mentioned before the edit, even if
+   * another user has it now.
+   */
+  List<Mention> resolveEdit(Message before, UserId editor, String text) {
+    return toMentions(
+        match(
+            before.roomId(),
+            editor,
+            text,
+            Mentions.usersByName(before.ownText(), before.mentions())));
+  }
+
+  private static List<Mention> toMentions(List<Match> matches) {
     List<Mention> mentions = new ArrayList<>(0);
-    for (Match match : match(room, author, text)) {
+    for (Match match : matches) {
       if (match.target() instanceof Members members && members.allowed()) {
         mentions.add(new Mention(match.from(), match.to(), members.user()));
       }
@@ -189,13 +206,21 @@ final class MentionResolver {
 
   /** Finds the longest known name at each position. */
   private List<Match> match(RoomId room, UserId author, String text) {
-    if (targets.isEmpty()) {
+    return match(room, author, text, Map.of());
+  }
+
+  private List<Match> match(RoomId room, UserId author, String text, Map<String, UserId> kept) {
+    if (targets.isEmpty() && kept.isEmpty()) {
       return List.of();
     }
     List<Match> matches = new ArrayList<>(0);
     for (Mentions.Candidate token : Mentions.findCandidates(text)) {
       for (Mentions.Name name : token.names()) {
         Target target = targets.get(new Candidate(room, author, name.text()));
+        UserId user = kept.get(name.text());
+        if (user != null && !(target instanceof Group)) {
+          target = new Members(user, true);
+        }
         if (target != null) {
           matches.add(new Match(token.from(), name.to(), target));
           break;

@@ -1,10 +1,11 @@
 -- name: resolve_mentions
--- Resolves names, identified by ordinal, to the members with that username. 'all' means all members; in a room with
+-- Resolves names, identified by ordinal, to the members with that current or former username. 'all' means all members; in a room with
 -- more than :max_named other members only admins may use it. LIMIT: see append_messages.
 -- The last part resolves group handles and 'here' (group 0) to the other members that they can address.
 SELECT d.number, u.user_id, true, NULL::bigint, NULL::bigint[]
 FROM unnest(:named_rooms::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, name, number)
-CROSS JOIN LATERAL (SELECT user_id FROM users WHERE username_key = d.name LIMIT 1) u
+CROSS JOIN LATERAL (
+  SELECT user_id FROM users WHERE username_key = d.name UNION ALL SELECT user_id FROM former_usernames WHERE username_key = d.name LIMIT 1) u
 CROSS JOIN LATERAL (
   SELECT FROM room_members WHERE room_id = d.room_id AND user_id = u.user_id AND left_at IS NULL LIMIT 1) m
 WHERE d.name <> 'all'

@@ -14,6 +14,7 @@ enum OmittedData {
   LINKS(
       "Links to single sign-on, LDAP and SCIM, and external IDs",
       "identities expected_identities ldap_users scim_users external_ids"),
+  FORMER_USERNAMES("Former usernames", "former_usernames"),
   TOKENS(
       "API keys, issued tokens, MCP tokens, invitations and reset links",
       "api_keys issued_tokens assistant_tokens oauth_grants oauth_tokens codes"),

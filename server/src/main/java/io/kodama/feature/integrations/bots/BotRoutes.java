@@ -29,6 +29,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,16 @@ public record BotRoutes(
 
   /** A slash command name. Letters of any script are allowed. */
   private static final Pattern COMMAND = Pattern.compile("[\\p{L}\\p{M}\\p{N}_-]{1,32}");
+
+  @Override
+  public Map<String, Endpoint.Handler> readers() {
+    return Map.of(
+        ITEM_PATH,
+        request ->
+            ApiResponse.ok(
+                BotView.of(
+                    bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound), null, null)));
+  }
 
   @Override
   public List<Endpoint> endpoints() {

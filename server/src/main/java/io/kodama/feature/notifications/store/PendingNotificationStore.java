@@ -120,17 +120,16 @@ public record PendingNotificationStore(ChatDatabase database) {
     return database.messages().unread().findNewest(ranges, limitEach);
   }
 
-  /** Returns the given names that resolve to a member of their room. */
-  public Set<MentionName> findKnownNames(Set<MentionName> names) {
+  /** Returns the given names that resolve to a member of their room, with the current username. */
+  public Map<MentionName, String> findKnownNames(Set<MentionName> names) {
     List<MentionName> queried = List.copyOf(names);
-    return new HashSet<>(
-        database
-            .query(FIND_KNOWN_NAMES)
-            .setLongs("room_ids", queried, name -> name.roomId().value())
-            .setLongs("writer_ids", queried, name -> name.author().value())
-            .setTexts("names", queried, MentionName::name)
-            .set("max_mentioned", MessageChangeRules.MAX_MENTIONED_USERS)
-            .all(row -> queried.get(row.getInt(1) - 1)));
+    return database
+        .query(FIND_KNOWN_NAMES)
+        .setLongs("room_ids", queried, name -> name.roomId().value())
+        .setLongs("writer_ids", queried, name -> name.author().value())
+        .setTexts("names", queried, MentionName::name)
+        .set("max_mentioned", MessageChangeRules.MAX_MENTIONED_USERS)
+        .toMap(row -> queried.get(row.getInt(1) - 1), row -> row.getString(2));
   }
 
   /** Returns the normalized usernames that messages mention through groups, as mutable sets. */

@@ -34,12 +34,14 @@ WHERE f.follows
 
 -- name: find_known_names
 -- The ordinals of the names that resolve: usernames of members, and 'all', which only admins may use in a room with
--- more than :max_mentioned other members.
-SELECT d.number
+-- more than :max_mentioned other members. A former username resolves to the current one.
+SELECT d.number, coalesce(renamed.username_key, d.name)
 FROM unnest(:room_ids::bigint[], :writer_ids::bigint[], :names::text[]) WITH ORDINALITY AS d (room_id, writer_id, name, number)
+LEFT JOIN LATERAL (
+  SELECT u.username_key FROM former_usernames f JOIN users u USING (user_id) WHERE f.username_key = d.name LIMIT 1) renamed ON true
 WHERE EXISTS (
   SELECT FROM users u JOIN room_members m ON m.user_id = u.user_id AND m.left_at IS NULL
-  WHERE u.username_key = d.name AND m.room_id = d.room_id)
+  WHERE u.username_key = coalesce(renamed.username_key, d.name) AND m.room_id = d.room_id)
 OR d.name = 'all' AND EXISTS (
   SELECT FROM rooms r JOIN room_members m ON m.room_id = r.room_id AND m.user_id = d.writer_id
   WHERE r.room_id = d.room_id AND (r.members_count - 1 <= :max_mentioned OR m.role <> 'member'))

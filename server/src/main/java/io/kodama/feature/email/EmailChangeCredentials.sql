@@ -1,0 +1,2 @@
+-- name: revoke_all
+DELETE FROM email_changes WHERE user_id = ANY (:user_ids)

@@ -1,0 +1,201 @@
+package io.kodama.app.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.app.api.OpenApiValidator.Operation;
+import io.kodama.core.rest.Api;
+import io.kodama.docs.ApiSpecification;
+import io.kodama.model.RoomId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Sends each field that the OpenAPI description has in a resource, but not in the request that
+ * updates it.
+ */
+class ReadOnlyFieldsIT {
+  /** The responses of these operations are not the resource that the request writes. */
+  private static final Set<String> EXEMPT =
+      Set.of(
+          "/auth/two-factor",
+          "/auth/second-step",
+          "/drafts",
+          "/sync",
+          "/admin/default-channels",
+          "/admin/config");
+
+  private static final String SCHEMA = "/content/application~1json/schema";
+  private static final ApiSpecification SPECIFICATION = ApiSpecification.lenient("openapi.yaml");
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final ApiUser admin = api.admin();
+  private final ApiUser ann = api.createUser();
+  private final RoomId room = api.createGroup(admin, ann);
+  private final List<String> created = new ArrayList<>(List.of("/rooms/" + room));
+
+  @AfterEach
+  void deleteResources() {
+    created.reversed().forEach(admin::delete);
+  }
+
+  private static Set<String> fields(JsonNode schema) {
+    Set<String> names = new TreeSet<>();
+    schema.path("properties").fieldNames().forEachRemaining(names::add);
+    if (schema.has("$ref")) {
+      names.addAll(fields(SPECIFICATION.at(schema.get("$ref").asText().replaceFirst(".*#", ""))));
+    }
+    for (String keyword : List.of("allOf", "oneOf", "anyOf")) {
+      schema.path(keyword).forEach(part -> names.addAll(fields(part)));
+    }
+    return names;
+  }
+
+  private static Set<String> requestFields(String operation) {
+    return fields(SPECIFICATION.at(operation + "/requestBody" + SCHEMA));
+  }
+
+  private static Set<String> responseFields(String operation) {
+    return fields(SPECIFICATION.resolve(SPECIFICATION.at(operation + "/responses/200")).at(SCHEMA));
+  }
+
+  private String create(String collection, String idField, Map<String, ?> body) {
+    created.add(collection + "/" + admin.post(collection, body).text(idField));
+    return created.getLast();
+  }
+
+  /** Returns the path of an existing resource. */
+  private String instance(String path) {
+    return switch (path) {
+      case "/admin/bots/{user_id}" ->
+          create(
+              "/admin/bots",
+              "user_id",
+              Map.of("username", api.newUsername(), "display_name", "Bot"));
+      case "/admin/groups/{group_id}" ->
+          create("/admin/groups", "group_id", Map.of("handle", api.newUsername(), "name", "Group"));
+      case "/scheduled/{scheduled_id}" ->
+          create(
+              "/scheduled",
+              "scheduled_id",
+              Map.of(
+                  "room_id",
+                  room.toString(),
+                  "client_id",
+                  UUID.randomUUID(),
+                  "content",
+                  "Later",
+                  "send_at",
+                  Instant.now().plus(Duration.ofDays(1)).toString()));
+      case "/admin/reports/{report_id}" -> {
+        String report =
+            "/admin/reports/"
+                + ann.post("/rooms/" + room + "/messages/1/report", Map.of("reason", "Spam"))
+                    .text("report_id");
+        admin.patch(report, Map.of("state", "closed"));
+        yield report;
+      }
+      default ->
+          path.replace("{room_id}", room.toString())
+              .replace("{user_id}", ann.id())
+              .replace("{seq}", "1");
+    };
+  }
+
+  @Test
+  void shouldRejectEveryFieldThatAnUpdateDoesNotWrite() {
+    ApiFixture.sendMessages(admin, room, 1);
+    Map<String, String> replies = new TreeMap<>();
+    for (Operation operation : api.description().operations()) {
+      String path = operation.path().replace(Api.BASE, "");
+      Set<String> written = requestFields(operation.pointer());
+      if (!operation.method().matches("PUT|PATCH") || written.isEmpty() || EXEMPT.contains(path)) {
+        continue;
+      }
+      Set<String> others = responseFields(operation.pointer());
+      others.addAll(responseFields(operation.pointer().replaceFirst("\\w+$", "get")));
+      others.removeAll(written);
+      String target = instance(path);
+      for (String field : others) {
+        replies.put(
+            operation.name() + " " + field,
+            api.client
+                .call(admin.token(), operation.method(), target, Map.of(field, "other"))
+                .body());
+      }
+    }
+
+    assertThat(replies).hasSizeGreaterThan(100);
+    replies.values().removeIf(reply -> reply.contains("cannot be changed by this operation"));
+    assertThat(replies).as("Write these fields, or list them in ReadOnlyFields").isEmpty();
+  }
+
+  @Test
+  void shouldRejectEveryFieldThatOnlyAnUpdateWrites() {
+    Set<String> later = requestFields("/paths/~1rooms~1{room_id}/patch");
+    later.removeAll(requestFields("/paths/~1rooms/post"));
+    for (String field : later) {
+      Map<String, String> body = Map.of("room_type", "channel", field, "other");
+      assertThat(
+              List.of(
+                  ann.post("/rooms", body),
+                  admin.post("/admin/rooms", Map.of("rooms", List.of(body)))))
+          .allMatch(reply -> reply.body().contains(field + " cannot be set"), field);
+    }
+    later = requestFields("/paths/~1admin~1users~1{user_id}/patch");
+    later.removeAll(
+        fields(SPECIFICATION.at("/components/schemas/NewUsers/properties/users/items")));
+    for (String field : later) {
+      assertThat(provision(api.newUsername(), field, true).body())
+          .contains(field + " cannot be set");
+    }
+
+    String name = api.newUsername();
+    provision(name, "email", name + "@example.org");
+    assertThat(admin.get("/admin/users?query=" + name).fieldValues("users", "email"))
+        .containsExactly(name + "@example.org");
+  }
+
+  private TestResponse provision(String username, String field, Object value) {
+    return admin.post(
+        "/admin/users", Map.of("users", List.of(Map.of("username", username, field, value))));
+  }
+
+  @Test
+  void shouldAcceptStaleResourceThatIsSentBack() {
+    ApiFixture.sendMessages(admin, room, 1);
+    Map<String, JsonNode> resources = new HashMap<>();
+    for (String path : List.of("/users/me", "/rooms/" + room, "/rooms/" + room + "/messages/1")) {
+      resources.put(path, admin.get(path).json());
+    }
+    for (String template :
+        List.of(
+            "/admin/users/{user_id}",
+            "/admin/rooms/{room_id}",
+            "/admin/bots/{user_id}",
+            "/admin/groups/{group_id}",
+            "/scheduled/{scheduled_id}")) {
+      String path = instance(template);
+      resources.put(path, admin.patch(path, Map.of()).json());
+    }
+    ((ObjectNode) resources.get("/users/me")).put("guest", false).putNull("picture_url");
+    ApiFixture.sendMessages(ann, room, 1);
+
+    resources.forEach(
+        (path, resource) -> {
+          TestResponse reply = admin.patch(path, resource.toString());
+          assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+        });
+  }
+}

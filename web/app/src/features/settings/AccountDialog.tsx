@@ -1,0 +1,86 @@
+import { type FormEvent, useState } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useT } from "../../i18n/i18n";
+import { LoadStatus } from "../../requests/LoadStatus";
+import { useAction } from "../../requests/useAction";
+import { useLoad } from "../../requests/useLoad";
+import { isUsername } from "../../text/validation";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogBody } from "../../ui/Dialog";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { EmailForm } from "./EmailForm";
+
+/** Changes the user's username and email address. */
+export function AccountDialog({ onClose }: { readonly onClose: () => void }) {
+  const t = useT();
+  const { access } = useChat().client.api;
+  const loaded = useLoad(
+    async (signal) => {
+      const [address, { password }] = await Promise.all([
+        access.email({ signal }),
+        access.twoFactor({ signal }),
+      ]);
+      return { address, hasPassword: password };
+    },
+    [access],
+  );
+  const account = loaded.value;
+  return (
+    <Dialog open onClose={onClose} title={t("account.title")}>
+      <DialogBody>
+        <LoadStatus of={loaded} />
+        {account && (
+          <div className="space-y-6 pb-3">
+            {account.address.managed && (
+              <p className="text-sm text-ink-soft">{t("error.managed")}</p>
+            )}
+            <UsernameForm managed={account.address.managed} onDone={onClose} />
+            <EmailForm {...account} onChange={loaded.reload} />
+          </div>
+        )}
+      </DialogBody>
+    </Dialog>
+  );
+}
+
+function UsernameForm({
+  managed,
+  onDone,
+}: {
+  readonly managed: boolean;
+  readonly onDone: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const current = useChatState((state) => state.self.username);
+  const [username, setUsername] = useState(current);
+  const { run, busy, error } = useAction({ not_allowed: t("account.username.refused") });
+  const save = async (event: FormEvent) => {
+    event.preventDefault();
+    if (await run(() => chat.changeProfile((api) => api.updateMe({ username })))) {
+      chat.notify(t("account.username.changed"));
+      onDone();
+    }
+  };
+  return (
+    <form onSubmit={(event) => void save(event)} className="space-y-3">
+      <Field
+        label={t("auth.username")}
+        hint={t("account.username.hint")}
+        value={username}
+        readOnly={managed}
+        onChange={(event) => setUsername(event.target.value.trim())}
+        error={isUsername(username) ? undefined : t("error.username.form")}
+        autoComplete="off"
+        autoCapitalize="none"
+      />
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      {!managed && (
+        <Button type="submit" busy={busy} disabled={username === current || !isUsername(username)}>
+          {t("account.username.change")}
+        </Button>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,95 @@
+import type { EmailAddress } from "@kodama/client";
+import { type FormEvent, useState } from "react";
+import { useChat } from "../../chat/context";
+import { useCurrentLanguage, useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Field } from "../../ui/Field";
+import { ErrorNotice } from "../../ui/Notice";
+import { proofWithoutPassword } from "../signin/passkeys";
+
+/** Requests a verification link for a new address, or removes the address. */
+export function EmailForm({
+  address,
+  hasPassword,
+  onChange,
+}: {
+  readonly address: EmailAddress;
+  readonly hasPassword: boolean;
+  readonly onChange: () => void;
+}) {
+  const t = useT();
+  const language = useCurrentLanguage();
+  const { access } = useChat().client.api;
+  const [typed, setTyped] = useState<string>();
+  const [password, setPassword] = useState("");
+  const { run, busy, error } = useAction({ invalid: t("account.email.invalid") });
+  const current = address.email ?? "";
+  const email = typed ?? current;
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (email === current) {
+      return;
+    }
+    void run(async () => {
+      const proof = hasPassword ? password : await proofWithoutPassword(access);
+      if (proof !== undefined) {
+        await access.changeEmail({ email, language }, proof);
+        setTyped(undefined);
+        setPassword("");
+        onChange();
+      }
+    });
+  };
+  return (
+    <form onSubmit={submit} className="space-y-3">
+      <Field
+        label={t("account.email")}
+        hint={t(
+          address.available || address.managed ? "account.email.hint" : "account.email.unavailable",
+        )}
+        type="email"
+        autoComplete="email"
+        value={email}
+        readOnly={address.managed || !address.available}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+      {email !== current && (
+        <>
+          {hasPassword && (
+            <Field
+              label={t("security.password.current")}
+              type="password"
+              autoComplete="current-password"
+              value={password}
+              onChange={(event) => setPassword(event.target.value)}
+            />
+          )}
+          <Button
+            kind="primary"
+            type="submit"
+            busy={busy}
+            disabled={hasPassword && password === ""}
+          >
+            {t(email === "" ? "account.email.remove" : "account.email.send")}
+          </Button>
+        </>
+      )}
+      {address.pendingEmail !== undefined && (
+        <div className="space-y-2 rounded-lg bg-wash p-3">
+          <p role="status" className="text-sm wrap-anywhere">
+            {t("account.email.pending", { email: address.pendingEmail })}
+          </p>
+          <Button
+            size="small"
+            busy={busy}
+            onClick={() => void run(() => access.cancelEmailChange().then(onChange))}
+          >
+            {t("account.email.cancel")}
+          </Button>
+        </div>
+      )}
+      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+    </form>
+  );
+}
