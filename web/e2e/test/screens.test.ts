@@ -104,7 +104,12 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   }
   await openSettings(page);
   yield "settings";
-  for (const name of ["Set a status", "Edit profile", "Password and security"]) {
+  for (const name of [
+    "Set a status",
+    "Edit profile",
+    "Username and email",
+    "Password and security",
+  ]) {
     await page.getByRole("button", { name }).click();
     await dialog.waitFor();
     yield name;

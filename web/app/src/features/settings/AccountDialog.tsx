@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { describeCodes } from "../../requests/describeCodes";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
@@ -55,7 +56,9 @@ function UsernameForm({
   const chat = useChat();
   const current = useChatState((state) => state.self.username);
   const [username, setUsername] = useState(current);
-  const { run, busy, error } = useAction({ not_allowed: t("account.username.refused") });
+  const { run, busy, error } = useAction(
+    describeCodes({ not_allowed: t("account.username.refused") }),
+  );
   const save = async (event: FormEvent) => {
     event.preventDefault();
     if (await run(() => chat.changeProfile((api) => api.updateMe({ username })))) {

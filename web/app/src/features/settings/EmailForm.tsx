@@ -2,6 +2,7 @@ import type { EmailAddress } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useCurrentLanguage, useT } from "../../i18n/i18n";
+import { describeCodes } from "../../requests/describeCodes";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
@@ -23,7 +24,7 @@ export function EmailForm({
   const { access } = useChat().client.api;
   const [typed, setTyped] = useState<string>();
   const [password, setPassword] = useState("");
-  const { run, busy, error } = useAction({ invalid: t("account.email.invalid") });
+  const { run, busy, error } = useAction(describeCodes({ invalid: t("account.email.invalid") }));
   const current = address.email ?? "";
   const email = typed ?? current;
   const submit = (event: FormEvent) => {

@@ -1,6 +1,7 @@
 import { useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { describeCodes } from "../../requests/describeCodes";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
@@ -11,10 +12,12 @@ export function EmailVerification() {
   const t = useT();
   const chat = useChat();
   const [code, setCode] = useState<string>();
-  const { run, busy, error } = useAction({
-    wrong_code: t("account.verify.invalid"),
-    taken: t("account.verify.taken"),
-  });
+  const { run, busy, error } = useAction(
+    describeCodes({
+      wrong_code: t("account.verify.invalid"),
+      taken: t("account.verify.taken"),
+    }),
+  );
   useEffect(() => {
     const linked = new URLSearchParams(location.search).get("verify");
     if (linked) {

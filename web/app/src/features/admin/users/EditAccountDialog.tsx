@@ -2,6 +2,7 @@ import type { UserAccount } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { describeCodes } from "../../../requests/describeCodes";
 import { useAction } from "../../../requests/useAction";
 import { isDisplayName, isUsername } from "../../../text/validation";
 import { Button } from "../../../ui/Button";
@@ -25,7 +26,7 @@ export function EditAccountDialog({
     {},
   );
   const { displayName, username, email = "" } = { ...user, ...change };
-  const { run, busy, error } = useAction({ not_allowed: t("editAccount.refused") });
+  const { run, busy, error } = useAction(describeCodes({ not_allowed: t("editAccount.refused") }));
   const save = (event: FormEvent) => {
     event.preventDefault();
     void run(async () => {

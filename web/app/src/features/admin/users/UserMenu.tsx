@@ -7,6 +7,7 @@ import {
   Ellipsis,
   KeyRound,
   MonitorSmartphone,
+  Pencil,
   Scale,
   Shield,
   ShieldOff,
@@ -29,6 +30,7 @@ import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { describeSignInError } from "../../signin/policy";
 import { AccessDialog } from "./AccessDialog";
 import { DeliveriesDialog } from "./DeliveriesDialog";
+import { EditAccountDialog } from "./EditAccountDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
 import { PasswordResetDialog } from "./PasswordResetDialog";
 import { RemoveUserDialog } from "./RemoveUserDialog";
@@ -52,7 +54,7 @@ export function UserMenu({
   const { language } = useLanguage();
   const isAdmin = useChatState((state) => state.self.admin === true);
   const [dialog, setDialog] = useState<
-    "deactivate" | "remove" | "devices" | "deliveries" | "hold" | "company" | "access"
+    "edit" | "deactivate" | "remove" | "devices" | "deliveries" | "hold" | "company" | "access"
   >();
   const [link, setLink] = useState<ResetLink>();
   const action = useAction(describeSignInError);
@@ -70,6 +72,12 @@ export function UserMenu({
       >
         {isAdmin && !user.bot && (
           <>
+            <MenuItem
+              icon={<Pencil size={16} aria-hidden="true" />}
+              onSelect={() => setDialog("edit")}
+            >
+              {t("editAccount.title")}
+            </MenuItem>
             <MenuItem
               icon={<KeyRound size={16} aria-hidden="true" />}
               onSelect={() =>
@@ -196,6 +204,7 @@ export function UserMenu({
       {dialog === "access" && (
         <AccessDialog canChangeRole={isAdmin} user={user} onSave={change} onClose={close} />
       )}
+      {dialog === "edit" && <EditAccountDialog user={user} onChanged={onChanged} onClose={close} />}
       {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
       {dialog === "deliveries" && <DeliveriesDialog user={user} onClose={close} />}
       {dialog === "hold" && (

@@ -124,6 +124,15 @@ public final class AdminApi {
         "PATCH", "/admin/users/" + QueryBuilder.encode(userId), change, Person.class);
   }
 
+  /**
+   * Creates a user with a verified email address. An existing user is returned unchanged. Requires
+   * server 0.4.0.
+   */
+  public User createUser(String username, String email) {
+    var body = Map.of("users", List.of(Map.of("username", username, "email", email)));
+    return transport.call("POST", "/admin/users", body, UsersResponse.class).users().getFirst();
+  }
+
   /** Changes a username. The old one stays reserved. Requires server 0.4.0. */
   public Person changeUsername(String userId, String username) {
     return transport.call(

@@ -75,7 +75,15 @@ final class ExampleCalls {
           entry("listVoters", (api, b) -> api.posts().voters("5", 12, 1, 2, null)),
           entry("getUser", (api, b) -> api.user("1")),
           entry("getSelf", (api, b) -> api.me()),
-          entry("changeSelf", (api, b) -> api.rename(text(b, "display_name"))),
+          entry(
+              "changeSelf",
+              (api, b) ->
+                  b.has("username")
+                      ? api.account().changeUsername(text(b, "username"))
+                      : api.rename(text(b, "display_name"))),
+          entry("getEmailAddress", (api, b) -> api.account().emailAddress()),
+          entry(
+              "verifyEmailAddress", (api, b) -> api.account().verifyEmailAddress(text(b, "code"))),
           entry("findUsers", (api, b) -> api.findUsers("a", null)),
           entry("listProfileChanges", (api, b) -> api.profileChanges(null)),
           entry("getPresence", (api, b) -> api.presence("1")),
@@ -207,7 +215,9 @@ final class ExampleCalls {
                                   .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
                       : b.has("user_manager")
                           ? withoutResult(() -> api.admin().setUserManager("1", true))
-                          : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
+                          : b.has("username")
+                              ? api.admin().changeUsername("1", text(b, "username"))
+                              : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
           entry("getSettings", (api, b) -> api.admin().settings()),
           entry("changeSettings", (api, b) -> changeSettings(api.admin(), b)),
           entry("getCall", (api, b) -> api.calls().get("5")),
@@ -353,7 +363,9 @@ final class ExampleCalls {
                               Instant.parse(b.at("/users/0/expires_at").asText()))
                       : b.has("reject_existing")
                           ? api.admin().createNewUsers(users(b.get("users")))
-                          : api.admin().createUsers(users(b.get("users")))),
+                          : b.at("/users/0").has("email")
+                              ? List.of(api.admin().createUser("bob", "bob@example.com"))
+                              : api.admin().createUsers(users(b.get("users")))),
           entry(
               "issueTokens",
               (api, b) ->

@@ -20,6 +20,7 @@ import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.twofactor.TwoFactorStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
+import io.kodama.feature.users.UsernameChanges;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -250,7 +252,7 @@ final class UserCommand implements Runnable {
   @Command(
       name = "set",
       description =
-          "Change whether a user is a guest or a user manager, and when the account is deactivated.",
+          "Change a user's username, email address, guest or user manager role, or end date.",
       sortOptions = false)
   @Audited({
     Action.USER_CHANGED,
@@ -261,6 +263,20 @@ final class UserCommand implements Runnable {
   static final class Change extends InstallationCommand {
     @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";
+
+    @Option(
+        names = "--username",
+        order = 1,
+        paramLabel = "NAME",
+        description = "New username. The old one stays reserved.")
+    private @Nullable String username;
+
+    @Option(
+        names = "--email",
+        order = 1,
+        paramLabel = "ADDRESS",
+        description = "Email address. An empty value removes it.")
+    private @Nullable String email;
 
     @Option(
         names = "--guest",
@@ -288,22 +304,11 @@ final class UserCommand implements Runnable {
 
     @Override
     int execute(Installation installation, Config config, PrintWriter out) throws StartupException {
-      if (guest == null && userManager == null && expires == null) {
-        throw new StartupException("Nothing to change. Use --guest, --user-manager or --expires.");
+      if (Stream.of(username, email, guest, userManager, expires).allMatch(Objects::isNull)) {
+        throw new StartupException(
+            "Nothing to change. Use --username, --email, --guest, --user-manager or --expires.");
       }
-      var change =
-          new UserAdminStore.Update(
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.empty(),
-              Optional.ofNullable(guest),
-              expiry(),
-              Optional.ofNullable(userManager));
-      CoreStores stores = installation.stores();
-      UpdateResult result =
-          new UserAdminStore(stores.database())
-              .update(requireUser(stores, name).userId(), change, Actor.OPERATOR, CLOCK.instant());
+      UpdateResult result = update(installation.stores(), config);
       if (result instanceof UpdateResult.IsGuest) {
         throw new StartupException(
             "A user who is an administrator or a user manager cannot be a guest. Remove one of the two roles.");
@@ -321,6 +326,24 @@ final class UserCommand implements Runnable {
           Objects.toString(user.access().expiresAt(), "never"),
           user.userManager() ? " user-manager=true" : "");
       return 0;
+    }
+
+    private UpdateResult update(CoreStores stores, Config config) throws StartupException {
+      try {
+        var change =
+            new UserAdminStore.Update(
+                Optional.empty(),
+                Optional.ofNullable(email).map(RequestFields::email),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(guest),
+                expiry(),
+                Optional.ofNullable(userManager));
+        return new UsernameChanges(stores.database(), config.auth().admins(), CLOCK)
+            .update(requireUser(stores, name).userId(), change, username, Actor.OPERATOR);
+      } catch (ApiException e) {
+        throw new StartupException(e.detail(), e);
+      }
     }
 
     private Optional<UserAdminStore.Expiry> expiry() throws StartupException {

@@ -64,17 +64,7 @@ public record AdminUserRoutes(
 
   @Override
   public Map<String, Endpoint.Handler> readers() {
-    return Map.of(
-        "/admin/users/:user_id",
-        request ->
-            ApiResponse.ok(
-                views(
-                        List.of(
-                            userService
-                                .store()
-                                .find(request.userInPath())
-                                .orElseThrow(() -> ApiException.notFound("user"))))
-                    .getFirst()));
+    return Map.of("/admin/users/:user_id", this::get);
   }
 
   @Override
@@ -160,18 +150,31 @@ public record AdminUserRoutes(
     return ApiResponse.ok(new Page(views(found.users()), found.nextCursor(), found.total()));
   }
 
+  private ApiResponse get(ApiRequest request) {
+    UserDetails user =
+        userService
+            .store()
+            .find(request.userInPath())
+            .orElseThrow(() -> ApiException.notFound("user"));
+    return ApiResponse.ok(views(List.of(user)).getFirst());
+  }
+
   private ApiResponse update(ApiRequest request) {
     UpdateUserRequest body = request.body(UpdateUserRequest.class);
     Update change = body.toChange();
     requirePermittedFields(request);
-    UserDetails changed = updateUser(request.userInPath(), change, body.username(), request.actor());
+    UserDetails changed =
+        updateUser(request.userInPath(), change, body.username(), request.actor());
     return ApiResponse.ok(views(List.of(changed)).getFirst());
   }
 
   UserDetails updateUser(UserId user, Update change, Actor actor) {
-    return updateUser(user, change, null, actor); }
+    return updateUser(user, change, null, actor);
+  }
 
-private UserDetails updateUser(UserId user, Update change, @Nullable String username, Actor actor) { return switch (userService.update(user, change, username, actor)) {
+  private UserDetails updateUser(
+      UserId user, Update change, @Nullable String username, Actor actor) {
+    return switch (userService.update(user, change, username, actor)) {
       case UpdateResult.Done(UserDetails person, _) -> person;
       case UpdateResult.LastAdmin() -> throw lastAdmin();
       case UpdateResult.IsBot() ->

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Lets users set, verify and remove their own email address. */
-record EmailAddressRoutes(
+public record EmailAddressRoutes(
     EmailChangeStore store,
     BooleanSupplier canSend,
     Predicate<UserId> isManaged,
@@ -48,9 +48,9 @@ record EmailAddressRoutes(
             .notAudited(Exemption.PERSONAL));
   }
 
-  record ChangeRequest(@Nullable String email, @Nullable String language) {}
+  public record ChangeRequest(@Nullable String email, @Nullable String language) {}
 
-  record VerifyRequest(@Nullable String code) {}
+  public record VerifyRequest(@Nullable String code) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record AddressView(

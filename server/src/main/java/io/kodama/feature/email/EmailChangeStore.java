@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Changes that users make to their own email address. An unverified address is stored only here, so
  * no other feature can use it.
  */
-record EmailChangeStore(ChatDatabase database) {
+public record EmailChangeStore(ChatDatabase database) {
   static final Sql ERASE_USER = Sql.of("erase_user");
   static final Sql DELETE_EXPIRED = Sql.of("delete_expired");
   private static final Sql FIND_ADDRESSES = Sql.of("find_addresses");

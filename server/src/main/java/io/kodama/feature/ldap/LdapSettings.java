@@ -84,7 +84,7 @@ public final class LdapSettings {
   private static final Setting<String> CLIENT_KEY =
       GROUP.secretFor(
           "ldap.client-key",
-          List.of(URL),
+          List.of(URL, START_TLS, CA_CERTIFICATE),
           "The PEM text of the unencrypted private key of ldap.client-certificate.");
   private static final Setting<String> BASE_DN =
       GROUP.add(

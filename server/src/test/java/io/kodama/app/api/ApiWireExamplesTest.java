@@ -28,6 +28,7 @@ import io.kodama.feature.calls.CallRoutes;
 import io.kodama.feature.compliance.LegalHoldRoutes;
 import io.kodama.feature.compliance.RetentionRoutes;
 import io.kodama.feature.drafts.SaveDraftRequest;
+import io.kodama.feature.email.EmailAddressRoutes;
 import io.kodama.feature.email.EmailRoutes;
 import io.kodama.feature.email.EmailTestRoutes;
 import io.kodama.feature.groups.AdminGroupRoutes;
@@ -140,6 +141,8 @@ class ApiWireExamplesTest {
           entry("linkIdentity", SingleSignOnRoutes.LinkIdentityRequest.class),
           entry("changePassword", SessionRoutes.ChangePasswordRequest.class),
           entry("changeSelf", UserRoutes.UpdateProfileRequest.class),
+          entry("changeEmailAddress", EmailAddressRoutes.ChangeRequest.class),
+          entry("verifyEmailAddress", EmailAddressRoutes.VerifyRequest.class),
           entry("askForReset", EmailRoutes.ForgotPasswordRequest.class),
           entry("expectIdentity", AdminExternalIdentityRoutes.LinkIdentityRequest.class),
           entry("askToJoin", EmailRoutes.RegistrationEmailRequest.class),
@@ -233,6 +236,8 @@ class ApiWireExamplesTest {
           List.of(EmailTestRoutes.Recipient.class),
           "testSso",
           List.of(OpenIdTestRoutes.Selection.class),
+          "changeEmailAddress",
+          List.of(Reauthenticator.ProofFields.class),
           "scheduleMessage",
           List.of(MessageRoutes.SendMessageRequest.class));
 

@@ -99,7 +99,7 @@ user create ann
 user reset ann
 user deactivate ann
 user reactivate ann
-user set ann --guest=true
+user set ann --guest=true --username=Ann --email=ann@example.org
 team set name=Hanami
 config set mail.port=465
 config unset mail

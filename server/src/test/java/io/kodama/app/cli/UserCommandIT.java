@@ -127,6 +127,7 @@ class UserCommandIT {
     assertThat(kodama("user", "set", "ken", "--expires=never").out())
         .isEqualTo("ken: guest=true expires=never\n");
     assertThat(kodama("user", "set", "ken", "--expires=soon").err()).contains("must be a time");
+    assertThat(kodama("user", "set", "ken", "--username=boss").err()).contains("taken");
     assertThat(kodama("user", "set", "boss", "--guest=true").err()).contains("is an administrator");
 
     kodama("user", "set", "ken", "--expires=2001-01-01T00:00:00Z");
