@@ -10,7 +10,7 @@ export const texts = {
   "permissions.groups.search": "Search groups",
   "permissions.groups.deleted": "Deleted group",
   "permissions.groups.none": "No group is chosen, so this is the same as Administrators.",
-  "permissions.create-channels": "Create channels",
+  "permissions.create-channels": "Create public channels",
   "permissions.create-channels.hint": "Private channels and direct messages are not restricted.",
   "permissions.invite-members": "Invite members",
   "permissions.invite-members.hint":

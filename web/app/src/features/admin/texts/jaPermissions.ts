@@ -13,7 +13,7 @@ export const texts: Translated<typeof english> = {
   "permissions.groups.search": "グループを検索",
   "permissions.groups.deleted": "削除されたグループ",
   "permissions.groups.none": "グループが未選択のため、「管理者」と同じ扱いになります。",
-  "permissions.create-channels": "チャンネルの作成",
+  "permissions.create-channels": "公開チャンネルの作成",
   "permissions.create-channels.hint": "非公開チャンネルとダイレクトメッセージは制限されません。",
   "permissions.invite-members": "メンバーの招待",
   "permissions.invite-members.hint":
