@@ -49,7 +49,11 @@ class RuntimeConfigTest {
 
   /** Settings whose default is as strict as any other value, or that restrict nothing. */
   private static final Set<String> NEED_NO_FALLBACK =
-      Set.of("sign-in.emergency-admins", "sign-in.sso-registration");
+      Set.of(
+          "sign-in.emergency-admins",
+          "sign-in.sso-registration",
+          "uploads.max-scan-size",
+          "uploads.scan-timeout");
 
   private static RuntimeConfig config(Map<String, String> file, Map<String, Stored> stored) {
     Map<String, String> variables = new HashMap<>();
