@@ -139,6 +139,7 @@ class ApiWireExamplesTest {
           entry("signInByIdentity", SingleSignOnRoutes.SignInRequest.class),
           entry("registerByIdentity", SingleSignOnRoutes.RegisterRequest.class),
           entry("linkIdentity", SingleSignOnRoutes.LinkIdentityRequest.class),
+          entry("testVirusScanner", ConfigChange.class),
           entry("changePassword", SessionRoutes.ChangePasswordRequest.class),
           entry("changeSelf", UserRoutes.UpdateProfileRequest.class),
           entry("changeEmailAddress", EmailAddressRoutes.ChangeRequest.class),
