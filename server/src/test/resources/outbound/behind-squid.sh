@@ -89,7 +89,7 @@ bot=$(api POST /admin/bots '{"username":"deploy","display_name":"Deploy","url":"
 room=/rooms/$(api POST /rooms '{"room_type":"group","name":"Team","member_ids":["'"$bot"'"]}' | field room_id)
 api POST "$room/commands" '{"name":"deploy","text":""}'
 for host in {hook,direct,private,resolved}.origin.test 10.65.0.1; do
-  api POST "$room/listeners" '{"url":"https://'$host'/"}'
+  api POST "$room/listeners" '{"url":"https://'"$host"'/"}'
 done
 api POST "$room/messages" '{"client_id":"5f0c2a57-8d1e-4b6a-9c3f-0a1b2c3d4e5f","content":"https://page.origin.test/"}'
 api POST /auth/providers/company
