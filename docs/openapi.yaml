@@ -1987,7 +1987,7 @@ paths:
         - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
           not anonymous), `saved.json` and `scheduled.json`, each with one item per line.
-        - `sidebar.json` and, if the caller has such data, `activity.json`, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
+        - `sidebar.json` and, if the caller has such data, `usage.json`, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
 
         The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
@@ -6424,8 +6424,8 @@ paths:
           application/json:
             schema: {$ref: "#/components/schemas/UserAction"}
             examples:
-              role:
-                value: {action: set_role, role: guest, user_ids: ["18236051738624", "18236051738625"]}
+              deactivate:
+                value: {action: deactivate, user_ids: ["18236051738624", "18236051738625"]}
       responses:
         "200":
           description: One result for each distinct user, in request order.

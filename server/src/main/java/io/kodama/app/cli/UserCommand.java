@@ -237,7 +237,7 @@ final class UserCommand implements Runnable {
   }
 
   @Command(name = "reactivate", description = "Reactivate a deactivated user.", sortOptions = false)
-  @Audited(Action.USER_REACTIVATED)
+  @Audited({Action.USER_REACTIVATED, Action.USER_CHANGED})
   static final class Reactivate extends InstallationCommand {
     @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";

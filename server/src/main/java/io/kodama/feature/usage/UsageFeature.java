@@ -42,7 +42,7 @@ public record UsageFeature(CoreServices core) implements Feature {
   public void exportUserData(UserId user, UserDataExport export) {
     List<String> days = store().listActiveDays(user);
     if (!days.isEmpty()) {
-      export.addField("activity.json", "active_days", days);
+      export.addField("usage.json", "active_days", days);
     }
   }
 

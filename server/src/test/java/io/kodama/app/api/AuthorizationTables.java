@@ -112,7 +112,7 @@ final class AuthorizationTables {
       GET     /admin/health                  | 403 403 200 200
       GET     /admin/metrics                 | 403 403 200 200
       POST    /admin/users                   | 403 403 201 201
-      POST    /admin/user-actions            | 403 403 422 422
+      POST    /admin/user-actions            | 403 403 200 200
       GET     /admin/usage                   | 403 403 200 200
       POST    /admin/tokens                  | 403 403 200 200
       POST    /admin/rooms                   | 403 403 201 201

@@ -111,6 +111,7 @@ class UsageIT {
     assertThat(store.listActiveDays(reader.userId())).hasSize(1);
     assertThat(store.listActiveDays(author.userId())).hasSize(1);
     assertThat(store.listActiveDays(bot.userId())).isEmpty();
+    assertThat(author.get("/users/me/archive").body()).contains("usage.json");
     assertThat(api.admin().get("/admin/usage?days=367").status()).isEqualTo(422);
   }
 }
