@@ -2,7 +2,9 @@ package io.kodama.core.auth;
 
 import io.kodama.platform.config.SettingType;
 import io.kodama.platform.config.SettingsGroup;
+import java.text.Normalizer;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 
 /** The policy for stored API keys. */
@@ -17,9 +19,22 @@ public final class ApiKeySettings {
       SettingsGroup.of(
               "api-keys.max-lifetime",
               "",
-              SettingType.optional(LIFETIME),
+              SettingType.optional(
+                  new SettingType<>(
+                      "1s to " + MAX_DAYS + "d (s, min, h, d)", ApiKeySettings::parseLimit)),
               "How long an API key is valid after its creation, such as 365d. Older keys expire immediately and permanently. If empty, there is no limit. It does not apply to the key in `api-key`.")
           .runtime();
 
   private ApiKeySettings() {}
+
+  /** Rejects the unit "m": if 6m was meant as months, every key would expire permanently. */
+  private static Duration parseLimit(String text) {
+    if (Normalizer.normalize(text, Normalizer.Form.NFKC)
+        .strip()
+        .toLowerCase(Locale.ROOT)
+        .endsWith("m")) {
+      throw new IllegalArgumentException("ambiguous unit");
+    }
+    return LIFETIME.parser().apply(text);
+  }
 }

@@ -1,6 +1,5 @@
 package io.kodama.feature.signin;
 
-import com.nimbusds.jose.proc.BadJOSEException;
 import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.rest.ApiException;
@@ -66,7 +65,7 @@ record BackChannelLogoutRoutes(
           provider.verifyLogoutToken(
               Forms.parseUrlEncoded(request.body().toString(StandardCharsets.UTF_8))
                   .getOrDefault("logout_token", ""));
-    } catch (IOException | BadJOSEException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException e) {
       return reject(request, provider, String.valueOf(e.getMessage()));
     }
     if (!store.apply(logout, clock.instant())) {

@@ -462,6 +462,7 @@ public class AuthorizationIT {
     int[] statuses = new int[tokens.size()];
     for (int turn = 0; turn < tokens.size(); turn++) {
       int column = (first + turn) % tokens.size();
+      api.apiKeys.revoke("provisioning"); // Frees the name in the example of POST /admin/api-keys.
       statuses[column] = call(operation, self, room, sessionId, tokens.get(column)).status();
     }
     return statuses;

@@ -160,7 +160,7 @@ final class AuthorizationTables {
       POST    /admin/bots/{user_id}/token    | 403 403 404 404
       DELETE  /admin/bots/{user_id}          | 403 403 404 404
       GET     /admin/api-keys                | 403 403 200 200
-      POST    /admin/api-keys                | 403 403 422 422
+      POST    /admin/api-keys                | 403 403 201 201
       DELETE  /admin/api-keys/{key_id}       | 403 403 404 404
       GET     /admin/holds                   | 403 403 200 200
       POST    /admin/holds                   | 403 403 201 201

@@ -74,7 +74,9 @@ class ApiKeyRoutesIT {
   void shouldWarnAndThenExpireAKeyWithItsTokens() {
     String key = admin.post(PATH, Map.of("name", name, "expires_in", 20 * 86_400)).text("key");
     ApiUser user = api.withTokenFrom(key, api.createUser());
-    HealthProbe probe = HealthProbes.apiKeys(api.apiKeys::list);
+    HealthProbe probe =
+        HealthProbes.apiKeys(
+            () -> api.apiKeys.list().stream().filter(one -> one.name().equals(name)).toList());
     assertThat(probe.run(ApiFixture.now(), Optional.empty())).isEmpty();
     assertThat(
             probe
@@ -137,6 +139,11 @@ class ApiKeyRoutesIT {
 
   @Test
   void shouldRejectInvalidFields() {
+    assertThat(
+            admin
+                .patch("/admin/config", Map.of("values", Map.of("api-keys.max-lifetime", "6M")))
+                .status())
+        .isEqualTo(422);
     assertThat(
             List.of(
                 Map.of("name", "a b"),

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.api.ApiFixture;
-import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.model.RoomId;
@@ -82,6 +81,11 @@ class KeycloakIT {
           .atMost(Duration.ofMinutes(8))
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> server.call(null, "POST", "/auth/providers/company", "").status() == 200);
+      assertThat(testProvider(Map.of()))
+          .contains("\"ok\":true")
+          .doesNotContain("\"ok\":false", "Warning");
+      assertThat(testProvider(Map.of("openid.company.client-secret", "wrong")))
+          .contains("\"ok\":false");
       TestResponse who = authenticate();
 
       assertThat(who.text("username")).isEqualTo("sakura");
@@ -106,6 +110,7 @@ class KeycloakIT {
       keycloak
           .descendants()
           .forEach(ProcessHandle::destroy); // the start script waits for its child process
+      keycloak.destroy(); // on its first run, the script replaces itself with the server
       keycloak.waitFor();
     }
   }
@@ -116,12 +121,23 @@ class KeycloakIT {
     assertThat(response.status()).as(response.body()).isEqualTo(200);
   }
 
+  private String testProvider(Map<String, String> values) {
+    return api.admin()
+        .post("/admin/sso/test", Map.of("provider", "company", "values", values))
+        .body();
+  }
+
   private int statusWith(String token) {
     return api.client.call(token, "GET", "/users/me").status();
   }
 
   private void checkSingleSignOnOnly(String ssoAdmin) {
-    ApiUser local = api.registerUser();
+    Map<String, String> login =
+        Map.of("username", api.registerUser().username(), "password", ApiFixture.PASSWORD);
+    Map<String, String> refresh =
+        Map.of(
+            "refresh_token",
+            api.client.call(null, "POST", "/auth/login", login).text("refresh_token"));
     Map<String, String> policy = Map.of("sign-in.sso-only", "true");
     assertThat(api.admin().patch("/admin/config", Map.of("values", policy)).status())
         .as("its author has a password session")
@@ -129,16 +145,8 @@ class KeycloakIT {
 
     configure(ssoAdmin, policy);
 
-    Awaitility.await().until(() -> statusWith(local.token()) == 401);
-    assertThat(
-            api.client
-                .call(
-                    null,
-                    "POST",
-                    "/auth/login",
-                    Map.of("username", local.username(), "password", ApiFixture.PASSWORD))
-                .status())
-        .isEqualTo(401);
+    assertThat(api.client.call(null, "POST", "/auth/refresh", refresh).status()).isEqualTo(401);
+    assertThat(api.client.call(null, "POST", "/auth/login", login).status()).isEqualTo(401);
     assertThat(statusWith(ssoAdmin)).isEqualTo(200);
   }
 
@@ -156,7 +164,7 @@ class KeycloakIT {
         browse(HttpRequest.newBuilder(URI.create(issuer + "/protocol/openid-connect/logout")));
     submit(page, "session_code=" + find(SESSION_CODE, page));
 
-    Awaitility.await().until(() -> statusWith(token) == 401);
+    assertThat(statusWith(token)).as("Keycloak sends the logout before it responds").isEqualTo(401);
     assertThat(statusWith(firstBrowser)).isEqualTo(200);
   }
 

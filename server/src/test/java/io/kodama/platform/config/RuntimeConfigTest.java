@@ -50,6 +50,9 @@ class RuntimeConfigTest {
   /** Settings whose default is as strict as any other value, or that restrict nothing. */
   private static final Set<String> NEED_NO_FALLBACK =
       Set.of(
+          "api-keys.max-lifetime", // A stricter value would revoke keys permanently.
+          "mcp.client-metadata-documents",
+          "mcp.custom-redirect-uris",
           "sign-in.emergency-admins",
           "sign-in.sso-registration",
           "uploads.max-scan-size",

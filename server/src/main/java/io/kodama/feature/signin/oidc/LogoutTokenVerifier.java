@@ -16,8 +16,10 @@ import java.util.Objects;
 /** Validates logout tokens (OpenID Connect Back-Channel Logout 1.0, section 2.6). */
 record LogoutTokenVerifier(OpenIdProviderConfig config, OpenIdDiscovery provider) {
 
-  /** May download the provider's keys. */
-  Logout verify(String text, Instant now) throws BadJOSEException {
+  /**
+   * May download the provider's keys. Throws {@link IllegalArgumentException} for an invalid token.
+   */
+  Logout verify(String text, Instant now) {
     try {
       SignedJWT token = SignedJWT.parse(text);
       JWTClaimsSet claims = token.getJWTClaimsSet();
@@ -45,9 +47,9 @@ record LogoutTokenVerifier(OpenIdProviderConfig config, OpenIdDiscovery provider
           claims.getStringClaim("sid"),
           Secrets.hash("logout " + config.id() + " " + claims.getJWTID()),
           claims.getExpirationTime().toInstant().plus(OpenIdProvider.MAX_CLOCK_SKEW));
-    } catch (ParseException | JOSEException | RuntimeException e) {
+    } catch (ParseException | JOSEException | BadJOSEException | RuntimeException e) {
       // Nimbus throws unchecked exceptions for some malformed headers and claims.
-      throw new BadJOSEException(String.valueOf(e.getMessage()), e);
+      throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
     }
   }
 }

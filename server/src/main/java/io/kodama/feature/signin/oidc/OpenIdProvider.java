@@ -165,9 +165,9 @@ public final class OpenIdProvider {
    * Verifies the token of a back-channel logout.
    *
    * @throws IOException if the provider is unreachable
+   * @throws IllegalArgumentException if the token is invalid
    */
-  public ProviderLogoutStore.Logout verifyLogoutToken(String token)
-      throws IOException, BadJOSEException {
+  public ProviderLogoutStore.Logout verifyLogoutToken(String token) throws IOException {
     return new LogoutTokenVerifier(config, discovery()).verify(token, clock.instant());
   }
 
