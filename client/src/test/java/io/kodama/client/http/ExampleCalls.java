@@ -217,7 +217,8 @@ final class ExampleCalls {
                           ? withoutResult(() -> api.admin().setUserManager("1", true))
                           : b.has("username")
                               ? api.admin().changeUsername("1", text(b, "username"))
-                              : api.admin().changePerson("1", WireJson.read(b, PersonChange.class))),
+                              : api.admin()
+                                  .changePerson("1", WireJson.read(b, PersonChange.class))),
           entry("getSettings", (api, b) -> api.admin().settings()),
           entry("changeSettings", (api, b) -> changeSettings(api.admin(), b)),
           entry("getCall", (api, b) -> api.calls().get("5")),

@@ -22,8 +22,12 @@ class UsersIT {
   void shouldChangeOnlyDisplayName() {
     ApiUser ann = api.createUser();
 
+    assertThat(ann.patch("/users/me", Map.of("display_name", "Boss", "admin", true)).status())
+        .isEqualTo(422);
     TestResponse changed =
-        ann.patch("/users/me", Map.of("display_name", " Ann ", "username", "x", "admin", true));
+        ann.patch(
+            "/users/me",
+            Map.of("display_name", " Ann ", "username", ann.username(), "admin", false));
 
     assertThat(changed.status()).isEqualTo(200);
     assertThat(changed.text("display_name")).isEqualTo("Ann");
