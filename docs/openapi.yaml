@@ -7559,7 +7559,7 @@ paths:
       summary: Update server settings
       description: |
         Changes take effect on all servers immediately. Omitted fields are unchanged. A value in the configuration file or environment
-        (`team.*` and `files.*` in `docs/reference/settings.md`) takes precedence, and the setting is listed in `fixed`. Changing it returns 422.
+        (`team.*` and `files.*` in `docs/reference/settings.md`) takes precedence, and the setting is listed in `fixed`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true

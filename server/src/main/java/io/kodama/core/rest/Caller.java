@@ -22,12 +22,15 @@ public sealed interface Caller {
   boolean mayRead();
 
   /** Whether the caller is an administrator, or an API key that acts for no user. */
-  default boolean isAdministrator() {
-    return this instanceof Application || (this instanceof Person person && person.admin());
-  }
+  boolean isAdministrator();
 
   /** A caller without a token. */
   record Anonymous() implements Caller {
+    @Override
+    public boolean isAdministrator() {
+      return false;
+    }
+
     @Override
     public Credential credential() {
       return Credential.NONE;
@@ -63,6 +66,11 @@ public sealed interface Caller {
       return credential.sessionId();
     }
 
+    @Override
+    public boolean isAdministrator() {
+      return admin;
+    }
+
     public Grantee grantee() {
       return new Grantee(userId, admin, userManager);
     }
@@ -79,6 +87,10 @@ public sealed interface Caller {
 
   /** The backend of an application, authenticated by an API key. */
   record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {
+    @Override
+    public boolean isAdministrator() {
+      return true;
+    }
 
     @Override
     public boolean mayRead() {

@@ -12,7 +12,6 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.BlockedWords;
 import io.kodama.core.rules.SendingRules;
@@ -138,11 +137,7 @@ public record ServerSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     TeamOverrides choices = request.body(SettingsUpdate.class).choices();
-    ReadOnlyFields.requireUnchanged(
-        request,
-        fixedFields(),
-        this::get,
-        "here, because the configuration file or the environment sets it. Change it there.");
+
     if (!emailEnabled.getAsBoolean()
         && choices.emailDomains().filter(domains -> !domains.isEmpty()).isPresent()) {
       throw ApiException.invalid(

@@ -56,7 +56,7 @@ public final class RepeatedSettingsGroup<V> extends SettingsGroup<List<V>> {
         .flatMap(key -> id(keys, key).stream())
         .distinct()
         .sorted()
-        .<SettingsGroup<?>>map(factory::apply)
+        .<SettingsGroup<?>>map(factory)
         .toList();
   }
 

@@ -63,7 +63,7 @@ record S3ProxyTransport(HttpClient http, Duration timeout) implements SdkHttpCli
         }
       }
 
-      /** The SDK's timeout also interrupts the caller, which cancels the request. */
+      // The SDK's timeout also interrupts the caller, which cancels the request.
       @Override
       public void abort() {
         body.close();
