@@ -2,8 +2,8 @@ import type { Attachment } from "@kodama/client";
 import { type CSSProperties, type MouseEvent, type ReactNode, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { checkDownload } from "../../requests/uploadPolicy";
 import { isFresh, useFileLink } from "./fileLinks";
-import { checkDownload } from "./uploadPolicy";
 
 /**
  * Downloads a file, or opens it in a new tab. A download first requests the URL again, because only

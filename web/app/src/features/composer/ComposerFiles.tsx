@@ -2,10 +2,10 @@ import { FileText, X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { useFormatSize } from "../../i18n/size";
+import { policyReasonOf } from "../../requests/uploadPolicy";
 import { IconButton } from "../../ui/Button";
 import { FileName, plainName } from "../../ui/FileName";
 import type { Upload } from "../attachments/uploadBatch";
-import { policyReasonOf } from "../attachments/uploadPolicy";
 
 /** The files attached in the composer, with their upload progress. */
 export default function ComposerFiles({

@@ -4,6 +4,7 @@ import { type DragEvent, type FormEvent, useEffect, useRef, useState } from "rea
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
+import { type PolicyReason, policyReasonOf } from "../../requests/uploadPolicy";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
 import { Button, IconButton } from "../../ui/Button";
@@ -11,7 +12,6 @@ import { cx } from "../../ui/classes";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
-import { type PolicyReason, policyReasonOf } from "../attachments/uploadPolicy";
 import { fetchCustomEmoji, reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
 import { findEmojiByName, loadEmoji } from "./emoji";
 

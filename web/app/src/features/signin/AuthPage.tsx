@@ -48,7 +48,7 @@ export default function AuthPage({
       throw rejection;
     }
   };
-  const endedNotice = ended && !register && (
+  const endedSlot = ended && !register && (
     <p role="status" className="mb-4 rounded-lg bg-warn-soft px-3 py-2.5 text-sm text-warn-ink">
       {t("auth.ended")}
     </p>
@@ -56,7 +56,7 @@ export default function AuthPage({
   if (ssoOnly && (register || !isException)) {
     return (
       <AuthLayout>
-        {endedNotice}
+        {endedSlot}
         <SsoOnlySignIn
           title={t(register ? "auth.register.title" : "auth.signIn")}
           session={session}
@@ -100,7 +100,7 @@ export default function AuthPage({
     >
       {second.form !== null && <div>{second.form}</div>}
       <div hidden={second.form !== null}>
-        {endedNotice}
+        {endedSlot}
         {closed && register ? (
           <div role="status">
             <h1 className="text-lg font-bold">

@@ -2,11 +2,11 @@ import { ProblemError } from "@kodama/client";
 import { type ChangeEvent, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { type PolicyReason, policyReasonOf } from "../../requests/uploadPolicy";
 import { useAction } from "../../requests/useAction";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
-import { type PolicyReason, policyReasonOf } from "../attachments/uploadPolicy";
 import { cropToSquare } from "./cropAvatar";
 
 /** The user's avatar. A newly selected image is saved immediately. */

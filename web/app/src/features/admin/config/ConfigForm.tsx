@@ -61,13 +61,13 @@ export function useConfigValue(key: string, fallback = "") {
 /** A form for runtime settings. It saves the changed fields in one atomic request. */
 export function ConfigForm({
   label,
-  actions,
+  actionsSlot,
   onSaved,
   children,
 }: {
   readonly label: string;
   /** Shown after the Save button. */
-  readonly actions?: ReactNode;
+  readonly actionsSlot?: ReactNode;
   readonly onSaved?: (config: ServerConfig) => void;
   readonly children: ReactNode;
 }) {
@@ -143,7 +143,7 @@ export function ConfigForm({
           >
             {t("config.save")}
           </Button>
-          {actions}
+          {actionsSlot}
           <p role="status" className="text-fine text-ink-soft">
             {isSaved ? t("config.saved") : ""}
           </p>

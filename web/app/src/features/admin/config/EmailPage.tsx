@@ -15,7 +15,7 @@ export default function EmailPage() {
   return (
     <ConfigForm
       label={t("section.email")}
-      actions={
+      actionsSlot={
         <>
           <TestButton test={(values) => config.testEmail(values, to.trim() || undefined)} />
           <RemoveButton

@@ -20,7 +20,7 @@ export function ProviderForm({
     <ConfigForm
       label={id}
       onSaved={onSaved}
-      actions={
+      actionsSlot={
         <>
           <TestButton test={(values) => config.testSso(id, values)} />
           <RemoveButton

@@ -18,7 +18,7 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
     <ConfigForm
       label={t("ldap.title")}
       onSaved={onSaved}
-      actions={
+      actionsSlot={
         <>
           <TestButton test={(values) => config.testLdap(values)} />
           <RemoveButton

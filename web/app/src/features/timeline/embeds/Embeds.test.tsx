@@ -165,10 +165,14 @@ test("a preview shows the real host and plain text, and links only to web pages"
   expect(screen.getByRole("link").textContent).toBe("example.com · Bank<b>Title</b>");
 });
 
-test.each([403, 404, 422])("a linked message is unavailable after a %i", async (status) => {
+test.each([
+  [403, "not_allowed"],
+  [404, "not_found"],
+  [422, "invalid"],
+])("a linked message is unavailable after a %i", async (status, code) => {
   show(
     { content: `${location.origin}/r/r2/5` },
-    { message: () => Promise.reject(new ProblemError(status, "", "", undefined)) },
+    { message: () => Promise.reject(new ProblemError(status, code, "", undefined)) },
   );
   await screen.findByText(/you do not have access/);
 });

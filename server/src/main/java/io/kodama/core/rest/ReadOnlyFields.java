@@ -8,7 +8,6 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -127,32 +126,6 @@ public final class ReadOnlyFields {
     JsonNode body = parse(request);
     List<String> fields =
         rule.stable().stream().anyMatch(body::hasNonNull) ? rule.stable() : rule.changing();
-    requireUnchanged(
-        request,
-        body,
-        fields,
-        reader,
-        field ->
-            "by this operation. "
-                + ADVICE.getOrDefault(field, "Omit it, or send its current value."));
-  }
-
-  /**
-   * Rejects a change of fields that are read-only in this installation.
-   *
-   * @param reason completes the sentence "FIELD cannot be changed"
-   */
-  public static void requireUnchanged(
-      ApiRequest request, List<String> fields, Endpoint.Handler reader, String reason) {
-    requireUnchanged(request, parse(request), fields, reader, _ -> reason);
-  }
-
-  private static void requireUnchanged(
-      ApiRequest request,
-      JsonNode body,
-      List<String> fields,
-      Endpoint.Handler reader,
-      UnaryOperator<String> reason) {
     List<String> sent = fields.stream().filter(body::hasNonNull).toList();
     if (sent.isEmpty()) {
       return;
@@ -166,7 +139,10 @@ public final class ReadOnlyFields {
             JsonNode.class);
     for (String field : sent) {
       if (!isSame(body.path(field), current.path(field))) {
-        throw ApiException.invalid(field + " cannot be changed " + reason.apply(field));
+        throw ApiException.invalid(
+            field
+                + " cannot be changed by this operation. "
+                + ADVICE.getOrDefault(field, "Omit it, or send its current value."));
       }
     }
   }

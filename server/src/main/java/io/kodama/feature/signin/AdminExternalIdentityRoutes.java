@@ -67,7 +67,7 @@ public record AdminExternalIdentityRoutes(
       String label,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expected,
       Instant createdAt,
-      @Nullable Instant lastUsedAt) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastUsedAt) {}
 
   record IdentityList(List<IdentityView> identities) {}
 

@@ -3,6 +3,7 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
@@ -149,7 +150,7 @@ public record SingleSignOnRoutes(
       String provider,
       String label,
       Instant createdAt,
-      @Nullable Instant lastUsedAt) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastUsedAt) {}
 
   record IdentityList(List<IdentityView> identities) {}
 

@@ -162,11 +162,8 @@ class SettingsIT {
   void shouldPreferConfiguredValuesOverAdminSettings() {
     ApiUser admin = api.admin().withClient(api.serve(CLOSED));
 
-    TestResponse refused = admin.patch("/admin/settings", Map.of("registration", "open"));
-    assertThat(refused.status()).isEqualTo(422);
-    assertThat(refused.text("detail")).contains("registration", "configuration file");
     JsonNode settings =
-        admin.patch("/admin/settings", Map.of("registration", "closed", "emoji", "members")).json();
+        admin.patch("/admin/settings", Map.of("registration", "open", "emoji", "members")).json();
 
     assertThat(settings.get("registration").textValue()).isEqualTo("closed");
     assertThat(settings.get("name").textValue()).isEqualTo("Hanami");

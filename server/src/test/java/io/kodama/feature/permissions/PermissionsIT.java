@@ -84,8 +84,7 @@ class PermissionsIT {
     return switch (permission) {
       case CREATE_CHANNELS ->
           Map.of(
-              "/rooms",
-              Map.of("room_type", "channel", "name", api.newUsername(), "unique", true));
+              "/rooms", Map.of("room_type", "channel", "name", api.newUsername(), "unique", true));
       case INVITE_MEMBERS, INVITE_GUESTS ->
           Map.of(
               "/invites",

@@ -100,7 +100,13 @@ class ProfilesIT {
     assertThat(none.json().fieldNames())
         .toIterable()
         .containsExactlyInAnyOrder(
-            "user_id", "username", "display_name", "admin", "created_at", "offline_storage");
+            "user_id",
+            "username",
+            "display_name",
+            "admin",
+            "created_at",
+            "offline_storage",
+            "permissions");
   }
 
   @Test
