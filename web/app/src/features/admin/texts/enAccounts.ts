@@ -10,6 +10,7 @@ export const texts = {
   "config.scim.restore": "Restore deleted users",
   "config.scim.restore.hint":
     "A user with the same externalId gets the old account. Use it only if your provider never reuses an ID.",
+  "editAccount.name": "Edit display name",
   "editAccount.title": "Edit name and email",
   "editAccount.username.hint":
     "The user signs in with the new name. The old name stays reserved, and its mentions keep working.",

@@ -13,6 +13,7 @@ export const texts: Translated<typeof english> = {
   "config.scim.restore": "削除されたユーザーを復元",
   "config.scim.restore.hint":
     "externalIdが同じユーザーに以前のアカウントを割り当てます。プロバイダーがIDを再利用しない場合のみ使用してください。",
+  "editAccount.name": "表示名を編集",
   "editAccount.title": "名前とメールアドレスを編集",
   "editAccount.username.hint":
     "ユーザーは新しい名前でログインします。以前の名前は予約されたままで、メンションも引き続き機能します。",

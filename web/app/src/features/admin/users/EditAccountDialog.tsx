@@ -13,10 +13,13 @@ import { ErrorNotice } from "../../../ui/Notice";
 /** Lets an administrator change a user's names and email address. Sends only the changed fields. */
 export function EditAccountDialog({
   user,
+  nameOnly = false,
   onChanged,
   onClose,
 }: {
   readonly user: UserAccount;
+  /** For user managers, who can change only the display name. */
+  readonly nameOnly?: boolean;
   readonly onChanged: (user: UserAccount) => void;
   readonly onClose: () => void;
 }) {
@@ -35,7 +38,7 @@ export function EditAccountDialog({
     });
   };
   return (
-    <Dialog open onClose={onClose} title={t("editAccount.title")}>
+    <Dialog open onClose={onClose} title={t(nameOnly ? "editAccount.name" : "editAccount.title")}>
       <form onSubmit={save} className="flex min-h-0 flex-col">
         <DialogBody>
           <div className="space-y-4 pb-1">
@@ -47,23 +50,29 @@ export function EditAccountDialog({
               error={isDisplayName(displayName) ? undefined : t("error.displayName.form")}
               autoComplete="off"
             />
-            <Field
-              label={t("auth.username")}
-              hint={t("editAccount.username.hint")}
-              value={username}
-              onChange={(event) => setChange({ ...change, username: event.target.value.trim() })}
-              error={isUsername(username) ? undefined : t("error.username.form")}
-              autoComplete="off"
-              autoCapitalize="none"
-            />
-            <Field
-              label={t("account.email")}
-              hint={t("editAccount.email.hint")}
-              type="email"
-              value={email}
-              onChange={(event) => setChange({ ...change, email: event.target.value })}
-              autoComplete="off"
-            />
+            {!nameOnly && (
+              <>
+                <Field
+                  label={t("auth.username")}
+                  hint={t("editAccount.username.hint")}
+                  value={username}
+                  onChange={(event) =>
+                    setChange({ ...change, username: event.target.value.trim() })
+                  }
+                  error={isUsername(username) ? undefined : t("error.username.form")}
+                  autoComplete="off"
+                  autoCapitalize="none"
+                />
+                <Field
+                  label={t("account.email")}
+                  hint={t("editAccount.email.hint")}
+                  type="email"
+                  value={email}
+                  onChange={(event) => setChange({ ...change, email: event.target.value })}
+                  autoComplete="off"
+                />
+              </>
+            )}
             <p className="text-fine text-ink-soft">{t("editAccount.directory")}</p>
             {error !== null && <ErrorNotice>{error}</ErrorNotice>}
           </div>

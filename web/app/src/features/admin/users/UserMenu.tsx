@@ -70,14 +70,16 @@ export function UserMenu({
           </IconButton>
         }
       >
+        {!user.bot && (
+          <MenuItem
+            icon={<Pencil size={16} aria-hidden="true" />}
+            onSelect={() => setDialog("edit")}
+          >
+            {t(isAdmin ? "editAccount.title" : "editAccount.name")}
+          </MenuItem>
+        )}
         {isAdmin && !user.bot && (
           <>
-            <MenuItem
-              icon={<Pencil size={16} aria-hidden="true" />}
-              onSelect={() => setDialog("edit")}
-            >
-              {t("editAccount.title")}
-            </MenuItem>
             <MenuItem
               icon={<KeyRound size={16} aria-hidden="true" />}
               onSelect={() =>
@@ -204,7 +206,9 @@ export function UserMenu({
       {dialog === "access" && (
         <AccessDialog canChangeRole={isAdmin} user={user} onSave={change} onClose={close} />
       )}
-      {dialog === "edit" && <EditAccountDialog user={user} onChanged={onChanged} onClose={close} />}
+      {dialog === "edit" && (
+        <EditAccountDialog nameOnly={!isAdmin} user={user} onChanged={onChanged} onClose={close} />
+      )}
       {dialog === "devices" && <SessionsDialog user={user} onClose={close} />}
       {dialog === "deliveries" && <DeliveriesDialog user={user} onClose={close} />}
       {dialog === "hold" && (

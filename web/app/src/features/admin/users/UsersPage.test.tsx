@@ -102,8 +102,15 @@ it("shows a user manager only what the role allows", async () => {
   expect(screen.queryByLabelText(/boss/)).toBeNull();
 
   await press("button", "Actions for ann");
-  expect(texts("menuitem")).toEqual(["End date", "Sessions and tokens", "Deactivate"]);
-  await userEvent.keyboard("{Escape}");
+  expect(texts("menuitem")).toEqual([
+    "Edit display name",
+    "End date",
+    "Sessions and tokens",
+    "Deactivate",
+  ]);
+  await press("menuitem", "Edit display name");
+  expect(screen.getAllByRole("textbox")).toEqual([screen.getByLabelText("Display name")]);
+  await press("button", "Cancel");
   await press("checkbox", "Select ann");
   await press("button", "Bulk actions");
   expect(texts("menuitem")).toEqual(["Deactivate", "Reactivate", "Sign out everywhere"]);

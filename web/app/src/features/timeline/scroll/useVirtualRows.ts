@@ -80,19 +80,8 @@ export function useVirtualRows(
     paddingStart: TOP_PADDING,
     paddingEnd: BOTTOM_PADDING,
     anchorTo: "end",
-    // Starting at the top would render a screen of rows that nobody sees.
-    initialOffset: () =>
-      opensAtEnd
-        ? END_OFFSET
-        : rows
-            .slice(
-              0,
-              Math.max(
-                0,
-                rows.findIndex(({ key }) => key === initialKey),
-              ),
-            )
-            .reduce((sum, row) => sum + estimateRowHeight(row, layout, 0), 0),
+    // Starting at the top would first render a screen of the wrong rows.
+    initialOffset: () => (opensAtEnd ? END_OFFSET : estimateOffset(rows, initialKey, layout)),
     scrollEndThreshold: END_THRESHOLD,
     directDomUpdates: true,
     // A transform would give each row a compositor layer, which costs more than it saves.
@@ -142,6 +131,13 @@ export function useVirtualRows(
     [anchor, listOf, virtualizer],
   );
   return { virtualizer, scrollState };
+}
+
+function estimateOffset(rows: readonly Row[], key: string, layout: RowLayout): number {
+  const index = rows.findIndex((row) => row.key === key);
+  return rows
+    .slice(0, Math.max(0, index))
+    .reduce((sum, row) => sum + estimateRowHeight(row, layout, 0), 0);
 }
 
 /** The list's content as of the last render. */
