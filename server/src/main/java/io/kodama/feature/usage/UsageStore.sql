@@ -63,7 +63,7 @@ LEFT JOIN LATERAL (SELECT * FROM usage_days s WHERE s.day <= period.day AND s.fi
 ORDER BY period.day
 
 -- name: count_active_users
-SELECT count(*) FROM user_activity WHERE days && daterange(:now::timestamptz::date - :days, :now::timestamptz::date, '(]')
+SELECT count(*) FROM user_activity WHERE days && daterange(:now::timestamptz::date - :days::integer, :now::timestamptz::date, '(]')
 
 -- name: list_active_days
 SELECT (lower(span) + step)::text FROM user_activity, unnest(days) span, generate_series(0, upper(span) - lower(span) - 1) step

@@ -71,7 +71,11 @@ class RoomPolicyEndpointsIT {
     return api.client.exchange(
         endpoint.method(),
         Api.BASE + path,
-        endpoint.method().equals("DELETE") ? null : body(),
+        switch (endpoint.method()) {
+          case "DELETE" -> null;
+          case "PATCH" -> Map.of("content", "a"); // the other fields are read-only
+          default -> body();
+        },
         headers);
   }
 

@@ -122,7 +122,9 @@ class GroupsIT {
                 admin.patch(path, Map.of("handle", ann.username())),
                 api.client.call(null, "POST", "/auth/register", account),
                 admin.post("/admin/bots", account),
-                admin.post("/admin/users", Map.of("users", List.of(account)))))
+                admin.post(
+                    "/admin/users",
+                    Map.of("users", List.of(Map.of("username", handle.toUpperCase(Locale.ROOT)))))))
         .extracting(TestResponse::code)
         .containsOnly("username_taken");
     admin.delete(path);
