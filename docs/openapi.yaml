@@ -9546,7 +9546,7 @@ components:
               label: {type: string, description: The user's name at the provider.}
               expected: {const: true, description: Present if the link is pending its first sign-in. `label` is then the expected email address or subject.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
-              last_used_at: {$ref: "#/components/schemas/Timestamp"}
+              last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
     SecondStepCode:
       type: object
       required: [ticket, code]
@@ -9660,7 +9660,7 @@ components:
               passkey_id: {$ref: "#/components/schemas/Id"}
               client: {type: string, description: The `User-Agent` of the client that created the passkey.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
-              last_used_at: {$ref: "#/components/schemas/Timestamp"}
+              last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
     SignInCode:
       type: object
       required: [code, url, expires_in]

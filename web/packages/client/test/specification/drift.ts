@@ -75,6 +75,7 @@ type Intended =
   // Exact types would break programs that compile against a released client.
   | `${ReturnsBot}.rights[] can be ${"rooms" | "users"}`
   | "createRoom.request.externalId is undeclared"
+  | `${"listPasskeys" | "listIdentities" | "listIdentitiesOfUser" | "expectIdentity"}.response[].lastUsedAt can be null`
   // The method converts the body.
   | "createRooms.response[].roomId is undeclared"
   | "sendEvents.response.status is undeclared"

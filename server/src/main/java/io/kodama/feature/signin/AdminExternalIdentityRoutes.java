@@ -67,7 +67,7 @@ public record AdminExternalIdentityRoutes(
       String label,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expected,
       Instant createdAt,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastUsedAt) {}
+      @Nullable Instant lastUsedAt) {}
 
   record IdentityList(List<IdentityView> identities) {}
 

@@ -3,7 +3,6 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
@@ -75,10 +74,7 @@ public record PasskeyRoutes(
   public record AddPasskeyRequest(@Nullable String ticket, @Nullable String credential) {}
 
   record PasskeyView(
-      String passkeyId,
-      String client,
-      Instant createdAt,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastUsedAt) {
+      String passkeyId, String client, Instant createdAt, @Nullable Instant lastUsedAt) {
 
     static PasskeyView of(Passkey passkey) {
       return new PasskeyView(

@@ -3,7 +3,6 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
@@ -150,7 +149,7 @@ public record SingleSignOnRoutes(
       String provider,
       String label,
       Instant createdAt,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant lastUsedAt) {}
+      @Nullable Instant lastUsedAt) {}
 
   record IdentityList(List<IdentityView> identities) {}
 
