@@ -180,7 +180,10 @@ public record UserStore(ChatDatabase database) {
     return database
         .query(CREDENTIALS)
         .set("username", SqlValues.nameKey(username))
-        .one(row -> new Credentials(UserStore.readUser(row), row.getString(6), row.getLong(7)));
+        .one(
+            row ->
+                new Credentials(
+                    UserStore.readUser(row), row.getString(6), row.getLong(7), row.getBoolean(8)));
   }
 
   /**
@@ -412,7 +415,7 @@ public record UserStore(ChatDatabase database) {
    *
    * @param epoch the {@link AccountStatus#epoch} that belongs to this password hash
    */
-  public record Credentials(User user, @Nullable String passwordHash, long epoch) {}
+  public record Credentials(User user, @Nullable String passwordHash, long epoch, boolean guest) {}
 
   public static User readUser(ResultSet row) throws SQLException {
     return readUser(row, 0);

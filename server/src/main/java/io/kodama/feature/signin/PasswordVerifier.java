@@ -6,6 +6,7 @@ import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.feature.signin.PasswordDirectory.Result;
 import io.kodama.feature.signin.password.PasswordHasher.Verdict;
 import io.kodama.feature.signin.password.PasswordService;
+import io.kodama.feature.signin.policy.SignInPolicy;
 import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.model.UserId;
 import java.util.Optional;
@@ -37,8 +38,8 @@ record PasswordVerifier(
   Verification authenticate(String login, String password, Consumer<String> rateLimit) {
     Optional<String> username = AccountRules.username(login);
     Credentials account = username.flatMap(users::findCredentials).orElse(null);
-    if (rules.policy().ssoOnly()
-        && (account == null || rules.requiresSso(account.user().userId()))) {
+    SignInPolicy policy = rules.policy();
+    if (account == null ? policy.ssoOnly() : policy.requiresSso(account.user(), account.guest())) {
       // Takes as long as a wrong password, and keeps the directory from creating an account.
       return new Verification(passwords.verify(password, null), account);
     }

@@ -71,7 +71,8 @@ class PostgresUserStoreIT {
     User ann = store.register(newUser("Ann", "Ann A.")).orElseThrow();
 
     assertThat(store.register(newUser("aNN", "x"))).isEmpty();
-    assertThat(store.users.findCredentials("ANN")).contains(new Credentials(ann, "hash of Ann", 0));
+    assertThat(store.users.findCredentials("ANN"))
+        .contains(new Credentials(ann, "hash of Ann", 0, false));
     assertThat(store.users.findCredentials("bob")).isEmpty();
     assertThat(store.users.find(ann.userId())).contains(ann);
   }

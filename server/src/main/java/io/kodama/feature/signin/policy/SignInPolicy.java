@@ -2,6 +2,7 @@ package io.kodama.feature.signin.policy;
 
 import io.kodama.core.user.Authentication;
 import io.kodama.core.user.Authentication.Method;
+import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,14 @@ public record SignInPolicy(
           case MEMBER, ADMIN -> true;
           case EMERGENCY_ADMIN -> false;
         };
+  }
+
+  /** Like {@link #requiresSso(AccountKind)}, for a user that is already loaded. */
+  public boolean requiresSso(User user, boolean guest) {
+    if (user.admin() && emergencyAdmins.contains(user.userId())) {
+      return requiresSso(AccountKind.EMERGENCY_ADMIN);
+    }
+    return requiresSso(guest ? AccountKind.GUEST : AccountKind.MEMBER);
   }
 
   private boolean requiresSecondFactor(AccountKind account) {
