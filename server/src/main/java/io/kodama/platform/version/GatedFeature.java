@@ -49,6 +49,10 @@ public enum GatedFeature {
   DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
   RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),
+  SLACK_APPS(
+      V0_4_0,
+      "Using a Slack app's manifest, views or shortcuts",
+      "Drops rendered blocks, and ignores event subscriptions."),
   IMPORTS(
       V0_4_0, "Importing data", "Mishandles the features of this table that an import contains.");
 
