@@ -12,6 +12,7 @@ export { AdminKeysApi } from "./api/apikeys/admin-keys-api.js";
 export type * from "./api/apikeys/types.js";
 export { FilesApi } from "./api/attachments/files-api.js";
 export type * from "./api/attachments/types.js";
+export type * from "./api/blocks/types.js";
 export { CallsApi } from "./api/calls/calls-api.js";
 export type * from "./api/calls/types.js";
 export type * from "./api/compliance/types.js";

@@ -1,4 +1,5 @@
 import type { CallOptions } from "../../http/types.js";
+import type { Block } from "../blocks/types.js";
 import type { MessageButton, Placement } from "../messages/types.js";
 
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
@@ -182,7 +183,9 @@ export interface EphemeralMessage {
   readonly timestamp: string;
   readonly threadSeq?: number;
   readonly buttons?: readonly MessageButton[];
-  /** Present with `buttons`. Pass it to `BotsApi.pressEphemeral`. */
+  /** See `Message.blocks`. */
+  readonly blocks?: readonly Block[];
+  /** Present with `buttons` or controls in `blocks`. Pass it to `BotsApi.pressEphemeral`. */
   readonly buttonToken?: string;
 }
 

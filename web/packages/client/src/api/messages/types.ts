@@ -1,5 +1,6 @@
 import type { PageRange } from "../../http/types.js";
 import type { Attachment } from "../attachments/types.js";
+import type { Block } from "../blocks/types.js";
 import type { CallSummary } from "../calls/types.js";
 import type { Confirmations, NewPoll, Poll } from "../polls/types.js";
 import type { EventPage, MemberPage } from "../rooms/member-types.js";
@@ -60,6 +61,8 @@ export interface Message extends Placement {
   readonly files?: readonly Attachment[];
   /** The buttons below the message; at most 5. */
   readonly buttons?: readonly MessageButton[];
+  /** The layout of a bot's message. It replaces `content` and `buttons`, which are the fallback. */
+  readonly blocks?: readonly Block[];
   readonly poll?: Poll;
   /** Present if the author asked for confirmation. */
   readonly confirmations?: Confirmations;
