@@ -793,6 +793,7 @@ components:
           group_mentions: {$ref: "openapi.yaml#/components/schemas/GroupMentions"}
           files: {$ref: "openapi.yaml#/components/schemas/Message/properties/files"}
           buttons: {$ref: "openapi.yaml#/components/schemas/Message/properties/buttons"}
+          blocks: {$ref: "openapi.yaml#/components/schemas/Message/properties/blocks"}
           poll: {$ref: "openapi.yaml#/components/schemas/Poll"}
           confirmations: {$ref: "openapi.yaml#/components/schemas/Confirmations"}
           forwarded: {$ref: "openapi.yaml#/components/schemas/Forwarded"}
@@ -925,6 +926,7 @@ components:
           timestamp: {$ref: "openapi.yaml#/components/schemas/Timestamp"}
           thread_seq: {$ref: "openapi.yaml#/components/schemas/Message/properties/thread_seq"}
           buttons: {$ref: "openapi.yaml#/components/schemas/Message/properties/buttons"}
+          blocks: {$ref: "openapi.yaml#/components/schemas/Message/properties/blocks"}
           button_token:
             type: string
             description: Present with `buttons`. To press one, send it to `POST /rooms/{room_id}/ephemeral-messages/buttons`.

@@ -10318,6 +10318,12 @@ components:
         group_mentions: {$ref: "#/components/schemas/GroupMentions"}
         files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
         buttons: {type: array, maxItems: 5, description: The interactive buttons shown below the message., items: {$ref: "#/components/schemas/Button"}}
+        blocks:
+          type: array
+          description: |
+            The layout of a message that was written in Slack's Block Kit. A client that supports it shows it in place of `content` and
+            `buttons`. Absent if `content` looks the same.
+          items: {$ref: "#/components/schemas/Block"}
         poll: {$ref: "#/components/schemas/Poll"}
         confirmations: {$ref: "#/components/schemas/Confirmations"}
         forwarded: {$ref: "#/components/schemas/Forwarded"}
@@ -11684,6 +11690,95 @@ components:
       properties:
         button_token: {type: string, description: The token from the `ephemeral` frame.}
         button_id: {type: string}
+    Block:
+      type: object
+      description: A part of the layout of a message or view. Show a block of an unknown type as `unsupported`.
+      required: [type]
+      properties:
+        type:
+          type: string
+          description: "`header`, `divider`, `section`, `context`, `actions`, `image`, `input`, `table`, `attachment` or `unsupported`."
+        text: {$ref: "#/components/schemas/BlockText", description: "The text of a `header` or `section`, or the title of an `image`."}
+        fields: {type: array, description: Texts of a `section` in two columns., items: {$ref: "#/components/schemas/BlockText"}}
+        accessory: {$ref: "#/components/schemas/BlockElement", description: The element beside the text of a `section`.}
+        elements: {type: array, description: The content of `context` and `actions`., items: {$ref: "#/components/schemas/BlockElement"}}
+        element: {$ref: "#/components/schemas/BlockElement", description: The content of `image` and `input`.}
+        label: {type: string, description: The label of an `input`.}
+        hint: {type: string, description: The help text of an `input`.}
+        optional: {type: boolean, description: Whether an `input` may stay empty.}
+        rows:
+          type: array
+          description: The cells of a `table`. The first row is the header.
+          items: {type: array, items: {$ref: "#/components/schemas/BlockText"}}
+        color: {type: string, pattern: "^#[0-9a-f]{6}$", description: The color of the bar beside an `attachment`.}
+        blocks: {type: array, description: The content of an `attachment`., items: {$ref: "#/components/schemas/Block"}}
+        name: {type: string, description: Slack's type of an `unsupported` block.}
+    BlockText:
+      type: object
+      required: [text]
+      properties:
+        text: {type: string}
+        markdown: {type: boolean, description: "Whether `text` is Markdown. Otherwise, show it literally."}
+    BlockElement:
+      type: object
+      description: A text, an image or a control. The value of every control is an array of strings.
+      required: [type]
+      properties:
+        type:
+          type: string
+          description: |
+            `text`, `image`, `unsupported`, or a control: `button`, `overflow`, `checkboxes`, `radio_buttons`, `feedback`, `select`,
+            `date` (`2027-01-31`), `time` (`09:30`), `datetime` (Unix seconds) or `text_input`.
+        text: {$ref: "#/components/schemas/BlockText"}
+        url: {type: string, description: "For an `image`, a path on this server; absent if it cannot be shown. For a `button`, the link to open."}
+        alt: {type: string, description: The alternative text of an `image`.}
+        name: {type: string, description: Slack's type of an `unsupported` element.}
+        id: {type: string, description: The opaque ID of a control. It survives updates that keep the control.}
+        initial: {type: array, description: The initial value., items: {type: string}}
+        placeholder: {type: string}
+        confirm: {$ref: "#/components/schemas/BlockConfirmation"}
+        dispatch: {type: boolean, description: Whether to send a press or a change to the bot at once.}
+        disabled: {type: boolean, description: "Whether the control cannot be used, because no bot receives its actions."}
+        autofocus: {type: boolean}
+        label: {type: string, description: The text of a `button`.}
+        style: {type: string, description: "`primary` or `danger`."}
+        accessibility_label: {type: string}
+        button_id: {type: string, description: "For a `button` of an incoming webhook, the entry of the message's `buttons` to press."}
+        options:
+          type: array
+          description: The choices. For `feedback`, the positive one and then the negative one.
+          items: {$ref: "#/components/schemas/BlockOption"}
+        source: {type: string, description: "What a `select` offers: `static` (its `options`), `users` or `rooms`."}
+        multiple: {type: boolean}
+        max_selected: {type: integer}
+        room_types: {type: array, description: The types of room that a `select` offers. Absent for all., items: {type: string}}
+        default_to_current_room: {type: boolean, description: Whether a `select` of rooms starts with the room that the user has open.}
+        format: {type: string, description: "The format of a `text_input`: `email`, `url`, `integer` or `decimal`."}
+        multiline: {type: boolean}
+        min_length: {type: integer}
+        max_length: {type: integer}
+        min: {type: number}
+        max: {type: number}
+        dispatch_on: {type: array, description: "When a `text_input` with `dispatch` sends its value: `enter`, `input` or both.", items: {type: string}}
+    BlockOption:
+      type: object
+      required: [value, text]
+      properties:
+        value: {type: string, description: An opaque ID. The bot's own value stays on the server.}
+        text: {$ref: "#/components/schemas/BlockText"}
+        description: {$ref: "#/components/schemas/BlockText"}
+        group: {type: string, description: The heading of the option's group.}
+        url: {type: string, description: The link that an option of an `overflow` menu opens.}
+    BlockConfirmation:
+      type: object
+      description: A dialog to show before an action is sent. Use a default for an empty label.
+      required: [title, text, confirm, deny]
+      properties:
+        title: {type: string}
+        text: {$ref: "#/components/schemas/BlockText"}
+        confirm: {type: string}
+        deny: {type: string}
+        danger: {type: boolean}
     Button:
       type: object
       required: [id, label]
