@@ -1,5 +1,6 @@
 package io.kodama.feature.slack;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.rest.ApiException;
@@ -33,6 +34,7 @@ final class MethodRegistry {
           "outcome",
           Outcome.class);
 
+  private static final int MAX_WARNINGS = 10;
   private static final Logger LOG = LoggerFactory.getLogger(MethodRegistry.class);
 
   private final Map<String, SlackMethod> handlers;
@@ -65,6 +67,7 @@ final class MethodRegistry {
     try {
       ObjectNode response = handler.handle(request);
       outcome = Outcome.OK;
+      addWarnings(request, response);
       return response;
     } catch (ApiException e) {
       throw e.code() == Code.RATE_LIMITED ? e : SlackException.of(e);
@@ -76,6 +79,31 @@ final class MethodRegistry {
           Code.BUSY, "The database is unavailable. The call may or may not have taken effect.");
     } finally {
       metrics.increment(outcome);
+    }
+  }
+
+  private void addWarnings(SlackRequest request, ObjectNode response) {
+    List<String> names = request.unsupported().stream().limit(MAX_WARNINGS).toList();
+    if (names.isEmpty()) {
+      return;
+    }
+    ObjectNode metadata = response.withObjectProperty("response_metadata");
+    for (String name : names) {
+      metadata.withArrayProperty("warnings").add("unsupported_" + name);
+      metadata.withArrayProperty("messages").add("[WARN] Kodama does not support " + name);
+    }
+    response.put(
+        "warning",
+        metadata
+            .path("warnings")
+            .valueStream()
+            .map(JsonNode::asText)
+            .collect(Collectors.joining(",")));
+    try {
+      names.forEach(name -> unsupported.countCall(request.userId(), "blocks." + name));
+    } catch (StoreUnavailableException e) {
+      // The call has taken effect, so an error would invite a duplicate.
+      LOG.atWarn().setCause(e).log("Failed to count unsupported blocks");
     }
   }
 

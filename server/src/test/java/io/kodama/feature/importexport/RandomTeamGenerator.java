@@ -13,6 +13,7 @@ import io.kodama.feature.emoji.CustomEmojiService;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.imports.AccountDetails;
 import io.kodama.feature.importexport.imports.ImportStore;
+import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
@@ -162,7 +163,8 @@ final class RandomTeamGenerator {
                   rights,
                   commands,
                   writes ? Set.of(BotGrant.ROOMS) : Set.of(),
-                  writes ? BotProtocol.SLACK : BotProtocol.KODAMA),
+                  writes ? BotProtocol.SLACK : BotProtocol.KODAMA,
+                  BotFeatures.DEFAULT),
               Actor.OPERATOR,
               team.now());
     }

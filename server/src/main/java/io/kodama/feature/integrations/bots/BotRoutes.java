@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,8 @@ public record BotRoutes(
       @Nullable String url,
       @Nullable List<@Nullable String> rights,
       @Nullable List<@Nullable CommandFields> commands,
-      @Nullable String protocol) {}
+      @Nullable String protocol,
+      @Nullable BotFeatures features) {}
 
   /** A null field is left unchanged. */
   public record UpdateBotRequest(
@@ -88,7 +90,8 @@ public record BotRoutes(
       @Nullable String url,
       @Nullable List<@Nullable String> rights,
       @Nullable List<@Nullable CommandFields> commands,
-      @Nullable String protocol) {}
+      @Nullable String protocol,
+      @Nullable BotFeatures features) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record CommandFields(
@@ -157,7 +160,8 @@ public record BotRoutes(
             rights.basic(),
             parseCommands(requested.commands()),
             rights.grants(),
-            parseProtocol(requested.protocol(), BotProtocol.KODAMA));
+            parseProtocol(requested.protocol(), BotProtocol.KODAMA),
+            Objects.requireNonNullElse(requested.features(), BotFeatures.DEFAULT));
     return bots.create(username, displayName, bot, request.actor())
         .map(added -> BotView.of(added.bot(), added.token(), secret(endpoint)))
         .map(ApiResponse::created)
@@ -187,7 +191,8 @@ public record BotRoutes(
             rights.basic(),
             requested.commands() == null ? before.commands() : parseCommands(requested.commands()),
             rights.grants(),
-            parseProtocol(requested.protocol(), before.protocol()));
+            parseProtocol(requested.protocol(), before.protocol()),
+            Objects.requireNonNullElse(requested.features(), before.features()));
     return bots.update(before.userId(), change, request.actor())
         .map(bot -> BotView.of(bot, null, before.callback() == null ? secret(endpoint) : null))
         .map(ApiResponse::ok)

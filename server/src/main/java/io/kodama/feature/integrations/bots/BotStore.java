@@ -90,6 +90,7 @@ public record BotStore(ChatDatabase database) {
     statement.setTexts("rights", bot.rights(), SqlValues::toColumnValue);
     statement.setTexts("grants", bot.grants(), SqlValues::toColumnValue);
     statement.set("protocol", bot.protocol());
+    statement.set("features", bot.features().toJson().toString());
     statement.set("commands", CommandsJson.write(bot.commands()));
   }
 
@@ -138,7 +139,8 @@ public record BotStore(ChatDatabase database) {
         SqlValues.instant(row, 8),
         SqlValues.instantOrNull(row, 9),
         readGrants(row, 10),
-        BotProtocol.valueOf(row.getString(11).toUpperCase(Locale.ROOT)));
+        BotProtocol.valueOf(row.getString(11).toUpperCase(Locale.ROOT)),
+        BotFeatures.fromJson(row.getString(12)));
   }
 
   /** Reads an endpoint from two adjacent columns: its URL and its secret. */
@@ -291,7 +293,8 @@ public record BotStore(ChatDatabase database) {
       Instant createdAt,
       @Nullable Instant usedAt,
       Set<BotGrant> grants,
-      BotProtocol protocol) {
+      BotProtocol protocol,
+      BotFeatures features) {
 
     /** Returns the rights and the grants, as the API names them. */
     public List<String> rightNames() {
@@ -339,7 +342,8 @@ public record BotStore(ChatDatabase database) {
       Set<Right> rights,
       List<Command> commands,
       Set<BotGrant> grants,
-      BotProtocol protocol) {
+      BotProtocol protocol,
+      BotFeatures features) {
 
     /** The settings of a bot with the default protocol and no grants. */
     public Update(
@@ -347,7 +351,14 @@ public record BotStore(ChatDatabase database) {
         @Nullable CallbackEndpoint callback,
         Set<Right> rights,
         List<Command> commands) {
-      this(displayName, callback, rights, commands, Set.of(), BotProtocol.KODAMA);
+      this(
+          displayName,
+          callback,
+          rights,
+          commands,
+          Set.of(),
+          BotProtocol.KODAMA,
+          BotFeatures.DEFAULT);
     }
 
     private String auditDetail() {

@@ -1,18 +1,18 @@
 -- name: insert_bot
 WITH program AS (UPDATE users SET is_bot = true WHERE user_id = :user_id)
-INSERT INTO bots (user_id, url, secret, rights, commands, created_at, grants, protocol)
-VALUES (:user_id, :url, :secret, :rights::text[], :commands::jsonb, :now, :grants::text[], :protocol)
+INSERT INTO bots (user_id, url, secret, rights, commands, created_at, grants, protocol, features)
+VALUES (:user_id, :url, :secret, :rights::text[], :commands::jsonb, :now, :grants::text[], :protocol, :features::jsonb)
 
 -- name: list_bots
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE NOT u.former ORDER BY u.username_key
 
 -- name: find_bot
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE b.user_id = :user_id AND NOT u.former
 
 -- name: list_bots_in_room
-SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
 FROM bots b
 JOIN room_members m ON m.user_id = b.user_id AND m.room_id = :room_id AND m.left_at IS NULL
 JOIN users u ON u.user_id = b.user_id AND NOT u.deactivated
@@ -23,7 +23,7 @@ ORDER BY u.username_key
 WITH noted AS (UPDATE users SET standing_at = clock_timestamp() WHERE user_id = :user_id
   AND EXISTS (SELECT FROM bots WHERE user_id = :user_id AND rights <> :rights::text[]))
 UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb, grants = :grants::text[],
-  protocol = :protocol
+  protocol = :protocol, features = :features::jsonb
 WHERE user_id = :user_id
 
 -- name: update_bot_endpoint

@@ -16,9 +16,12 @@ import io.kodama.model.UserId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +30,22 @@ import org.jspecify.annotations.Nullable;
  * An authenticated call of a method. Accessors throw a {@link SlackException} for invalid input.
  *
  * @param http the HTTP request, whose caller is the bot
+ * @param unsupported collects the names that are passed to {@link #warnUnsupported}
  */
-public record SlackRequest(ApiRequest http, TokenOwner bot, ObjectNode arguments) {
+public record SlackRequest(
+    ApiRequest http, TokenOwner bot, ObjectNode arguments, Set<String> unsupported) {
+  public SlackRequest(ApiRequest http, TokenOwner bot, ObjectNode arguments) {
+    this(http, bot, arguments, new LinkedHashSet<>());
+  }
+
+  /**
+   * Reports unsupported blocks or elements, such as {@code file_input}. If the call succeeds, each
+   * is returned as a warning and counted for administrators.
+   */
+  public void warnUnsupported(Collection<String> names) {
+    unsupported.addAll(names);
+  }
+
   public UserId userId() {
     return bot.userId();
   }

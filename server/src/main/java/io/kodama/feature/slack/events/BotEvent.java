@@ -42,6 +42,8 @@ record BotEvent(
     RENAMED,
     /** A user opened the direct room with the bot. */
     OPENED,
+    /** An event that was queued with its JSON, which is the detail. */
+    PREPARED,
     USER_CHANGED
   }
 }

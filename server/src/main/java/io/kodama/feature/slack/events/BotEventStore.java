@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.events;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.model.Message;
@@ -35,6 +36,7 @@ record BotEventStore(Database database) {
   private static final Sql RELEASE_ALL = Sql.of("release_all");
   private static final Sql QUEUE_MESSAGES = Sql.of("queue_messages");
   private static final Sql QUEUE_OPENED = Sql.of("queue_opened");
+  private static final Sql QUEUE_PREPARED = Sql.of("queue_prepared");
   private static final Sql LIST_DUE_EVENTS = Sql.of("list_due_events");
   private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("record_failed_attempt");
   private static final Sql RESTART_RETRIES = Sql.of("restart_retries");
@@ -51,7 +53,7 @@ record BotEventStore(Database database) {
   /**
    * A leased subscription.
    *
-   * @param roomId null for the subscription to changes of users
+   * @param roomId null for the events that belong to no room
    * @param queuedSeq the newest message whose events were queued
    * @param expiresAt also identifies the lease
    */
@@ -126,6 +128,16 @@ record BotEventStore(Database database) {
 
   void queueOpened(UserId user, RoomId room) {
     database.query(QUEUE_OPENED).set("user_id", user).set("room_id", room).update();
+  }
+
+  boolean queuePrepared(UserId bot, @Nullable RoomId room, ObjectNode event) {
+    return database
+        .query(QUEUE_PREPARED)
+        .set("user_id", bot)
+        .set("room_id", room == null ? 0 : room.value())
+        .set("type", event.path("type").asText())
+        .set("event", event.toString())
+        .updateAny();
   }
 
   /** Returns the next events in the order of their room. */

@@ -38,6 +38,13 @@ INSERT INTO bot_events (subscription_id, after_seq, kind, user_id)
 SELECT s.subscription_id, r.last_seq, 'opened', :user_id FROM bot_subscriptions s JOIN rooms r USING (room_id)
 WHERE room_id = :room_id AND s.user_id <> :user_id
 
+-- name: queue_prepared
+INSERT INTO bot_events (subscription_id, after_seq, kind, detail)
+SELECT s.subscription_id, coalesce(r.last_seq, 0), 'prepared', :event
+FROM bot_subscriptions s JOIN bots b USING (user_id) LEFT JOIN rooms r USING (room_id)
+WHERE s.user_id = :user_id AND coalesce(s.room_id, 0) IN (0, :room_id) AND coalesce(b.features -> 'events' @> to_jsonb(:type::text), true)
+ORDER BY s.room_id NULLS LAST LIMIT 1
+
 -- name: list_due_events
 SELECT event_id, upper(kind), seq, user_id, coalesce(detail, ''), happened_at, attempts, retry_reason FROM deliverable_bot_events
 WHERE subscription_id = :subscription_id AND due_at <= :now

@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.events;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.store.MessageStore;
 import io.kodama.feature.slack.api.SlackChannels;
@@ -13,7 +14,9 @@ import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.runtime.Json;
 import io.kodama.platform.slack.EmojiNames;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
@@ -24,6 +27,9 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
 
   /** Returns the {@code event_callback}, or empty if the event no longer applies. */
   Optional<String> toPayload(BotEvent event, UserId bot, Optional<Room> room) {
+    if (event.kind() == Kind.PREPARED) {
+      return Optional.of(callback(event, bot, prepared(event)).toString());
+    }
     Optional<ObjectNode> body =
         event.kind() == Kind.USER_CHANGED
             ? userChange(event)
@@ -66,6 +72,14 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
     return Optional.ofNullable(event.userId())
         .flatMap(id -> users.find(id, true))
         .map(user -> start("user_change", event).set("user", user));
+  }
+
+  private static ObjectNode prepared(BotEvent event) {
+    try {
+      return Json.JSON.readValue(event.detail(), ObjectNode.class).put("event_ts", ts(event));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ObjectNode roomEvent(BotEvent event, Room room) {

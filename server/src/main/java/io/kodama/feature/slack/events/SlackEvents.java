@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.events;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.store.Credential;
@@ -22,9 +23,11 @@ import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
 import io.kodama.platform.outbound.WebhookClient;
+import io.kodama.platform.version.GatedFeature;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Assembles and schedules the delivery to Slack bots on one API node. */
 public final class SlackEvents {
@@ -95,6 +98,18 @@ public final class SlackEvents {
   /** Queues {@code app_home_opened} if the other member of a direct room is a Slack bot. */
   public void directRoomOpened(UserId user, RoomId room) {
     store.queueOpened(user, room);
+  }
+
+  /**
+   * Queues an event for one bot. Returns false unless it is an active Slack bot that subscribes to
+   * the event's {@code type}.
+   *
+   * @param room orders the event after the room's current messages, if the bot may read them
+   * @param event stored for up to a day, so it must not contain the text of a message
+   */
+  public boolean queue(UserId bot, @Nullable RoomId room, ObjectNode event) {
+    return core.database().versions().allows(GatedFeature.SLACK_APPS)
+        && store.queuePrepared(bot, room, event);
   }
 
   public void start() {

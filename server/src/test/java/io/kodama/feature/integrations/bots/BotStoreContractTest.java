@@ -79,14 +79,22 @@ public abstract class BotStoreContractTest {
             NOW,
             null,
             Set.of(),
-            BotProtocol.KODAMA);
+            BotProtocol.KODAMA,
+            BotFeatures.DEFAULT);
     assertThat(stores().bots().find(user)).contains(expected);
     assertThat(stores().bots().list()).contains(expected);
     assertThat(stores().profiles().getProfile(user).bot()).isTrue();
 
     Set<BotGrant> grants = Set.of(BotGrant.ROOMS);
     Update change =
-        new Update("Other", null, EnumSet.of(Right.READ), List.of(), grants, BotProtocol.SLACK);
+        new Update(
+            "Other",
+            null,
+            EnumSet.of(Right.READ),
+            List.of(),
+            grants,
+            BotProtocol.SLACK,
+            BotFeatures.DEFAULT);
     assertThat(stores().bots().update(user, change, Actor.OPERATOR, NOW)).isTrue();
     assertThat(stores().bots().find(user))
         .contains(
@@ -100,7 +108,8 @@ public abstract class BotStoreContractTest {
                 NOW,
                 null,
                 grants,
-                BotProtocol.SLACK));
+                BotProtocol.SLACK,
+                BotFeatures.DEFAULT));
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
+import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
@@ -143,6 +144,6 @@ final class KodamaUserParser {
     BotProtocol protocol =
         KodamaExportFields.enumValue(person.path("protocol"), BotProtocol.class)
             .orElse(BotProtocol.KODAMA);
-    return new BotStore.Update(null, null, rights, commands, grants, protocol);
+    return new BotStore.Update(null, null, rights, commands, grants, protocol, BotFeatures.DEFAULT);
   }
 }

@@ -1,0 +1,83 @@
+package io.kodama.feature.integrations.bots;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.platform.runtime.Json;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a Slack bot that an app manifest declares. The API, the database and exports use
+ * the same JSON.
+ *
+ * @param events the subscribed events, such as {@code message.im}; null for all
+ * @param escapedCommands the commands with {@code should_escape}
+ * @param agent null unless the bot is an assistant or agent
+ */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record BotFeatures(
+    @Nullable List<String> events,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Shortcut> shortcuts,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> escapedCommands,
+    boolean homeTab,
+    boolean messagesTabHidden,
+    boolean messagesTabReadOnly,
+    @Nullable Agent agent) {
+  /** The features of a bot without a manifest. */
+  public static final BotFeatures DEFAULT =
+      new BotFeatures(null, List.of(), List.of(), false, false, false, null);
+
+  private static final ObjectMapper JSON = Json.wireMapper().build();
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Shortcut(
+      ShortcutType type, String callbackId, String name, @Nullable String description) {}
+
+  public enum ShortcutType {
+    @JsonProperty("global")
+    GLOBAL,
+    @JsonProperty("message")
+    MESSAGE
+  }
+
+  /**
+   * @param assistant whether the app uses {@code assistant_view}, and so expects each conversation
+   *     in a thread
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Agent(
+      boolean assistant,
+      @Nullable String description,
+      @JsonSetter(nulls = Nulls.AS_EMPTY) List<Prompt> suggestedPrompts) {}
+
+  public record Prompt(String title, String message) {}
+
+  public boolean subscribesTo(String event) {
+    return events == null || events.contains(event);
+  }
+
+  /** Whether the text of a command has IDs in place of user and channel names. */
+  public boolean shouldEscape(String command) {
+    return escapedCommands.stream().anyMatch(command::equalsIgnoreCase);
+  }
+
+  /**
+   * @throws IllegalArgumentException if the JSON is invalid
+   */
+  public static BotFeatures fromJson(String json) {
+    try {
+      return JSON.readValue(json, BotFeatures.class);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("Invalid bot features", e);
+    }
+  }
+
+  public JsonNode toJson() {
+    return JSON.valueToTree(this);
+  }
+}
