@@ -1,43 +1,57 @@
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
+import type { BlockAction } from "../blocks/types.js";
 import type { Message } from "../messages/types.js";
 import { messagePath, roomPath } from "../paths.js";
 import type {
   BotResponse,
   BotStatus,
+  InteractionOptions,
   NewEphemeralMessage,
   NewStream,
   PressOptions,
   RoomCommand,
+  Shortcut,
+  ShortcutRun,
   StreamPiece,
   StreamResult,
   StreamState,
 } from "./types.js";
 
 /**
- * Commands, buttons, ephemeral messages and streamed answers.
+ * Commands, controls, shortcuts, ephemeral messages and streamed answers.
  *
  * For a command or a button press, the server calls the bot and returns its response.
  * If the bot does not send a valid response within 5 s, the call rejects with a `ProblemError` with
  * the code `bot_failed`.
  */
 export class BotsApi extends ApiBase {
-  /** Returns the commands of the bots that are members of the room. */
+  /** Returns the commands that the user can run in the room. */
   commands(roomId: string, options?: CallOptions): Promise<readonly RoomCommand[]> {
     const path = `${roomPath(roomId)}/commands`;
     return this.http.list(path, "commands", options);
   }
 
   /** Runs a slash command. `text` is the input after the command name. */
-  run(roomId: string, name: string, text: string, options?: CallOptions): Promise<BotResponse> {
-    return this.http.post(`${roomPath(roomId)}/commands`, { name, text }, options);
+  run(
+    roomId: string,
+    name: string,
+    text: string,
+    options?: InteractionOptions,
+  ): Promise<BotResponse> {
+    return this.http.post(
+      `${roomPath(roomId)}/commands${interactionQuery(options)}`,
+      { name, text },
+      options,
+    );
   }
 
   /** Presses a button of a message. Not idempotent: each press calls the bot. */
   press(roomId: string, seq: number, id: string, options?: PressOptions): Promise<BotResponse> {
     const path = `${messagePath(roomId, seq)}/buttons/${encodeURIComponent(id)}`;
-    return this.http.post(path + pressQuery(options), undefined, options);
+    return this.http.post(path + interactionQuery(options), undefined, options);
   }
 
   /** Presses a button of an ephemeral message. */
@@ -48,7 +62,42 @@ export class BotsApi extends ApiBase {
     options?: PressOptions,
   ): Promise<BotResponse> {
     const path = `${roomPath(roomId)}/ephemeral-messages/buttons`;
-    return this.http.post(path + pressQuery(options), toWire({ buttonToken, buttonId }), options);
+    return this.http.post(
+      path + interactionQuery(options),
+      toWire({ buttonToken, buttonId }),
+      options,
+    );
+  }
+
+  /** Uses a control in the `blocks` of a message. Not idempotent: each call reaches the bot. */
+  act(
+    roomId: string,
+    seq: number,
+    action: BlockAction,
+    options?: CallOptions,
+  ): Promise<BotResponse> {
+    return this.http.post(`${messagePath(roomId, seq)}/actions`, toWire(action), options);
+  }
+
+  /** Uses a control in the `blocks` of an ephemeral message. */
+  actEphemeral(
+    roomId: string,
+    buttonToken: string,
+    action: BlockAction,
+    options?: CallOptions,
+  ): Promise<BotResponse> {
+    const path = `${roomPath(roomId)}/ephemeral-messages/actions`;
+    return this.http.post(path, toWire({ ...action, buttonToken }), options);
+  }
+
+  /** Returns the shortcuts of all bots that the user may use. */
+  shortcuts(options?: CallOptions): Promise<readonly Shortcut[]> {
+    return this.http.list("/shortcuts", "shortcuts", options);
+  }
+
+  /** Runs a shortcut. A message shortcut sends that message to the bot. */
+  runShortcut(botId: string, run: ShortcutRun, options?: CallOptions): Promise<void> {
+    return this.http.post(`/bots/${encodeURIComponent(botId)}/shortcuts`, toWire(run), options);
   }
 
   /** Sends a message to the open connections of one member, without storing it. For bots. */
@@ -96,6 +145,9 @@ export class BotsApi extends ApiBase {
   }
 }
 
-function pressQuery(options?: PressOptions): string {
-  return options?.askConfirmation ? "?ask_confirmation=true" : "";
+function interactionQuery(options?: PressOptions): string {
+  return withQuery("", {
+    ask_confirmation: options?.askConfirmation ? "true" : undefined,
+    tab_id: options?.tabId,
+  });
 }

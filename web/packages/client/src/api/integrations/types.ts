@@ -72,7 +72,7 @@ export interface BotCommand {
   readonly description?: string | undefined;
 }
 
-/** A command of a bot that is a member of the room. */
+/** A command that is available in a room. */
 export interface RoomCommand extends BotCommand {
   /** The bot's user id. */
   readonly userId: string;
@@ -98,7 +98,33 @@ export interface ButtonConfirmation {
   readonly danger: boolean;
 }
 
-export interface PressOptions extends CallOptions {
+export interface InteractionOptions extends CallOptions {
+  /** Identifies this client, in 1 to 64 letters, digits, `-` and `_`. A modal opens only there. */
+  readonly tabId?: string | undefined;
+}
+
+/** An action that a bot offers everywhere (`global`) or for a message. */
+export interface Shortcut {
+  /** The bot's user id. */
+  readonly userId: string;
+  readonly botName: string;
+  readonly type: "global" | "message";
+  readonly callbackId: string;
+  readonly name: string;
+  readonly description?: string;
+}
+
+export interface ShortcutRun {
+  readonly callbackId: string;
+  /** The room of the message, or for a global shortcut the room that is open. */
+  readonly roomId?: string | undefined;
+  /** Present for a message shortcut. */
+  readonly seq?: number | undefined;
+  /** See {@link InteractionOptions.tabId}. */
+  readonly tabId?: string | undefined;
+}
+
+export interface PressOptions extends InteractionOptions {
   /**
    * If the button has a confirmation dialog, returns it instead of calling the bot. When the user
    * accepts it, press the button again without this option.
