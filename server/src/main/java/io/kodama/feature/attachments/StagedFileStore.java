@@ -23,6 +23,7 @@ public record StagedFileStore(Database database) {
   private static final Sql MOVE_TO_ROOM = Sql.of("move_to_room");
   private static final Sql SET_TITLE = Sql.of("set_title");
   private static final Sql FIND_ORIGINS = Sql.of("find_origins");
+  private static final Sql MARK_EMBEDDED = Sql.of("mark_embedded");
   private static final Sql FIND_COPY = Sql.of("find_copy");
 
   /**
@@ -70,6 +71,11 @@ public record StagedFileStore(Database database) {
         .set("user_id", uploader)
         .set("title", title)
         .update();
+  }
+
+  /** Postpones the deletion of an unattached file of the user, because a block displays it. */
+  public void markEmbedded(FileId file, UserId uploader) {
+    database.write(MARK_EMBEDDED).set("file_id", file).set("user_id", uploader).update();
   }
 
   /** Returns the origins of any existing files. The caller must check access. */

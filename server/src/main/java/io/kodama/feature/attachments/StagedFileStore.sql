@@ -18,3 +18,6 @@ SELECT file_id, user_id, created_at, coalesce(title, name), room_id, seq FROM fi
 
 -- name: find_copy
 SELECT FROM file_copies WHERE file_id = :file_id
+
+-- name: mark_embedded
+UPDATE files SET embedded_at = now() WHERE file_id = :file_id AND user_id = :user_id AND seq IS NULL

@@ -13,3 +13,10 @@ link_preview_jobs:
   hold: none
   export: internal
   expiry: job link-previews
+
+block_image_key:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One row.
