@@ -1966,7 +1966,7 @@ paths:
         "200":
           description: The avatar image.
           headers:
-            Cache-Control: {schema: {const: "private, max-age=31536000, immutable"}}
+            Cache-Control: {schema: {type: string, const: "private, max-age=31536000, immutable"}}
           content:
             image/jpeg:
               schema: {type: string, format: binary}
@@ -4364,7 +4364,7 @@ paths:
           description: The whole file.
           headers:
             ETag: {schema: {type: string}}
-            Accept-Ranges: {schema: {const: bytes}}
+            Accept-Ranges: {schema: {type: string, const: bytes}}
           content:
             "*/*":
               schema: {type: string, format: binary}
@@ -4425,7 +4425,7 @@ paths:
                   emoji:
                     type: array
                     items: {$ref: "#/components/schemas/Emoji"}
-                  may_add: {const: true, description: Present if the caller can add custom emoji.}
+                  may_add: {type: boolean, x-const: true, description: Present if the caller can add custom emoji.}
               examples:
                 one:
                   value: {emoji: [{name: 了解です, url: /api/v1/emoji/pictures/q83vEjRWeJCrze8SNFZ4kA, user_id: "18236051738624"}]}
@@ -4505,7 +4505,7 @@ paths:
         "200":
           description: The emoji image.
           headers:
-            Cache-Control: {schema: {const: "private, max-age=31536000, immutable"}}
+            Cache-Control: {schema: {type: string, const: "private, max-age=31536000, immutable"}}
           content:
             "image/*":
               schema: {type: string, format: binary}
@@ -6270,7 +6270,7 @@ paths:
                     processes:
                       - process_id: kodama-1
                         host: chat
-                        roles: [gateway, api, worker]
+                        roles: [gateway, api, worker, push]
                         version: 0.4.0-SNAPSHOT
                         ready: true
                         failing: []
@@ -6835,7 +6835,7 @@ paths:
                 type: object
                 required: [status]
                 properties:
-                  status: {const: accepted}
+                  status: {type: string, const: accepted}
               examples:
                 accepted:
                   value: {status: accepted}
@@ -8715,7 +8715,7 @@ components:
       in: path
       required: true
       description: The message's sequence number in the room. A malformed number is treated like a message that does not exist.
-      schema: {type: string, example: "12"}
+      schema: {type: integer, format: int64, example: 12}
     MessageId:
       name: message_id
       in: path
@@ -9254,7 +9254,7 @@ components:
       type: object
       required: [type, status, title, detail, code]
       properties:
-        type: {const: about:blank}
+        type: {type: string, const: about:blank}
         status: {type: integer, description: The HTTP status code.}
         title: {type: string, description: A human-readable summary of the error type.}
         detail: {type: string, description: A human-readable explanation of this specific error.}
@@ -9544,7 +9544,7 @@ components:
               provider_id: {type: string}
               provider: {type: string, description: The provider's display name.}
               label: {type: string, description: The user's name at the provider.}
-              expected: {const: true, description: Present if the link is pending its first sign-in. `label` is then the expected email address or subject.}
+              expected: {type: boolean, x-const: true, description: Present if the link is pending its first sign-in. `label` is then the expected email address or subject.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
     SecondStepCode:
@@ -9732,7 +9732,7 @@ components:
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
     User:
       type: object
       required: [user_id, username, display_name]
@@ -9744,9 +9744,9 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: True for a bot. Otherwise absent.}
-        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        deactivated: {type: boolean, x-const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
     KnownUser:
       type: object
       required: [user_id, username, display_name]
@@ -9761,10 +9761,10 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: True for a bot. Otherwise absent.}
-        former: {const: true, description: True for a deleted user. Otherwise absent.}
-        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        former: {type: boolean, x-const: true, description: True for a deleted user. Otherwise absent.}
+        deactivated: {type: boolean, x-const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
     UserState:
       type: object
       required: [included]
@@ -9801,7 +9801,7 @@ components:
           description: |
             The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks` and
             `connect_assistants`. An operation returns 403 `not_allowed` without its permission. Servers up to 0.3.0 omit the field.
-        user_manager: {const: true, description: True for a user manager. Otherwise absent.}
+        user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
@@ -9809,10 +9809,10 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: True for a bot. Otherwise absent.}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
         admin: {type: boolean, description: Whether the user is a server administrator.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
     EmailAddress:
       type: object
       required: [managed, available]
@@ -9841,7 +9841,7 @@ components:
         status:
           oneOf: [{$ref: "#/components/schemas/Status"}, {type: "null"}]
         working_hours:
-          oneOf: [{$ref: "#/components/schemas/WorkingHours"}, {type: object, maxProperties: 0}, {type: "null"}]
+          oneOf: [{$ref: "#/components/schemas/WorkingHoursChange"}, {type: "null"}]
     Reading:
       type: string
       minLength: 1
@@ -9866,7 +9866,7 @@ components:
       type: object
       description: The user's working hours.
       required: [days, from, to, time_zone]
-      properties:
+      properties: &working_hours
         days:
           type: array
           minItems: 1
@@ -9877,6 +9877,11 @@ components:
         from: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: "The start time in `time_zone`, such as 09:00."}
         to: {type: string, pattern: "^[0-2][0-9]:[0-5][0-9]$", description: "The end time. If it is earlier than `from`, it falls on the next day."}
         time_zone: {type: string, maxLength: 64, description: "An IANA time zone, such as Asia/Tokyo."}
+    WorkingHoursChange:
+      type: object
+      description: Either all four fields, or an empty object to remove the working hours.
+      properties: *working_hours
+      dependentRequired: {days: [from], from: [to], to: [time_zone], time_zone: [days]}
     Presence:
       type: object
       required: [user_id, status, last_seen]
@@ -9956,7 +9961,7 @@ components:
           description: The caller's role. Null if the caller is not a member of this channel.
           oneOf: [{$ref: "#/components/schemas/Role"}, {type: "null"}]
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        archived: {const: true, description: Present if the room is archived (read-only).}
+        archived: {type: boolean, x-const: true, description: Present if the room is archived (read-only).}
         events_from:
           $ref: "#/components/schemas/EventsFrom"
           description: Who can publish live events to the room. Defaults to members, or to room admins in a channel.
@@ -9995,7 +10000,7 @@ components:
           type: integer
           description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
-        posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
+        posts_from: {type: string, const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
     ReadMentions:
       type: object
       properties:
@@ -10057,7 +10062,8 @@ components:
               data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
               keep:
                 description: With `last`, the room retains the latest event of this name for a day and sends it to new watchers.
-                oneOf: [{const: last}, {type: "null"}]
+                type: [string, "null"]
+                enum: [last, null]
     KeptRooms:
       type: object
       required: [rooms]
@@ -10083,8 +10089,8 @@ components:
             user_id: {$ref: "#/components/schemas/Id"}
             username: {$ref: "#/components/schemas/Username"}
             display_name: {type: string}
-            guest: {const: true, description: True for a guest. Otherwise absent.}
-            deactivated: {const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
+            guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+            deactivated: {type: boolean, x-const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
         last_message_at:
           $ref: "#/components/schemas/Timestamp"
           description: When the latest message was sent. Absent if the room is empty.
@@ -10105,13 +10111,13 @@ components:
       required: [room_id, room_type, name, members_count, joined, created_at]
       properties:
         room_id: {$ref: "#/components/schemas/Id"}
-        room_type: {const: channel}
+        room_type: {type: string, const: channel}
         name: {$ref: "#/components/schemas/RoomName"}
         members_count: {type: integer, minimum: 0}
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the channel has no topic.}
         joined: {type: boolean, description: Whether the caller is a member.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        archived: {const: true, description: Present if the room is archived (read-only).}
+        archived: {type: boolean, x-const: true, description: Present if the room is archived (read-only).}
 
     Member:
       type: object
@@ -10124,12 +10130,12 @@ components:
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
-        bot: {const: true, description: True for a bot. Otherwise absent.}
-        deactivated: {const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        deactivated: {type: boolean, x-const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
         role: {$ref: "#/components/schemas/Role"}
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
         sources:
           type: array
           maxItems: 20
@@ -10155,7 +10161,7 @@ components:
           maxItems: 500
           items: {$ref: "#/components/schemas/Member"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-        has_guests: {const: true, description: "Present if the room has an active guest, on this page or any other."}
+        has_guests: {type: boolean, x-const: true, description: "Present if the room has an active guest, on this page or any other."}
     Event:
       type: object
       required: [number, after_seq, kind, user_id, timestamp]
@@ -10266,7 +10272,7 @@ components:
       required: [client_id, status, timestamp]
       properties:
         client_id: {$ref: "#/components/schemas/ClientId"}
-        status: {const: accepted}
+        status: {type: string, const: accepted}
         timestamp: {$ref: "#/components/schemas/Timestamp"}
     Message:
       type: object
@@ -10295,10 +10301,12 @@ components:
           minimum: 1
           description: The `seq` of the thread's root message, if this message is a reply.
         in_room:
-          const: true
+          type: boolean
+          x-const: true
           description: True if this thread reply also appears in the room's main timeline.
         quiet:
-          const: true
+          type: boolean
+          x-const: true
           description: "If true, the message is silent: it does not count as unread and triggers no notification."
         mentions:
           type: array
@@ -10389,7 +10397,7 @@ components:
           group_id:
             $ref: "#/components/schemas/Id"
             description: The mentioned user group. Absent for `@here`.
-          here: {const: true, description: Present for `@here`.}
+          here: {type: boolean, x-const: true, description: Present for `@here`.}
     PollRequest:
       type: object
       description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
@@ -10418,9 +10426,9 @@ components:
                 description: The last three voters, most recent first. Absent in an anonymous poll.
                 items: {$ref: "#/components/schemas/Id"}
               mine: {type: boolean, description: "Whether the caller chose this option. If a WebSocket frame omits it, keep the previous value. False for an anonymous vote that this credential may not see."}
-        multiple: {const: true, description: Present if a user can choose several options.}
-        anonymous: {const: true, description: Present if the voters are hidden.}
-        closed: {const: true, description: Present if voting has ended.}
+        multiple: {type: boolean, x-const: true, description: Present if a user can choose several options.}
+        anonymous: {type: boolean, x-const: true, description: Present if the voters are hidden.}
+        closed: {type: boolean, x-const: true, description: Present if voting has ended.}
     Confirmations:
       type: object
       description: Present if the message was sent with `confirm`.
@@ -10474,8 +10482,8 @@ components:
       required: [client_id]
       properties:
         client_id: {$ref: "#/components/schemas/ClientId"}
-        quote_seq: {type: [integer, "null"], minimum: 1}
-        thread_seq: {type: [integer, "null"], minimum: 1}
+        quote_seq: {type: [integer, "null"], format: int64, minimum: 1}
+        thread_seq: {type: [integer, "null"], format: int64, minimum: 1}
         in_room: {type: [boolean, "null"]}
         quiet: {type: [boolean, "null"]}
     StreamPiece:
@@ -10506,7 +10514,7 @@ components:
       required: [text]
       properties:
         text: {type: string, maxLength: 200, description: Shown after the name of the bot. An empty text clears the status.}
-        thread_seq: {type: [integer, "null"], minimum: 1, description: The thread in which the bot will answer.}
+        thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The thread in which the bot will answer.}
     CallLeave:
       type: object
       required: [session_id]
@@ -10569,7 +10577,7 @@ components:
           type: array
           maxItems: 1000
           items: {$ref: "#/components/schemas/Id"}
-        missed: {const: true, description: True if only the user who started the call joined it. Otherwise absent.}
+        missed: {type: boolean, x-const: true, description: True if only the user who started the call joined it. Otherwise absent.}
     LinkPreviews:
       type: array
       maxItems: 3
@@ -10748,7 +10756,7 @@ components:
             properties:
               messages: {type: array, items: {$ref: "#/components/schemas/Message"}}
               has_more: {type: boolean}
-              rev: {type: integer, minimum: 0, description: The room revision up to which the messages are current.}
+              rev: {type: integer, format: int64, minimum: 0, description: The room revision up to which the messages are current.}
         messages: {type: array, items: {$ref: "#/components/schemas/Message"}}
         users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
     InboxRead:
@@ -10764,7 +10772,7 @@ components:
             required: [room_id]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              seq: {type: integer, minimum: 0, description: The room's read marker.}
+              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
               all_threads: {type: boolean, description: "Also marks all followed threads as read up to `seq`, which is then required."}
@@ -10782,7 +10790,7 @@ components:
             required: [room_id]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              seq: {type: integer, minimum: 0, description: The room's read marker.}
+              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
               threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
               mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
     ThreadMarker:
@@ -10790,7 +10798,7 @@ components:
       required: [thread_seq, seq]
       properties:
         thread_seq: {$ref: "#/components/schemas/Seq"}
-        seq: {type: integer, minimum: 0, description: The thread's read marker.}
+        seq: {type: integer, format: int64, minimum: 0, description: The thread's read marker.}
     ThreadPage:
       type: object
       required: [threads]
@@ -11135,7 +11143,7 @@ components:
       properties:
         process_id: {type: string}
         host: {type: string}
-        roles: {type: array, items: {type: string, enum: [gateway, api, worker]}}
+        roles: {type: array, items: {type: string, enum: [gateway, api, worker, push]}}
         version: {type: string}
         ready: {type: boolean}
         failing: {type: array, items: {type: string}, description: "The unavailable dependencies, as reported by `/health/ready`."}
@@ -11244,7 +11252,7 @@ components:
             properties:
               user_id: {$ref: "#/components/schemas/Id"}
               username: {$ref: "#/components/schemas/Username"}
-              guest: {const: true, description: True for a guest. Otherwise absent.}
+              guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
               expires_at:
                 $ref: "#/components/schemas/Timestamp"
                 description: When the server deactivates the account. Absent if it has no end date.
@@ -11448,8 +11456,8 @@ components:
             type: object
             required: [seq, rev, given_up_at, error, again]
             properties:
-              seq: {type: integer, minimum: 1}
-              rev: {type: integer, minimum: 0, description: "The revision of the change, or 0 for a new message."}
+              seq: {type: integer, format: int64, minimum: 1}
+              rev: {type: integer, format: int64, minimum: 0, description: "The revision of the change, or 0 for a new message."}
               given_up_at: {$ref: "#/components/schemas/Timestamp"}
               error: {type: string}
               again: {type: boolean, description: Whether the event is queued for redelivery.}
@@ -11848,7 +11856,7 @@ components:
           items: {$ref: "#/components/schemas/Id"}
         sent_to: {type: string, description: The address that the invitation was emailed to. Absent for a shareable link.}
         undeliverable: {type: string, description: "The SMTP server's response, if it rejected the email."}
-        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
         guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
     InviteRequest:
       type: object
@@ -11868,7 +11876,7 @@ components:
         room_ids:
           type: array
           items: {$ref: "#/components/schemas/Id"}
-        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
         guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
     WantedLetters:
       type: object
@@ -11924,7 +11932,8 @@ components:
         name: {type: string, description: The server's name.}
         invited_by: {$ref: "#/components/schemas/DisplayName"}
         asked:
-          const: true
+          type: boolean
+          x-const: true
           description: |
             Present if the code came from a registration email rather than from an inviter. `invited_by` is then the server's name.
         rooms:
@@ -11936,7 +11945,7 @@ components:
               room_id: {$ref: "#/components/schemas/Id"}
               name: {type: [string, "null"]}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
-        guest: {const: true, description: Present if the invitation creates guest accounts.}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
         guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
 
     Registration:
@@ -12021,7 +12030,7 @@ components:
           $ref: "#/components/schemas/Circle"
           description: Who can add custom emoji. Defaults to `members`.
         edit_window_s: {type: integer, minimum: 0, description: "How long a message can be edited, in seconds. The default, 0, means no limit."}
-        max_file_size: {type: integer, minimum: 1, description: The maximum file size in bytes. Defaults to 100 MiB.}
+        max_file_size: {type: integer, format: int64, minimum: 1, description: The maximum file size in bytes. Defaults to 100 MiB.}
         retention_days:
           {type: integer, minimum: 0, description: "The retention period in days for rooms without their own policy. The default, 0, keeps messages forever."}
         room_retention:
@@ -12059,7 +12068,7 @@ components:
         emoji:
           oneOf: [{$ref: "#/components/schemas/Circle"}, {type: "null"}]
         edit_window_s: {type: [integer, "null"], minimum: 0, maximum: 315360000}
-        max_file_size: {type: [integer, "null"], minimum: 1, maximum: 1099511627776}
+        max_file_size: {type: [integer, "null"], format: int64, minimum: 1, maximum: 1099511627776}
         retention_days: {type: [integer, "null"], minimum: 0, maximum: 36500}
         room_retention: {enum: [admins, owners, null]}
         email_domains:
@@ -12067,8 +12076,8 @@ components:
           type: [array, "null"]
           maxItems: 100
           items: {type: string, maxLength: 256}
-        file_quota: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
-        file_quota_per_person: {type: [integer, "null"], minimum: 0, maximum: 1125899906842624}
+        file_quota: {type: [integer, "null"], format: int64, minimum: 0, maximum: 1125899906842624}
+        file_quota_per_person: {type: [integer, "null"], format: int64, minimum: 0, maximum: 1125899906842624}
         audit_retention_days: {type: [integer, "null"], minimum: 0, maximum: 36500}
         offline_storage: {type: [boolean, "null"]}
         link_previews: {type: [boolean, "null"]}
@@ -12139,7 +12148,7 @@ components:
         key_id: {type: string}
         name: {type: string}
         rights: {type: array, items: {enum: [read, write, manage]}}
-        state: {const: active}
+        state: {type: string, const: active}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
         key: {type: string, description: The secret.}
@@ -12175,15 +12184,15 @@ components:
         email: {type: string, maxLength: 254}
         admin: {type: boolean, description: Whether the user is a server administrator.}
         deactivated: {type: boolean, description: Whether the user is deactivated.}
-        user_manager: {const: true, description: True for a user manager. Otherwise absent.}
+        user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
         last_seen:
           $ref: "#/components/schemas/Timestamp"
           description: When the user was last online, if known.
         two_factor: {type: boolean, description: Whether the user has an authenticator app or a passkey.}
         source: {type: string, description: "The first that applies of `ldap`, `scim`, `sso` and `local`."}
         created_at: {$ref: "#/components/schemas/Timestamp"}
-        bot: {const: true, description: True for a bot. Otherwise absent.}
-        guest: {const: true, description: True for a guest. Otherwise absent.}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
         expires_at:
           $ref: "#/components/schemas/Timestamp"
           description: When the server deactivates the account. Absent if it has no end date.
@@ -12231,8 +12240,8 @@ components:
               date: {type: string, format: date}
               active_users: {type: integer, minimum: 0}
               messages: {type: integer, minimum: 0, description: "The messages sent on this day, even if they were deleted later."}
-              file_bytes: {type: integer, description: The size of all uploaded files. Absent before the first sample.}
-              database_bytes: {type: integer, description: The size of the PostgreSQL database. Absent before the first sample.}
+              file_bytes: {type: integer, format: int64, description: The size of all uploaded files. Absent before the first sample.}
+              database_bytes: {type: integer, format: int64, description: The size of the PostgreSQL database. Absent before the first sample.}
         active_users: {type: integer, minimum: 0, description: "The distinct active users of the period, without deleted users."}
         complete: {type: boolean, description: "False while messages remain to be counted, as after a large import."}
     PersonChange:

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { parse } from "yaml";
 
 const source = readFileSync(new URL("../../../../../docs/openapi.yaml", import.meta.url), "utf8");
-const { paths, components } = parse(source, { merge: true });
+const { paths, components } = parse(source.replaceAll("x-const:", "const:"), { merge: true });
 
 const camelCase = (name) => name.replace(/_([a-z0-9])/g, (_, letter) => letter.toUpperCase());
 const nameOf = (reference) => reference.split("/").at(-1);

@@ -173,9 +173,10 @@ public final class ApiSpecification {
     options.setAllowDuplicateKeys(false);
     try (Reader reader = Files.newBufferedReader(FOLDER.resolve(file))) {
       Object yaml = new Yaml(new SafeConstructor(options)).load(reader);
-      // Client generators fail on the patterns of dates and IDs, so the file uses x-pattern. The
-      // tests still enforce them.
-      return JSON.readTree(JSON.writeValueAsString(yaml).replace("\"x-pattern\":", "\"pattern\":"));
+      // Client generators fail on the patterns of dates and IDs and on boolean constants, so the
+      // file uses x-pattern and x-const. The tests still enforce them.
+      return JSON.readTree(
+          JSON.writeValueAsString(yaml).replaceAll("\"x-(pattern|const)\":", "\"$1\":"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
