@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param stream null unless the message is a streamed answer
  * @param source the JSON from which the content was converted, so that a Slack bot can read back
  *     what it sent. Clients never receive it, and an edit removes it.
+ * @param blocks the layout that was converted from the source, as the JSON that clients receive;
+ *     null if the content shows the same. An edit removes it.
  */
 public record MessageExtras(
     List<GroupMention> groupMentions,
@@ -29,9 +31,10 @@ public record MessageExtras(
     boolean linksRemoved,
     @Nullable Call call,
     @Nullable StreamState stream,
-    @Nullable String source) {
+    @Nullable String source,
+    @Nullable String blocks) {
   public static final MessageExtras NONE =
-      new MessageExtras(List.of(), null, null, null, List.of(), false, null, null, null);
+      new MessageExtras(List.of(), null, null, null, List.of(), false, null, null, null, null);
 
   public boolean isEmpty() {
     return groupMentions.isEmpty()
@@ -41,7 +44,8 @@ public record MessageExtras(
         && !linksRemoved
         && call == null
         && stream == null
-        && source == null;
+        && source == null
+        && blocks == null;
   }
 
   /** Returns true for a poll or a confirmation request. */
@@ -91,47 +95,133 @@ public record MessageExtras(
 
   public MessageExtras withGroupMentions(List<GroupMention> mentions) {
     return new MessageExtras(
-        mentions, poll, confirmations, forwarded, links, linksRemoved, call, stream, source);
+        mentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
     return new MessageExtras(
-        groupMentions, value, confirmations, forwarded, links, linksRemoved, call, stream, source);
+        groupMentions,
+        value,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
     return new MessageExtras(
-        groupMentions, poll, value, forwarded, links, linksRemoved, call, stream, source);
+        groupMentions, poll, value, forwarded, links, linksRemoved, call, stream, source, blocks);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, value, links, linksRemoved, call, stream, source);
+        groupMentions,
+        poll,
+        confirmations,
+        value,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withLinks(List<Link> value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, value, linksRemoved, call, stream, source);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        value,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withLinksRemoved() {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, List.of(), true, call, stream, source);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        List.of(),
+        true,
+        call,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withCall(@Nullable Call value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, links, linksRemoved, value, stream, source);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        value,
+        stream,
+        source,
+        blocks);
   }
 
   public MessageExtras withStream(@Nullable StreamState value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, value, source);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        value,
+        source,
+        blocks);
   }
 
   public MessageExtras withSource(@Nullable String value) {
     return new MessageExtras(
-        groupMentions, poll, confirmations, forwarded, links, linksRemoved, call, stream, value);
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        value,
+        blocks);
+  }
+
+  public MessageExtras withBlocks(@Nullable String value) {
+    return new MessageExtras(
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        value);
   }
 
   /**

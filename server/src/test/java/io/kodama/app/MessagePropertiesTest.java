@@ -92,6 +92,7 @@ class MessagePropertiesTest {
         "buttons",
         "revision.reactions",
         "extras.links",
+        "extras.blocks", // its texts are in the content
         "extras.source");
   }
 

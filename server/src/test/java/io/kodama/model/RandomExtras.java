@@ -51,6 +51,7 @@ public final class RandomExtras {
         random.nextBoolean()
             ? null
             : full ? new StreamState.Ended(id, random.nextBoolean()) : new StreamState.Open(),
-        random.nextBoolean() ? null : "{\"text\":\"*a*\"}");
+        random.nextBoolean() ? null : "{\"text\":\"*a*\"}",
+        random.nextBoolean() ? null : "[{\"type\":\"divider\"}]");
   }
 }

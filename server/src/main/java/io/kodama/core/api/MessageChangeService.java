@@ -118,9 +118,9 @@ public final class MessageChangeService {
   private static RoomAction toAction(Change change, boolean promotes) {
     return switch (change) {
       case Change.Edit edit -> new RoomAction.Edit(edit.content(), List.of(), null);
-      case Change.BotUpdate(var content, var buttons, var source) ->
+      case Change.BotUpdate(var content, var buttons, var source, _) ->
           new RoomAction.Edit(content, buttons, source);
-      case Change.FinishStream(var content, var buttons, var source, _) ->
+      case Change.FinishStream(var content, var buttons, var source, _, _) ->
           new RoomAction.Edit(content, buttons, source);
       case Change.React(String reaction, boolean on) ->
           on ? new RoomAction.React(reaction) : new RoomAction.Retract();

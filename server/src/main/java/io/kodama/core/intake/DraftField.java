@@ -18,7 +18,8 @@ enum DraftField {
   CONFIRMATION(GatedFeature.POLLS),
   FORWARD(GatedFeature.FORWARDS),
   STREAM(GatedFeature.STREAMS),
-  SLACK_SOURCE(GatedFeature.SLACK_BOTS);
+  SLACK_SOURCE(GatedFeature.SLACK_BOTS),
+  BLOCKS(GatedFeature.SLACK_APPS);
 
   final GatedFeature feature;
 
@@ -37,6 +38,7 @@ enum DraftField {
       case FORWARD -> options.forward() != null;
       case STREAM -> options.preset().stream() != null;
       case SLACK_SOURCE -> options.preset().source() != null;
+      case BLOCKS -> options.preset().blocks() != null;
     };
   }
 

@@ -36,6 +36,10 @@ final class MessageExtrasFields {
     if (extras.call() != null) {
       writeCall(json, extras.call());
     }
+    if (extras.blocks() != null) {
+      json.writeFieldName("blocks");
+      json.writeRawValue(extras.blocks());
+    }
     writeFlag(json, "streaming", extras.streaming());
     writeFlag(json, "interrupted", extras.interrupted());
   }

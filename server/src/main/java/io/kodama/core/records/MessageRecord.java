@@ -13,6 +13,7 @@ import io.kodama.model.Poll;
 import io.kodama.model.Reaction;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
+import io.kodama.platform.slack.SlackTexts;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,6 +108,9 @@ public record MessageRecord(
             message.allFiles().stream().map(Attachment::name),
             options().stream().map(Poll.Option::text),
             message.buttons().stream().map(Button::label),
+            Stream.ofNullable(extras.blocks())
+                .flatMap(SlackTexts::visibleIn)
+                .filter(text -> !message.content().contains(text)),
             extras.links().stream()
                 .flatMap(
                     link -> Stream.of(link.url(), link.site(), link.title(), link.description())),

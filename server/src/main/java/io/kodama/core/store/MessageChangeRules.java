@@ -154,13 +154,13 @@ public final class MessageChangeRules {
       return rejected(RejectionReason.TOO_LATE);
     }
     if (leavesFiles) {
-      return new Verdict.Changed(withSource(message.withoutText(request.now()), null));
+      return new Verdict.Changed(withSource(message.withoutText(request.now()), null, null));
     }
     RejectionReason violation = validateContent(message, edit.content(), false);
     return violation != null
         ? rejected(violation)
         : new Verdict.Changed(
-            withSource(message.edited(edit.content(), mentions, request.now()), null));
+            withSource(message.edited(edit.content(), mentions, request.now()), null, null));
   }
 
   /** Returns the reason why the content is invalid for the message, or null if it is valid. */
@@ -186,20 +186,17 @@ public final class MessageChangeRules {
     }
     String content = update.content() == null ? message.content() : update.content();
     if (content.equals(message.content())) {
-      return update.buttons().equals(message.buttons())
-              && Objects.equals(update.source(), message.extras().source())
-          ? new Verdict.Unchanged()
-          : new Verdict.Changed(
-              message
-                  .withButtons(update.buttons())
-                  .with(message.extras().withSource(update.source())));
+      Message updated =
+          withSource(message.withButtons(update.buttons()), update.source(), update.blocks());
+      return updated.equals(message) ? new Verdict.Unchanged() : new Verdict.Changed(updated);
     }
     RejectionReason violation = validateContent(message, content, update.source() != null);
     if (violation != null) {
       return rejected(violation);
     }
     Message edited = message.edited(content, mentions, request.now());
-    return new Verdict.Changed(withSource(edited.withButtons(update.buttons()), update.source()));
+    return new Verdict.Changed(
+        withSource(edited.withButtons(update.buttons()), update.source(), update.blocks()));
   }
 
   private static Verdict finishStream(
@@ -217,7 +214,8 @@ public final class MessageChangeRules {
     }
     Message finished =
         message.edited(finish.content(), mentions, request.now()).with(message.revision());
-    return new Verdict.Changed(withSource(finished.withButtons(finish.buttons()), finish.source()));
+    return new Verdict.Changed(
+        withSource(finished.withButtons(finish.buttons()), finish.source(), finish.blocks()));
   }
 
   /** Ends a message's stream, if it has one, because the change has replaced its text. */
@@ -231,8 +229,9 @@ public final class MessageChangeRules {
     return changed.with(changed.extras().withStream(new StreamState.Ended(rev, interrupted)));
   }
 
-  private static Message withSource(Message rewritten, @Nullable String source) {
-    return rewritten.with(rewritten.extras().withSource(source));
+  private static Message withSource(
+      Message rewritten, @Nullable String source, @Nullable String blocks) {
+    return rewritten.with(rewritten.extras().withSource(source).withBlocks(blocks));
   }
 
   private static Verdict delete(Message message, ChangeRequest request) {

@@ -49,11 +49,16 @@ public interface MessageChangeStore {
      * @param buttons replace the current buttons
      * @param source replaces {@link MessageExtras#source}; with one, the text may be {@linkplain
      *     io.kodama.model.MessageText#checkLong long}
+     * @param blocks replaces {@link MessageExtras#blocks}
      */
-    record BotUpdate(@Nullable String content, List<Button> buttons, @Nullable String source)
+    record BotUpdate(
+        @Nullable String content,
+        List<Button> buttons,
+        @Nullable String source,
+        @Nullable String blocks)
         implements Change {
       public BotUpdate(@Nullable String content, List<Button> buttons) {
-        this(content, buttons, null);
+        this(content, buttons, null, null);
       }
     }
 
@@ -65,10 +70,14 @@ public interface MessageChangeStore {
      * @param interrupted whether the server ends the stream in place of the bot
      */
     record FinishStream(
-        String content, List<Button> buttons, @Nullable String source, boolean interrupted)
+        String content,
+        List<Button> buttons,
+        @Nullable String source,
+        @Nullable String blocks,
+        boolean interrupted)
         implements Change {
       public FinishStream(String content, List<Button> buttons, @Nullable String source) {
-        this(content, buttons, source, false);
+        this(content, buttons, source, null, false);
       }
     }
 

@@ -74,6 +74,9 @@ public final class MessageExtrasJson {
     if (extras.source() != null) {
       json.put("source", extras.source());
     }
+    if (extras.blocks() != null) {
+      json.put("blocks", extras.blocks());
+    }
     return json.toString();
   }
 
@@ -136,7 +139,8 @@ public final class MessageExtrasJson {
         json.path("links_removed").booleanValue(),
         json.has("call") ? call(json.path("call")) : null,
         stream(json),
-        json.path("source").textValue());
+        json.path("source").textValue(),
+        json.path("blocks").textValue());
   }
 
   /** Returns empty if reading would drop a value, at any depth, that a later release wrote. */

@@ -35,7 +35,7 @@ public final class MessageSize {
   }
 
   private static int size(MessageExtras extras) {
-    int bytes = 0;
+    int bytes = size(extras.blocks());
     if (extras.poll() != null) {
       for (Poll.Option option : extras.poll().options()) {
         bytes += EXTRA_ITEM_BYTES + size(option.text());

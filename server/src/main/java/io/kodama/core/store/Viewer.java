@@ -31,6 +31,10 @@ public record Viewer(UserId userId, Credential credential, boolean mayRead) {
     return own.with(message.placement(), message.mentions())
         .with(message.files())
         .withButtons(message.buttons())
-        .with(own.extras().withGroupMentions(extras.groupMentions()).withSource(extras.source()));
+        .with(
+            own.extras()
+                .withGroupMentions(extras.groupMentions())
+                .withSource(extras.source())
+                .withBlocks(extras.blocks()));
   }
 }

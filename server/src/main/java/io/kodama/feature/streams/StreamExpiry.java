@@ -74,7 +74,7 @@ record StreamExpiry(
             placeholder.roomId(),
             placeholder.seq(),
             placeholder.userId(),
-            new Change.FinishStream(content, List.of(), null, true),
+            new Change.FinishStream(content, List.of(), null, null, true),
             false,
             Instant.EPOCH,
             clock.instant());

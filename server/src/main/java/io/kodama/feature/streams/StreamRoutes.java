@@ -18,6 +18,7 @@ import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +102,7 @@ public record StreamRoutes(StreamService streams, RoomAccess access) implements 
     Message finished =
         body.content() == null
             ? streams.finish(bot, message, buttons)
-            : streams.finish(bot, message, body.content(), buttons, null);
+            : streams.finish(bot, message, body.content(), buttons, MessageExtras.NONE);
     return ApiResponse.ok(view(request.requireUser(), finished, body.content()));
   }
 

@@ -14,6 +14,7 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.SendOptions;
@@ -171,10 +172,10 @@ public final class StreamService {
   /**
    * Stores the final text, also in place of an interrupted one. It needs no buffer. Idempotent.
    *
-   * @param source see {@link io.kodama.model.MessageExtras#source}
+   * @param converted has the {@link MessageExtras#source} and {@link MessageExtras#blocks} to store
    */
   public Message finish(
-      Membership bot, Message message, String text, List<Button> buttons, @Nullable String source) {
+      Membership bot, Message message, String text, List<Button> buttons, MessageExtras converted) {
     requireOwnStream(bot, message);
     String content = text.isEmpty() || MessageText.isBlank(null, text) ? StreamText.NO_TEXT : text;
     if (MessageText.checkLong(content) == MessageText.Check.TOO_LONG) {
@@ -182,7 +183,11 @@ public final class StreamService {
     }
     Message finished =
         api.messageChanges()
-            .submit(bot, message.seq(), new Change.FinishStream(content, buttons, source));
+            .submit(
+                bot,
+                message.seq(),
+                new Change.FinishStream(
+                    content, buttons, converted.source(), converted.blocks(), false));
     buffers.remove(StreamKey.of(message));
     if (!finished.content().equals(content)) {
       throw ended();
@@ -194,7 +199,9 @@ public final class StreamService {
   Message finish(Membership bot, Message message, List<Button> buttons) {
     requireOwnStream(bot, message);
     boolean isFinished = !message.extras().streaming() && !message.extras().interrupted();
-    return isFinished ? message : finish(bot, message, seal(bot, message, ""), buttons, null);
+    return isFinished
+        ? message
+        : finish(bot, message, seal(bot, message, ""), buttons, MessageExtras.NONE);
   }
 
   Progress read(Membership member, long seq) {

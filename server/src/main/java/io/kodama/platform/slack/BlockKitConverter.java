@@ -1,242 +1,207 @@
 package io.kodama.platform.slack;
 
+import static io.kodama.platform.slack.Fragment.PARAGRAPH;
+import static io.kodama.platform.slack.Fragment.bold;
+import static io.kodama.platform.slack.Fragment.join;
+import static io.kodama.platform.slack.Fragment.joinText;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.model.Shortcodes;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** Converts <a href="https://docs.slack.dev/reference/block-kit/blocks">Block Kit</a> blocks. */
+/**
+ * Converts <a href="https://docs.slack.dev/reference/block-kit/blocks">Block Kit</a> blocks. It
+ * accepts any JSON, because imports are not validated.
+ */
 final class BlockKitConverter {
-
-  /** Separates paragraphs. */
-  static final String PARAGRAPH_SEPARATOR = "\n\n";
 
   /** Block Kit nests four levels at most. Deeper blocks count as unsupported. */
   private static final int MAX_DEPTH = 8;
 
-  private final SlackMentionResolver names;
+  private static final Map<String, String> ALERT_ICONS =
+      Map.of("info", "ℹ️ ", "warning", "⚠️ ", "error", "❌ ", "success", "✅ ");
+
+  private final ElementConverter elements;
+  private final TextConverter texts;
   private int depth;
   private boolean isIncomplete;
 
-  private BlockKitConverter(SlackMentionResolver names) {
-    this.names = names;
+  private BlockKitConverter(ElementConverter elements) {
+    this.elements = elements;
+    this.texts = elements.texts;
   }
 
   /**
-   * Returns the blocks as Markdown.
+   * Converts an array of blocks.
    *
    * @param fallback mrkdwn that replaces blocks without content, and follows blocks of which one is
    *     unsupported
    */
-  static String toMarkdown(JsonNode blocks, String fallback, SlackMentionResolver names) {
-    BlockKitConverter converter = new BlockKitConverter(names);
-    String content = converter.blocks(blocks);
-    if (!content.isBlank() && !converter.isIncomplete) {
+  static Fragment convert(JsonNode blocks, String fallback, ElementConverter elements) {
+    BlockKitConverter converter = new BlockKitConverter(elements);
+    Fragment content = converter.blocks(blocks);
+    if (!content.markdown().isBlank() && !converter.isIncomplete) {
       return content;
     }
-    String text = MrkdwnConverter.toMarkdown(fallback, names);
-    return text.equals(content) ? content : join(Stream.of(content, text), PARAGRAPH_SEPARATOR);
+    Fragment text = elements.texts.paragraph(elements.texts.mrkdwn(fallback));
+    if (text.markdown().equals(content.markdown())) {
+      return content;
+    }
+    return converter.isIncomplete || content.nodes().isEmpty()
+        ? join(PARAGRAPH, content, text)
+        : content.withMarkdown(text.markdown());
   }
 
-  /** Joins the parts that are not blank. */
-  static String join(Stream<String> parts, String separator) {
-    return parts.filter(part -> !part.isBlank()).collect(Collectors.joining(separator));
+  private Fragment blocks(JsonNode blocks) {
+    return join(PARAGRAPH, blocks.valueStream().map(this::block));
   }
 
-  private static String lines(String... parts) {
-    return join(Stream.of(parts), "\n");
-  }
-
-  private String blocks(JsonNode blocks) {
-    return join(blocks.valueStream().map(this::block), PARAGRAPH_SEPARATOR);
-  }
-
-  private String block(JsonNode block) {
+  private Fragment block(JsonNode block) {
     if (block.isMissingNode() || block.isNull()) {
-      return "";
+      return Fragment.EMPTY;
     }
     depth++;
-    String text = depth > MAX_DEPTH ? unsupported() : convert(block);
+    Fragment converted = depth > MAX_DEPTH ? unsupported(block) : convertByType(block);
     depth--;
-    return text;
+    return converted;
   }
 
-  private String convert(JsonNode block) {
+  private Fragment convertByType(JsonNode block) {
     return switch (block.path("type").asText()) {
-      case "rich_text" -> RichTextConverter.toMarkdown(block, names);
-      case "markdown" -> Shortcodes.replace(block.path("text").asText(""), names::emoji);
-      case "header" -> SlackAttachments.bold(text(block.path("text")));
+      case "rich_text" -> texts.convert(block).wrap("section", "text");
+      case "markdown" -> texts.paragraph(texts.names().markdown(block.path("text").asText("")));
+      case "header" -> header(texts.convert(block.path("text")));
+      case "divider" -> new Fragment("", Fragment.node("divider"));
       case "section" ->
-          lines(
-              text(block.path("text")),
-              join(block.path("fields").valueStream().map(this::text), "\n"),
-              element(block.path("accessory")));
-      case "context" -> join(block.path("elements").valueStream().map(this::text), " ");
-      case "actions" -> elements(block.path("elements"));
+          Fragment.section(
+              texts.convert(block.path("text")),
+              join("\n", block.path("fields").valueStream().map(texts::convert)),
+              elements.convert(block.path("accessory"), block));
+      case "context" ->
+          join(" ", block.path("elements").valueStream().map(item -> contextItem(item, block)))
+              .group("context", "elements");
+      case "actions", "context_actions" -> actions(block.path("elements"), block);
+      case "input" -> input(block);
       case "image" -> image(block);
       case "video" -> video(block);
-      case "alert" -> alert(block);
+      case "alert" ->
+          texts.paragraph(
+              ALERT_ICONS.getOrDefault(block.path("level").asText(), "") + text(block, "text"));
       case "table", "data_table" ->
           join(
-              Stream.of(SlackAttachments.bold(text(block.path("caption"))), table(block)),
-              PARAGRAPH_SEPARATOR);
-      case "data_visualization" -> lines(title(block), chart(block.path("chart")));
+              PARAGRAPH,
+              texts.paragraph(bold(text(block, "caption"))),
+              new TableConverter(block, elements).convert());
+      case "data_visualization" -> texts.paragraph(title(block), chart(block.path("chart")));
       case "card" -> card(block);
       case "carousel" -> blocks(block.path("elements"));
       case "container" ->
           join(
-              Stream.of(
-                  lines(
-                      title(block),
-                      block(block.path("rich_text_title")),
-                      text(block.path("subtitle"))),
-                  blocks(block.path("child_blocks"))),
-              PARAGRAPH_SEPARATOR);
+              PARAGRAPH,
+              texts.paragraph(
+                  title(block), text(block, "rich_text_title"), text(block, "subtitle")),
+              blocks(block.path("child_blocks")));
       case "layout" ->
-          join(block.path("rows").valueStream().map(this::layoutRow), PARAGRAPH_SEPARATOR);
+          join(
+              PARAGRAPH,
+              block
+                  .path("rows")
+                  .valueStream()
+                  .flatMap(row -> row.path("items").valueStream())
+                  .map(item -> block(item.path("block"))));
       case "plan" ->
           join(
-              Stream.concat(
-                  Stream.of(title(block)), block.path("tasks").valueStream().map(this::task)),
-              PARAGRAPH_SEPARATOR);
+              PARAGRAPH,
+              texts.paragraph(title(block)),
+              join(PARAGRAPH, block.path("tasks").valueStream().map(this::task)));
       case "task_card" -> task(block);
-      case "input" -> text(block.path("label"));
-      case "divider", "context_actions" -> "";
-      default -> block.path("fallback").isArray() ? blocks(block.path("fallback")) : unsupported();
+      default ->
+          block.path("fallback").isArray() ? blocks(block.path("fallback")) : unsupported(block);
     };
   }
 
-  private String unsupported() {
+  private Fragment unsupported(JsonNode block) {
     isIncomplete = true;
-    return "";
+    return elements.unsupported(block.path("type").asText());
   }
 
-  /** Converts a text object or a bare string. Icons, which have no text, convert to nothing. */
-  private String text(JsonNode text) {
-    if (text.isTextual()) {
-      return Shortcodes.replace(text.textValue(), names::emoji);
-    }
-    String words = text.path("text").asText("");
-    return switch (text.path("type").asText()) {
-      case "plain_text" -> {
-        String literal = RichTextConverter.escape(words);
-        yield text.path("emoji").asBoolean(true)
-            ? Shortcodes.replace(literal, names::emoji)
-            : literal;
-      }
-      case "raw_text" -> RichTextConverter.escape(words);
-      case "raw_number" -> words.isEmpty() ? text.path("value").asText("") : words;
-      default -> MrkdwnConverter.toMarkdown(words, names);
-    };
+  private String text(JsonNode block, String field) {
+    return texts.markdown(block.path(field));
   }
 
   private String title(JsonNode block) {
-    JsonNode title = block.path("title");
-    String text = text(title);
-    return text.contains("**") ? text : SlackAttachments.bold(text);
+    String text = text(block, "title");
+    return text.contains("**") ? text : bold(text);
   }
 
-  private String elements(JsonNode elements) {
-    return join(elements.valueStream().map(this::element), " · ");
+  private static Fragment header(Fragment text) {
+    return text.wrap("header", "text").withMarkdown(bold(text.markdown()));
   }
 
-  /** Converts images and elements with a URL. {@link SlackButton} finds the other buttons. */
-  private String element(JsonNode element) {
-    return switch (element.path("type").asText()) {
-      case "image" -> image(element);
-      case "overflow" -> join(element.path("options").valueStream().map(this::link), " · ");
-      default -> link(element);
-    };
+  /** The images of a context are icons, which the fallback omits. */
+  private Fragment contextItem(JsonNode item, JsonNode block) {
+    Fragment converted = elements.convert(item, block);
+    return item.path("type").asText().equals("image") ? converted.withMarkdown("") : converted;
   }
 
-  private String link(JsonNode element) {
-    String url = element.path("url").asText("");
-    return url.isEmpty() ? "" : MrkdwnConverter.linkOrLabel(url, text(element.path("text")));
+  private Fragment actions(JsonNode items, JsonNode block) {
+    List<Fragment> parts = items.valueStream().map(item -> elements.convert(item, block)).toList();
+    boolean hasList = parts.stream().anyMatch(part -> part.markdown().startsWith("- "));
+    return join(hasList ? PARAGRAPH : " · ", parts.stream()).group("actions", "elements");
   }
 
-  private String image(JsonNode image) {
-    String url = image.path("image_url").asText(image.path("slack_file").path("url").asText(""));
-    String title = text(image.path("title"));
-    return MrkdwnConverter.linkOrLabel(
-        url, title.isBlank() ? image.path("alt_text").asText("") : title);
-  }
-
-  private String video(JsonNode video) {
-    String url = video.path("title_url").asText(video.path("video_url").asText(""));
-    return lines(
-        MrkdwnConverter.linkOrLabel(url, text(video.path("title"))),
-        text(video.path("description")),
-        join(Stream.of(text(video.path("author_name")), text(video.path("provider_name"))), " · "));
-  }
-
-  private String alert(JsonNode alert) {
-    String icon =
-        switch (alert.path("level").asText()) {
-          case "info" -> "ℹ️";
-          case "warning" -> "⚠️";
-          case "error" -> "❌";
-          case "success" -> "✅";
-          default -> "";
-        };
-    return join(Stream.of(icon, text(alert.path("text"))), " ");
-  }
-
-  private String card(JsonNode card) {
-    return lines(
-        title(card),
-        text(card.path("subtitle")),
-        text(card.path("body")),
-        image(card.path("hero_image")),
-        elements(card.path("actions")));
-  }
-
-  private String task(JsonNode task) {
-    String status = task.path("status").asText("").replace('_', ' ');
-    return lines(
-        join(Stream.of(title(task), status.isEmpty() ? "" : "(" + status + ")"), " "),
-        block(task.path("details")),
-        block(task.path("output")),
-        elements(task.path("sources")));
-  }
-
-  private String layoutRow(JsonNode row) {
-    return join(
-        row.path("items").valueStream().map(item -> block(item.path("block"))),
-        PARAGRAPH_SEPARATOR);
-  }
-
-  /** The first row is the header. Only it is padded, because Markdown pads the other rows. */
-  private String table(JsonNode table) {
-    JsonNode rows = table.path("rows");
-    int columns = rows.valueStream().mapToInt(JsonNode::size).max().orElse(0);
-    if (columns == 0) {
-      return "";
-    }
-    StringBuilder text = new StringBuilder();
-    for (JsonNode row : rows) {
-      boolean isHeader = text.isEmpty();
-      List<String> cells = row.valueStream().map(this::cell).toList();
-      text.append(isHeader ? "|" : "\n|");
-      cells.forEach(cell -> text.append(' ').append(cell).append(" |"));
-      if (isHeader) {
-        text.repeat("  |", columns - cells.size()).append("\n|").repeat(" --- |", columns);
+  private Fragment input(JsonNode block) {
+    Fragment input = elements.convert(block.path("element"), block).wrap("input", "element");
+    for (ObjectNode node : input.nodes()) {
+      node.put("label", texts.plain(block.path("label")));
+      if (block.hasNonNull("hint")) {
+        node.put("hint", texts.plain(block.path("hint")));
+      }
+      if (block.path("optional").asBoolean()) {
+        node.put("optional", true);
       }
     }
-    return text.toString();
+    return input.withMarkdown(
+        joinText("\n", Stream.of(text(block, "label"), text(block, "hint"), input.markdown())));
   }
 
-  private String cell(JsonNode cell) {
-    String text =
-        switch (cell.path("type").asText()) {
-          case "rich_text" -> RichTextConverter.toMarkdown(cell, names);
-          case "action_cell" -> {
-            String link = element(cell.path("element"));
-            yield link.isEmpty() ? text(cell.path("fallback")) : link;
-          }
-          default -> text(cell);
-        };
-    return text.strip().replace("|", "\\|").replace('\n', ' ');
+  private Fragment image(JsonNode block) {
+    Fragment image = elements.image(block).wrap("image", "element");
+    image.nodes().forEach(node -> texts.convert(block.path("title")).setIn(node, "text"));
+    return image.nodes().isEmpty() ? texts.paragraph(image.markdown()) : image;
+  }
+
+  private Fragment video(JsonNode video) {
+    String url = video.path("title_url").asText(video.path("video_url").asText(""));
+    return join(
+        "\n",
+        texts.paragraph(
+            MrkdwnConverter.linkOrLabel(url, text(video, "title")),
+            text(video, "description"),
+            joinText(" · ", Stream.of(text(video, "author_name"), text(video, "provider_name")))),
+        elements
+            .image(video.path("thumbnail_url").asText(""), video.path("alt_text").asText(""))
+            .wrap("image", "element"));
+  }
+
+  private Fragment card(JsonNode card) {
+    return join(
+            "\n",
+            texts.paragraph(title(card), text(card, "subtitle"), text(card, "body")),
+            image(card.path("hero_image")),
+            actions(card.path("actions"), card))
+        .group("attachment", "blocks");
+  }
+
+  private Fragment task(JsonNode task) {
+    String status = task.path("status").asText("").replace('_', ' ');
+    return texts.paragraph(
+        joinText(" ", Stream.of(title(task), status.isEmpty() ? "" : "(" + status + ")")),
+        text(task, "details"),
+        text(task, "output"),
+        joinText(" · ", task.path("sources").valueStream().map(texts::link)));
   }
 
   /** Returns a chart as a list: one item for each segment or series. */
@@ -247,11 +212,11 @@ final class BlockKitConverter {
             .valueStream()
             .map(one -> one.path("name").asText() + " (" + points(one.path("data")) + ")");
     Stream<String> segments = chart.path("segments").valueStream().map(BlockKitConverter::point);
-    return join(Stream.concat(segments, series).map(item -> "- " + item), "\n");
+    return joinText("\n", Stream.concat(segments, series).map(item -> "- " + item));
   }
 
   private static String points(JsonNode points) {
-    return join(points.valueStream().map(BlockKitConverter::point), ", ");
+    return joinText(", ", points.valueStream().map(BlockKitConverter::point));
   }
 
   private static String point(JsonNode point) {

@@ -49,4 +49,14 @@ final class LabelledMentionResolver implements SlackMentionResolver {
   public String emoji(String name) {
     return delegate.emoji(name);
   }
+
+  @Override
+  public String markdown(String text) {
+    return delegate.markdown(text);
+  }
+
+  @Override
+  public String finish(String markdown) {
+    return delegate.finish(markdown);
+  }
 }

@@ -40,6 +40,8 @@ final class MrkdwnConverter {
   private static final Pattern LINK_IN_CODE =
       Pattern.compile("<(" + URL + "[^\\s<>|]*+)(?:\\|([^<>\n]*+))?>", Pattern.CASE_INSENSITIVE);
   private static final Pattern OUTER_LINE_BREAK = Pattern.compile("^\n|\n$");
+  private static final Pattern SCHEME = Pattern.compile("(?i)[a-z][a-z0-9+-]*+:");
+  private static final Pattern SAFE_SCHEME = Pattern.compile("(?i)https?://|mailto:|tel:");
   private static final String GROUP = "subteam^";
 
   private static final String BEFORE = "(?<![\\p{L}\\p{N}%1$s])";
@@ -201,21 +203,32 @@ final class MrkdwnConverter {
         : address;
   }
 
-  /** Returns a Markdown link, or the bare URL if there is no distinct label. */
+  /** Returns whether a URL has a scheme that clients may open. */
+  static boolean isSafeUrl(String url) {
+    return SAFE_SCHEME.matcher(url).lookingAt();
+  }
+
+  /**
+   * Returns a Markdown link, or the bare URL if there is no distinct label. A URL with an unsafe
+   * scheme stays text.
+   */
   static String link(String address, @Nullable String label) {
     String plain = withoutScheme(address);
     if (label == null || label.equals(address) || label.equals(plain)) {
       return plain;
     }
+    if (SCHEME.matcher(address.strip()).lookingAt() && !isSafeUrl(address)) {
+      return plainLink(address, label);
+    }
     String text = label.replace("[", "\\[").replace("]", "\\]").replace('\n', ' ');
     return "["
         + text
-        + "]("
+        + (text.endsWith("\\") ? " ](" : "](")
         + address.replace("(", "%28").replace(")", "%29").replace(" ", "%20")
         + ")";
   }
 
-  private static String unescape(String text) {
+  static String unescape(String text) {
     return text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
   }
 }

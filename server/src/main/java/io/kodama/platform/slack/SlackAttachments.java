@@ -1,14 +1,38 @@
 package io.kodama.platform.slack;
 
+import static io.kodama.platform.slack.Fragment.bold;
+import static io.kodama.platform.slack.Fragment.join;
+import static io.kodama.platform.slack.Fragment.joinText;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Converts Slack's message attachments, which are titled blocks of text and not files. */
 public final class SlackAttachments {
 
-  private SlackAttachments() {}
+  private static final Map<String, String> COLORS =
+      Map.of("good", "2eb886", "warning", "daa038", "danger", "a30200");
+  private static final Pattern HEX_COLOR = Pattern.compile("(?:[0-9a-f]{3}){1,2}");
+
+  private final JsonNode attachment;
+  private final UnaryOperator<String> textConverter;
+  private final ElementConverter elements;
+  private final TextConverter texts;
+
+  SlackAttachments(
+      JsonNode attachment, UnaryOperator<String> textConverter, ElementConverter elements) {
+    this.attachment = attachment;
+    this.textConverter = textConverter;
+    this.elements = elements;
+    this.texts = elements.texts;
+  }
 
   /**
    * Returns the attachment as Markdown.
@@ -16,43 +40,114 @@ public final class SlackAttachments {
    * @param textConverter converts a text to Markdown; the conversion depends on the sender
    */
   public static String toMarkdown(JsonNode attachment, UnaryOperator<String> textConverter) {
-    List<String> parts = new ArrayList<>();
-    parts.add(text(attachment, "pretext", textConverter));
-    parts.add(
-        MrkdwnConverter.linkOrLabel(
-            attachment.path("author_link").asText(""),
-            text(attachment, "author_name", textConverter)));
-    String title = text(attachment, "title", textConverter);
-    String address = attachment.path("title_link").asText("");
-    parts.add(
-        title.isBlank() || address.isEmpty() ? bold(title) : MrkdwnConverter.link(address, title));
-    parts.add(text(attachment, "text", textConverter));
+    var elements = new ElementConverter(new UsernameMentionResolver(), BlockReferences.NONE);
+    return new SlackAttachments(attachment, textConverter, elements).convert().markdown();
+  }
+
+  Fragment convert() {
+    Fragment pretext = texts.paragraph(text("pretext"));
+    Fragment body =
+        join(
+            "\n",
+            byline(
+                "author_icon",
+                MrkdwnConverter.linkOrLabel(raw("author_link"), text("author_name"))),
+            title(),
+            Fragment.section(
+                texts.formatted(text("text")),
+                Fragment.EMPTY,
+                elements.image(raw("thumb_url"), "")),
+            fields(),
+            join(
+                    "\n",
+                    attachment
+                        .path("actions")
+                        .valueStream()
+                        .map(action -> elements.convertLegacy(action, attachment)))
+                .group("actions", "elements"),
+            image());
+    JsonNode blocks = attachment.path("blocks");
+    if (blocks.isEmpty() && pretext.markdown().isBlank() && body.markdown().isBlank()) {
+      body =
+          body.nodes().isEmpty()
+              ? texts.paragraph(text("fallback"))
+              : body.withMarkdown(text("fallback"));
+    }
+    Fragment box =
+        join(
+                "\n",
+                body,
+                byline("footer_icon", text("footer")),
+                blocks.isEmpty()
+                    ? Fragment.EMPTY
+                    : BlockKitConverter.convert(blocks, raw("fallback"), elements))
+            .group("attachment", "blocks");
+    box.nodes().forEach(this::putColor);
+    return join("\n", pretext, box);
+  }
+
+  private Fragment byline(String iconField, String markdown) {
+    return markdown.isBlank()
+        ? Fragment.EMPTY
+        : join(
+                "",
+                elements.image(raw(iconField), ""),
+                texts.formatted(markdown).wrap("text", "text"))
+            .group("context", "elements");
+  }
+
+  private Fragment title() {
+    String title = text("title");
+    return texts.paragraph(
+        title.isBlank() || raw("title_link").isEmpty()
+            ? bold(title)
+            : MrkdwnConverter.link(raw("title_link"), title));
+  }
+
+  /** Consecutive short fields share a section with two columns. */
+  private Fragment fields() {
+    List<Fragment> sections = new ArrayList<>();
+    List<Fragment> columns = new ArrayList<>();
     for (JsonNode field : attachment.path("fields")) {
-      String value = text(field, "value", textConverter);
-      String name = text(field, "title", textConverter);
-      parts.add(name.isBlank() ? value : bold(name + ":") + " " + value);
+      if (field.path("short").asBoolean()) {
+        columns.add(field(field));
+      } else {
+        sections.add(join("\n", columns.stream()).group("section", "fields"));
+        columns.clear();
+        sections.add(field(field).wrap("section", "text"));
+      }
     }
-    for (JsonNode action : attachment.path("actions")) {
-      String target = action.path("url").asText("");
-      parts.add(
-          target.isEmpty()
-              ? ""
-              : MrkdwnConverter.linkOrLabel(target, text(action, "text", textConverter)));
-    }
-    parts.add(attachment.path("image_url").asText(""));
-    parts.removeIf(String::isBlank);
-    if (parts.isEmpty() && attachment.path("blocks").isEmpty()) {
-      parts.add(text(attachment, "fallback", textConverter));
-    }
-    parts.add(text(attachment, "footer", textConverter));
-    return BlockKitConverter.join(parts.stream(), "\n");
+    sections.add(join("\n", columns.stream()).group("section", "fields"));
+    return join("\n", sections.stream());
   }
 
-  private static String text(JsonNode node, String field, UnaryOperator<String> textConverter) {
-    return textConverter.apply(node.path(field).asText(""));
+  private Fragment field(JsonNode field) {
+    String name = textConverter.apply(field.path("title").asText(""));
+    String value = textConverter.apply(field.path("value").asText(""));
+    return texts
+        .formatted(joinText("\n", Stream.of(bold(name), value)))
+        .withMarkdown(name.isBlank() ? value : bold(name + ":") + " " + value);
   }
 
-  static String bold(String text) {
-    return text.isBlank() ? "" : "**" + text.strip().replace('\n', ' ') + "**";
+  private Fragment image() {
+    String url = raw("image_url");
+    Fragment image = elements.image(url, "").wrap("image", "element");
+    return image.nodes().isEmpty() ? texts.paragraph(url) : image.withMarkdown(url);
+  }
+
+  private void putColor(ObjectNode box) {
+    String name = raw("color").strip().toLowerCase(Locale.ROOT).replace("#", "");
+    String hex = COLORS.getOrDefault(name, name);
+    if (HEX_COLOR.matcher(hex).matches()) {
+      box.put("color", "#" + (hex.length() == 3 ? hex.replaceAll("[0-9a-f]", "$0$0") : hex));
+    }
+  }
+
+  private String raw(String field) {
+    return attachment.path(field).asText("");
+  }
+
+  private String text(String field) {
+    return textConverter.apply(raw(field));
   }
 }

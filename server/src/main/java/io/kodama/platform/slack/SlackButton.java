@@ -103,7 +103,9 @@ public record SlackButton(String id, String label, String style, JsonNode elemen
   }
 
   private static boolean isInteractive(JsonNode node) {
-    return node.path("type").asText().equals("button") && !node.hasNonNull("url");
+    return node.path("type").asText().equals("button")
+        && !node.hasNonNull("url")
+        && node.path("visible_to_user_ids").isEmpty();
   }
 
   private static String chooseId(JsonNode button, List<String> pointers, Set<String> taken) {

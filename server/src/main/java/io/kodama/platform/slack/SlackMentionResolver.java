@@ -1,5 +1,6 @@
 package io.kodama.platform.slack;
 
+import io.kodama.model.Shortcodes;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the user, channel, group and emoji references in a Slack message to text. */
@@ -30,4 +31,14 @@ public interface SlackMentionResolver {
 
   /** Returns the text for an emoji name, which is given without colons. */
   String emoji(String name);
+
+  /** Resolves the references in the text of a {@code markdown} block. */
+  default String markdown(String text) {
+    return Shortcodes.replace(text, this::emoji);
+  }
+
+  /** Completes a converted text, once the characters around each mention are known. */
+  default String finish(String markdown) {
+    return markdown;
+  }
 }

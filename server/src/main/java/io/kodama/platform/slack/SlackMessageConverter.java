@@ -1,13 +1,14 @@
 package io.kodama.platform.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Converts a Slack message to Markdown: its blocks or its text, followed by its attachments. Time
- * and memory are linear in the size of the message. Thread-safe.
+ * Converts a Slack message to Markdown and to Kodama's block model: its blocks or its text,
+ * followed by its attachments. Time and memory are linear in the size of the message. Thread-safe.
  */
 public final class SlackMessageConverter {
 
@@ -15,20 +16,48 @@ public final class SlackMessageConverter {
 
   /** Returns the message as Markdown, which is blank if the message has no content. */
   public static String toMarkdown(JsonNode message, SlackMentionResolver resolver) {
-    String text = message.path("text").asText("");
-    SlackMentionResolver labelled = new LabelledMentionResolver(resolver, text);
-    String body = BlockKitConverter.toMarkdown(message.path("blocks"), text, labelled);
-    List<String> parts = new ArrayList<>();
+    return convert(message, elementsOf(message, resolver, BlockReferences.NONE)).markdown();
+  }
+
+  /** Converts a message or a view, which is not modified. {@link BlockKitValidator} checks it. */
+  public static Layout toLayout(
+      ObjectNode message, SlackMentionResolver resolver, BlockReferences references) {
+    ObjectNode source = BlockIds.complete(message);
+    ElementConverter elements = elementsOf(source, resolver, references);
+    Fragment content = convert(source, elements);
+    return new Layout(
+        source,
+        content.markdown(),
+        source.arrayNode().addAll(content.nodes()),
+        elements.controls,
+        elements.unsupportedTypes);
+  }
+
+  private static ElementConverter elementsOf(
+      JsonNode message, SlackMentionResolver resolver, BlockReferences references) {
+    return new ElementConverter(
+        new LabelledMentionResolver(resolver, message.path("text").asText("")), references);
+  }
+
+  private static Fragment convert(JsonNode message, ElementConverter elements) {
+    TextConverter texts = elements.texts;
+    Fragment body =
+        BlockKitConverter.convert(
+            message.path("blocks"), message.path("text").asText(""), elements);
+    List<Fragment> parts = new ArrayList<>();
     parts.add(body);
     for (JsonNode attachment : message.path("attachments")) {
+      elements.nextAttachment();
       if (isForward(attachment)) {
-        parts.add(convertForward(attachment, resolver));
-      } else if (body.isBlank() || !attachment.hasNonNull("from_url")) {
+        parts.add(texts.paragraph(convertForward(attachment, texts.names())));
+      } else if (attachment.isObject()
+          && (body.markdown().isBlank() || !attachment.hasNonNull("from_url"))) {
         // An attachment with from_url is Slack's preview of a link that is already in the text.
-        parts.add(convertAttachment(attachment, resolver));
+        parts.add(new SlackAttachments(attachment, texts::mrkdwn, elements).convert());
       }
     }
-    return BlockKitConverter.join(parts.stream(), BlockKitConverter.PARAGRAPH_SEPARATOR);
+    Fragment all = Fragment.join(Fragment.PARAGRAPH, parts.stream());
+    return all.withMarkdown(texts.names().finish(all.markdown()));
   }
 
   /** Returns mrkdwn, such as a channel topic, as plain text with its names and links resolved. */
@@ -41,33 +70,21 @@ public final class SlackMessageConverter {
     return attachment.path("is_share").asBoolean();
   }
 
-  private static String convertAttachment(JsonNode attachment, SlackMentionResolver resolver) {
-    String fields =
-        SlackAttachments.toMarkdown(
-            attachment, words -> MrkdwnConverter.toMarkdown(words, resolver));
-    JsonNode blocks = attachment.path("blocks");
-    String fallback = attachment.path("fallback").asText("");
-    return blocks.isEmpty()
-        ? fields
-        : BlockKitConverter.join(
-            Stream.of(fields, BlockKitConverter.toMarkdown(blocks, fallback, resolver)), "\n");
-  }
-
   /** Returns a block quote with the author, the content and the link to the original. */
   private static String convertForward(JsonNode share, SlackMentionResolver resolver) {
     String text = share.path("text").asText("");
     JsonNode original = share.path("message_blocks").path(0).path("message").path("blocks");
     JsonNode blocks = original.isEmpty() ? share.path("blocks") : original;
     String content =
-        BlockKitConverter.toMarkdown(blocks, text, new LabelledMentionResolver(resolver, text));
+        BlockKitConverter.convert(blocks, text, elementsOf(share, resolver, BlockReferences.NONE))
+            .markdown();
     if (content.isBlank() && share.path("files").isEmpty()) {
       content = MrkdwnConverter.toMarkdown(share.path("fallback").asText(""), resolver);
     }
     String author = share.path("author_name").asText(share.path("author_subname").asText(""));
     String quoted =
-        BlockKitConverter.join(
-            Stream.of(SlackAttachments.bold(author), content, share.path("from_url").asText("")),
-            "\n");
+        Fragment.joinText(
+            "\n", Stream.of(Fragment.bold(author), content, share.path("from_url").asText("")));
     return quoted.isEmpty() ? "" : "> " + quoted.replace("\n", "\n> ");
   }
 }

@@ -25,12 +25,25 @@ public final class SlackTexts {
           "footer",
           "author_name",
           "alt_text",
+          "alt",
+          "label",
+          "accessibility_label",
+          "hint",
+          "placeholder",
+          "description",
+          "group",
+          "confirm",
+          "deny",
+          "initial_value",
           "ok_text",
           "dismiss_text");
 
   private SlackTexts() {}
 
-  /** Returns the texts in the JSON of a message that the server has serialized. */
+  /**
+   * Returns the texts in the JSON of a message, or of its converted blocks, that the server has
+   * serialized.
+   */
   public static Stream<String> visibleIn(String message) {
     Stream.Builder<String> texts = Stream.builder();
     try {

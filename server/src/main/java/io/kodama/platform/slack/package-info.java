@@ -1,4 +1,4 @@
-/** Converts Slack's message formats to Markdown. */
+/** Validates Slack's message formats, and converts them to Markdown and to Kodama's block model. */
 @NullMarked
 package io.kodama.platform.slack;
 

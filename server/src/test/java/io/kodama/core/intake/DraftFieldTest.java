@@ -28,6 +28,7 @@ class DraftFieldTest {
           "forwarded(timestamp content files(fileId name contentType size shape(width height) durationMs previews) userId roomId seq)";
       case STREAM -> "stream(Open() Ended(rev interrupted))";
       case SLACK_SOURCE -> "source linksRemoved";
+      case BLOCKS -> "blocks";
     };
   }
 

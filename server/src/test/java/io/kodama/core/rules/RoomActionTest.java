@@ -18,9 +18,17 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Fills every text of every action by reflection, so that a new one cannot escape blocked words.
  */
 class RoomActionTest {
-  /** Components that users do not read. A link's URL is part of the content. */
+  /**
+   * Components that users do not read. A link's URL is part of the content, and the texts of blocks
+   * are checked in their source.
+   */
   private static final Set<String> HIDDEN =
-      Set.of("Button.id", "Attachment.contentType", "Link.url", "Link.imageUrl");
+      Set.of(
+          "Button.id",
+          "Attachment.contentType",
+          "Link.url",
+          "Link.imageUrl",
+          "MessageExtras.blocks");
 
   private final Set<String> filled = new HashSet<>();
 

@@ -53,7 +53,7 @@ class AccessRuleExportIT {
     team.change(
         team.send(room, ann, "text", "Hi"),
         ann,
-        new Change.BotUpdate(null, List.of(), "{\"metadata\":\"hidden\"}"));
+        new Change.BotUpdate(null, List.of(), "{\"metadata\":\"hidden\"}", null));
     new GroupStore(team.stores.database())
         .change(
             Actor.OPERATOR,

@@ -102,7 +102,8 @@ class MessagePropertiesIT {
         new Change.BotUpdate(
             text,
             List.of(new Button("go", "Go", Button.Style.PRIMARY)),
-            "{\"blocks\":[{\"value\":\"7\"}]}"));
+            "{\"blocks\":[{\"value\":\"7\"}]}",
+            "[{\"type\":\"divider\"}]"));
     team.change(
         root,
         ann,
@@ -120,7 +121,7 @@ class MessagePropertiesIT {
     team.change(
         reply(SendOptions.STREAMING.toExtras()),
         ann,
-        new Change.FinishStream("Half an", List.of(), null, true));
+        new Change.FinishStream("Half an", List.of(), null, null, true));
   }
 
   private Message reply(MessageExtras extras) {

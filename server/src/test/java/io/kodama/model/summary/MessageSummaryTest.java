@@ -72,7 +72,8 @@ class MessageSummaryTest {
           "identifies or places the message",
               List.of("roomId", "seq", "messageId", "userId", "clientId", "timestamp", "placement"),
           "is a response or a control for one", List.of("revision", "buttons", "confirmations"),
-          "is already in the content", List.of("groupMentions", "links", "linksRemoved", "source"));
+          "is already in the content",
+              List.of("groupMentions", "links", "linksRemoved", "source", "blocks"));
 
   private int state = 1;
 

@@ -8,6 +8,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.model.Message;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,9 +101,13 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   }
 
   private static long estimateBytes(Message message) {
-    String source = message.extras().source();
+    MessageExtras extras = message.extras();
     return HINT_OVERHEAD_BYTES
-        + 2L * (message.content().length() + (source == null ? 0 : source.length()));
+        + 2L * (message.content().length() + length(extras.source()) + length(extras.blocks()));
+  }
+
+  private static int length(@Nullable String text) {
+    return text == null ? 0 : text.length();
   }
 
   @Override

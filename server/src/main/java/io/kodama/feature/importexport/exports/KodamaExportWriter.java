@@ -162,6 +162,9 @@ final class KodamaExportWriter implements ExportWriter {
     if (source != null && scope == Scope.SERVER) {
       line.put("slack_source", source);
     }
+    if (message.extras().blocks() != null) {
+      line.put("blocks", message.extras().blocks());
+    }
     lines.write("message", line);
   }
 

@@ -27,10 +27,11 @@ public record SourceExtras(
     boolean linksRemoved,
     @Nullable SourceCall call,
     boolean interrupted,
-    @Nullable String slackSource) {
+    @Nullable String slackSource,
+    @Nullable String blocks) {
 
   public static final SourceExtras NONE =
-      new SourceExtras(null, null, null, List.of(), false, null, false, null);
+      new SourceExtras(null, null, null, List.of(), false, null, false, null, null);
 
   /**
    * @param votes oldest first
@@ -100,7 +101,8 @@ public record SourceExtras(
     }
     return extras
         .withStream(interrupted ? new MessageExtras.StreamState.Ended(0, true) : null)
-        .withSource(slackSource);
+        .withSource(slackSource)
+        .withBlocks(blocks);
   }
 
   private static Poll withoutKnownVoters(SourcePoll source, ImportAccountMatcher accounts) {

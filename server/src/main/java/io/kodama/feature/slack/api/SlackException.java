@@ -3,6 +3,7 @@ package io.kodama.feature.slack.api;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rules.Rule;
+import io.kodama.platform.slack.BlockKitValidator;
 
 /** A rejected call, returned as HTTP 200 with {@code "ok": false}. It has no stack trace. */
 public final class SlackException extends RuntimeException {
@@ -37,6 +38,16 @@ public final class SlackException extends RuntimeException {
             "An administrator must grant this bot the %s right.".formatted(needed));
     missing.body.put("needed", needed).put("provided", provided);
     return missing;
+  }
+
+  /** Lists the violations both in {@code errors} and in the metadata, as Slack does. */
+  public static SlackException of(BlockKitValidator.Rejection rejection) {
+    var invalid = new SlackException(rejection.error());
+    for (String problem : rejection.problems()) {
+      invalid.body.withArrayProperty("errors").add(problem);
+      invalid.body.withArray("/response_metadata/messages").add("[ERROR] " + problem);
+    }
+    return invalid;
   }
 
   /** Translates an error of Kodama's services. */

@@ -8,13 +8,17 @@ import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.model.Mentions;
 import io.kodama.model.Room;
 import io.kodama.model.RoomType;
+import io.kodama.model.Shortcodes;
+import io.kodama.model.TextSpans;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.slack.SlackMentionResolver;
+import io.kodama.platform.slack.SlackMessageConverter;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +27,13 @@ final class IdMentionResolver implements SlackMentionResolver {
   /** Further IDs in a message are treated as unknown. */
   private static final int MAX_LOOKUPS = 500;
 
-  /** A noncharacter that encloses each mention until {@link #separate} is called. */
+  /** A noncharacter that encloses each mention until {@link #finish} is called. */
   private static final String EDGE = "\uFDD5";
 
   private static final Pattern JOINED_EDGE =
       Pattern.compile("(?<=[A-Za-z0-9])\uFDD5++(?=[A-Za-z0-9@])");
+
+  private static final Pattern MENTION = Pattern.compile("<[@#!][^<>\n]++>");
 
   private final CoreStores stores;
   private final UserId bot;
@@ -38,8 +44,9 @@ final class IdMentionResolver implements SlackMentionResolver {
     this.bot = bot;
   }
 
-  /** Finishes a converted text: adds a space where a mention would run into a word. */
-  static String separate(String markdown) {
+  /** Adds a space where a mention would run into a word. */
+  @Override
+  public String finish(String markdown) {
     return JOINED_EDGE.matcher(markdown).replaceAll(" ").replace(EDGE, "");
   }
 
@@ -90,6 +97,25 @@ final class IdMentionResolver implements SlackMentionResolver {
   @Override
   public String emoji(String name) {
     return EmojiNames.toText(name);
+  }
+
+  @Override
+  public String markdown(String text) {
+    return TextSpans.replace(
+        Shortcodes.replace(text, this::emoji),
+        (_, literal) -> literal,
+        prose ->
+            MENTION
+                .matcher(prose)
+                .replaceAll(
+                    found ->
+                        Matcher.quoteReplacement(
+                            SlackMessageConverter.toPlainText(found.group(), this))));
+  }
+
+  /** Keeps {@link #markdown} from resolving what only looks like a mention. */
+  static String protect(String text) {
+    return text.replace("<", "<" + EDGE);
   }
 
   private static String mention(String name) {

@@ -6,24 +6,31 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.slack.api.SlackException;
+import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.model.Button;
 import io.kodama.model.Mentions;
 import io.kodama.model.MessageText;
-import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
+import io.kodama.platform.slack.BlockKitValidator;
+import io.kodama.platform.slack.BlockReferences;
+import io.kodama.platform.slack.Layout;
 import io.kodama.platform.slack.MarkdownConverter;
 import io.kodama.platform.slack.SlackButton;
+import io.kodama.platform.slack.SlackControl;
 import io.kodama.platform.slack.SlackMessageConverter;
-import java.nio.charset.StandardCharsets;
+import io.kodama.platform.slack.Surface;
+import io.kodama.platform.slack.UsernameMentionResolver;
+import io.kodama.platform.version.GatedFeature;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a Slack message and converts it. Thread-safe; reads the names of mentions from the
@@ -31,11 +38,14 @@ import java.util.regex.Pattern;
  */
 public record SlackContentParser(CoreStores stores) {
 
-  private static final int MAX_SOURCE_BYTES = 128 * 1024;
-  private static final Pattern MENTION = Pattern.compile("<[@#!][^<>\n]++>");
+  private static final BlockReferences IDS =
+      new BlockReferences(_ -> Optional.empty(), SlackIds::parseUser, SlackIds::parseChannel);
   private static final Pattern FORMATTING = Pattern.compile("[*~`]|(?<!\\w)_");
 
-  /** Returns the arguments of a call that make up a message, with form values decoded. */
+  /**
+   * Returns the arguments of a call that make up a message, with form values decoded. Adds warnings
+   * to the response.
+   */
   public static ObjectNode messageOf(SlackRequest request) {
     ObjectNode message = SlackJson.object();
     for (String name : List.of("text", "markdown_text", "username")) {
@@ -54,7 +64,54 @@ public record SlackContentParser(CoreStores stores) {
         message.put(name, request.flag(name));
       }
     }
+    warnUnsupported(request, message);
     return message;
+  }
+
+  /** Adds a warning to the response for each type of block or element that cannot be shown. */
+  public static void warnUnsupported(SlackRequest request, ObjectNode message) {
+    if ((message.has("blocks") || message.has("attachments")) && Layout.fits(message.toString())) {
+      request.warnUnsupported(outline(message).unsupported());
+    }
+  }
+
+  /** Returns the controls of a stored message or view by ID, in order. Runs no query. */
+  public static Map<String, SlackControl> controls(JsonNode source) {
+    return source instanceof ObjectNode object ? outline(object).controls() : Map.of();
+  }
+
+  /** Converts without names and images. */
+  private static Layout outline(ObjectNode source) {
+    return SlackMessageConverter.toLayout(source, new UsernameMentionResolver(), IDS);
+  }
+
+  /**
+   * Checks the blocks of a message against Slack's limits.
+   *
+   * @throws SlackException with the JSON pointer of each violation
+   */
+  public static void validate(JsonNode message) {
+    validate(Surface.MESSAGE, message);
+  }
+
+  private static void validate(Surface surface, JsonNode parent) {
+    Optional<BlockKitValidator.Rejection> rejection = BlockKitValidator.check(surface, parent);
+    if (rejection.isPresent()) {
+      throw SlackException.of(rejection.get());
+    }
+  }
+
+  /**
+   * Validates and converts the blocks of a view. The caller checks its other fields and its size.
+   *
+   * @throws SlackException with the JSON pointer of each violation
+   */
+  public Layout parseView(UserId bot, Surface surface, JsonNode view) {
+    ObjectNode fields = SlackJson.object();
+    view.forEachEntry(fields::set);
+    fields.remove(List.of("text", "attachments"));
+    validate(surface, fields);
+    return toLayout(fields, new IdMentionResolver(stores, bot));
   }
 
   /**
@@ -63,16 +120,30 @@ public record SlackContentParser(CoreStores stores) {
    * @throws SlackException if the message is empty, malformed or too long
    */
   public SlackContent parse(UserId bot, JsonNode message) {
-    ObjectNode kept = keptFields(message);
-    String source = kept.toString();
-    if (source.getBytes(StandardCharsets.UTF_8).length > MAX_SOURCE_BYTES) {
-      throw new SlackException(
-          "msg_too_long", "A message can have at most " + MAX_SOURCE_BYTES + " bytes of JSON.");
+    validate(message);
+    return convert(bot, message);
+  }
+
+  /** Like {@link #parse}, for a message that combines validated fields with stored ones. */
+  public SlackContent convert(UserId bot, JsonNode message) {
+    ObjectNode sent = keptFields(message);
+    requireFits(sent.toString());
+    IdMentionResolver names = new IdMentionResolver(stores, bot);
+    boolean isLiteral = !message.path("mrkdwn").asBoolean(true) && !sent.has("blocks");
+    Layout layout = toLayout(isLiteral ? withLiteralText(sent, names) : sent, names);
+    if (isLiteral) {
+      layout.source().remove("blocks");
     }
+    boolean storesLayout = stores.database().versions().allows(GatedFeature.SLACK_APPS);
+    ObjectNode kept = storesLayout ? layout.source() : sent;
+    String source = kept.toString();
+    String blocks = storesLayout ? layout.messageBlocks() : null;
+    requireFits(source);
+    requireFits(blocks);
     List<Button> buttons = SlackButton.toButtons(kept);
-    String markdown = toMarkdown(bot, message, kept);
+    String markdown = layout.markdown();
     if (VisibleText.isBlank(markdown)) {
-      if (buttons.isEmpty() && !kept.has("blocks")) {
+      if (buttons.isEmpty() && !kept.has("blocks") && blocks == null) {
         throw new SlackException("no_text");
       }
       markdown =
@@ -90,7 +161,15 @@ public record SlackContentParser(CoreStores stores) {
               + MessageText.MAX_OTHER_BYTES
               + " bytes of text. Split it or upload a file.");
     }
-    return new SlackContent(markdown, buttons, isReproducible(kept, markdown) ? null : source);
+    return new SlackContent(
+        markdown, buttons, isReproducible(kept, markdown) ? null : source, blocks);
+  }
+
+  private static void requireFits(@Nullable String json) {
+    if (json != null && !Layout.fits(json)) {
+      throw new SlackException(
+          "msg_too_long", "A message can have at most " + Layout.MAX_BYTES + " bytes of JSON.");
+    }
   }
 
   /** Converts a Block Kit text object or a string. Returns an empty string for anything else. */
@@ -99,46 +178,30 @@ public record SlackContentParser(CoreStores stores) {
     if (text.isObject()) {
       message.putArray("blocks").addObject().put("type", "section").set("text", text);
     }
-    return toMarkdown(bot, message, message);
+    return SlackMessageConverter.toMarkdown(message, new IdMentionResolver(stores, bot));
   }
 
   /** Resolves Slack's mentions and emoji names in a text that is already Markdown. */
   public String resolveMentions(UserId bot, String markdown) {
-    return IdMentionResolver.separate(
-        resolveMentions(markdown, new IdMentionResolver(stores, bot)));
-  }
-
-  private static String resolveMentions(String markdown, IdMentionResolver names) {
-    return TextSpans.replace(
-        Shortcodes.replace(markdown, names::emoji),
-        (_, literal) -> literal,
-        prose ->
-            MENTION
-                .matcher(prose)
-                .replaceAll(
-                    found ->
-                        Matcher.quoteReplacement(
-                            SlackMessageConverter.toPlainText(found.group(), names))));
-  }
-
-  private String toMarkdown(UserId bot, JsonNode message, ObjectNode kept) {
     IdMentionResolver names = new IdMentionResolver(stores, bot);
-    ObjectNode shown = kept.deepCopy();
-    for (JsonNode block : shown.path("blocks")) {
-      if (block instanceof ObjectNode object && block.path("type").asText().equals("markdown")) {
-        object.put("text", resolveMentions(block.path("text").asText(""), names));
-      }
-    }
-    if (!message.path("mrkdwn").asBoolean(true) && !shown.has("blocks")) {
-      String plain = SlackMessageConverter.toPlainText(shown.path("text").asText(""), names);
-      setMarkdownBlock(
-          shown,
-          TextSpans.replace(
-              plain,
-              (_, literal) -> literal,
-              prose -> FORMATTING.matcher(prose).replaceAll("\\\\$0")));
-    }
-    return IdMentionResolver.separate(SlackMessageConverter.toMarkdown(shown, names));
+    return names.finish(names.markdown(markdown));
+  }
+
+  private Layout toLayout(ObjectNode source, IdMentionResolver names) {
+    return SlackMessageConverter.toLayout(source, names, IDS);
+  }
+
+  /** Applies {@code mrkdwn: false}. */
+  private static ObjectNode withLiteralText(ObjectNode message, IdMentionResolver names) {
+    String plain = SlackMessageConverter.toPlainText(message.path("text").asText(""), names);
+    ObjectNode copy = message.deepCopy();
+    setMarkdownBlock(
+        copy,
+        TextSpans.replace(
+            IdMentionResolver.protect(plain),
+            (_, literal) -> literal,
+            prose -> FORMATTING.matcher(prose).replaceAll("\\\\$0")));
+    return copy;
   }
 
   /** Returns the fields that are stored as sent and returned to bots. */
@@ -150,8 +213,8 @@ public record SlackContentParser(CoreStores stores) {
         kept.put(name, value);
       }
     }
-    keepList(message, "blocks", block -> block.path("type").isTextual(), kept);
-    keepList(message, "attachments", JsonNode::isObject, kept);
+    keepList(message, "blocks", kept);
+    keepList(message, "attachments", kept);
     if (message.hasNonNull("metadata")) {
       if (!message.path("metadata").isObject()) {
         throw new SlackException("invalid_metadata_format", "metadata must be an object.");
@@ -169,12 +232,11 @@ public record SlackContentParser(CoreStores stores) {
     return kept;
   }
 
-  private static void keepList(
-      JsonNode message, String name, Predicate<JsonNode> isValid, ObjectNode kept) {
+  private static void keepList(JsonNode message, String name, ObjectNode kept) {
     JsonNode list = message.path(name);
-    if (message.hasNonNull(name) && !(list.isArray() && list.valueStream().allMatch(isValid))) {
-      throw new SlackException(
-          "invalid_" + name, name + " must be an array of objects, and each block needs a type.");
+    if (message.hasNonNull(name)
+        && !(list.isArray() && list.valueStream().allMatch(JsonNode::isObject))) {
+      throw new SlackException("invalid_" + name, name + " must be an array of objects.");
     }
     if (!list.isEmpty()) {
       kept.set(name, list);

@@ -49,7 +49,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
 
   /** Posts a message, and attaches the bot's unshared uploads that it refers to. */
   public Message post(Membership member, @Nullable Message threadRoot, JsonNode message) {
-    SlackContent content = parse(member, message);
+    SlackContent content = parser().parse(member.userId(), message);
     List<FileId> referenced =
         FILE_REFERENCE
             .matcher(Objects.requireNonNullElse(content.source(), content.markdown()))
@@ -58,7 +58,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
             .distinct()
             .limit(Attachment.MAX_PER_MESSAGE)
             .toList();
-    MessageExtras extras = MessageExtras.NONE.withSource(content.source());
+    MessageExtras extras = content.extras();
     boolean hidesPreviews =
         !message.path("unfurl_links").asBoolean(true) && content.markdown().contains("://");
     return submit(
@@ -89,7 +89,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
             placement(threadRoot, false),
             files,
             comment.buttons(),
-            SendOptions.of(MessageExtras.NONE.withSource(comment.source()))));
+            SendOptions.of(comment.extras())));
   }
 
   /**
@@ -113,6 +113,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
   /** Updates a message. As in Slack, omitted fields are kept, but new text removes the blocks. */
   public Message update(Membership member, Message current, JsonNode fields) {
     requireAuthor(member, current, "cant_update_message");
+    SlackContentParser.validate(fields);
     ObjectNode merged = SlackContentJson.of(current);
     if (!fields.path("text").asText("").isEmpty() || fields.hasNonNull("markdown_text")) {
       merged.remove(List.of("text", "blocks"));
@@ -126,6 +127,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
 
   /** Replaces the whole content of a message. */
   public Message replace(UserId bot, RoomId room, long seq, JsonNode message) {
+    SlackContentParser.validate(message);
     return replace(api.access().requireMember(room, bot), read(room, seq), message);
   }
 
@@ -134,11 +136,12 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
       throw new SlackException(
           "streaming_state_conflict", "Stop the stream before updating the message.");
     }
-    SlackContent content = parse(member, message);
+    SlackContent content = parser().convert(member.userId(), message);
     return change(
         member,
         current,
-        new Change.BotUpdate(content.markdown(), content.buttons(), content.source()));
+        new Change.BotUpdate(
+            content.markdown(), content.buttons(), content.source(), content.blocks()));
   }
 
   public void delete(UserId bot, RoomId room, long seq) {
@@ -193,8 +196,8 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
         : new Placement(null, threadRoot.seq(), inRoom, false);
   }
 
-  private SlackContent parse(Membership member, JsonNode message) {
-    return new SlackContentParser(core.stores()).parse(member.userId(), message);
+  private SlackContentParser parser() {
+    return new SlackContentParser(core.stores());
   }
 
   private List<FileId> moveFiles(Membership member, List<FileId> files) {

@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.streams;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Exemption;
@@ -102,6 +103,8 @@ public record StreamMethods(
     if (!request.json("metadata").isMissingNode()) {
       fields.set("metadata", request.json("metadata"));
     }
+    SlackContentParser.validate(fields);
+    SlackContentParser.warnUnsupported(request, fields);
     String text = streams.seal(bot, message, chunks.markdown());
     if (!VisibleText.isBlank(text)) {
       fields.put("text", text);
@@ -109,7 +112,7 @@ public record StreamMethods(
     }
     SlackContent content = convert(bot, fields);
     Message finished =
-        streams.finish(bot, message, content.markdown(), content.buttons(), content.source());
+        streams.finish(bot, message, content.markdown(), content.buttons(), content.extras());
     SlackMessageJson json =
         new SlackMessageJson(core.stores(), api.urls().baseUrl(request.http()), request.viewer());
     return response(bot, finished).set("message", json.toJson(finished));
@@ -126,11 +129,7 @@ public record StreamMethods(
   private StreamChunks readChunks(SlackRequest request, Membership bot, Placement placement) {
     StreamChunks chunks =
         StreamChunks.parse(
-            request,
-            blocks ->
-                "\n\n"
-                    + convert(bot, SlackJson.object().set("blocks", blocks)).markdown()
-                    + "\n\n");
+            request, blocks -> "\n\n" + chunkToMarkdown(request, bot, blocks) + "\n\n");
     if (chunks.status() != null) {
       showStatus(bot, placement.threadSeq(), chunks.status());
     }
@@ -141,10 +140,17 @@ public record StreamMethods(
     streams.setStatus(bot, threadSeq, CodePoints.truncate(status, StreamService.MAX_STATUS_LENGTH));
   }
 
+  private String chunkToMarkdown(SlackRequest request, Membership bot, JsonNode blocks) {
+    ObjectNode fields = SlackJson.object().set("blocks", blocks);
+    SlackContentParser.validate(fields);
+    SlackContentParser.warnUnsupported(request, fields);
+    return convert(bot, fields).markdown();
+  }
+
   private SlackContent convert(Membership bot, ObjectNode fields) {
     return fields.path("blocks").isEmpty()
         ? SlackContent.EMPTY
-        : new SlackContentParser(core.stores()).parse(bot.userId(), fields);
+        : new SlackContentParser(core.stores()).convert(bot.userId(), fields);
   }
 
   private @Nullable Long threadSeq(SlackRequest request, Membership bot) {

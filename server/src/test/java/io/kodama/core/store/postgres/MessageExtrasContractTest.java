@@ -176,7 +176,7 @@ public abstract class MessageExtrasContractTest {
             new Change.Edit("Pay cut?", null),
             new Change.BotUpdate("Pay cut?", List.of()),
             new Change.BotUpdate(null, List.of(new Button("b", "Pay cut", null))),
-            new Change.BotUpdate(null, List.of(), "{}"));
+            new Change.BotUpdate(null, List.of(), "{}", null));
     for (Change response : List.of(new Change.Vote(Set.of(0)), new Change.Confirm(true))) {
       for (Change rewrite : rewrites) {
         assertThat(

@@ -18,7 +18,8 @@ import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.platform.runtime.Json;
-import java.nio.charset.StandardCharsets;
+import io.kodama.platform.slack.ImportedBlocks;
+import io.kodama.platform.slack.Layout;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class KodamaExtrasParser {
 
   private static final int MAX_LINKS = 3;
-  private static final int MAX_SOURCE_BYTES = 128 * 1024;
+
   private static final int MAX_LINK_TEXT_LENGTH = 300;
   private static final Pattern WEB_URL =
       Pattern.compile("(?i)https?://[^\\s\\p{Cc}\\p{Cs}]{1,4000}");
@@ -55,13 +56,24 @@ final class KodamaExtrasParser {
         message.path("interrupted").asBoolean(),
         message.hasNonNull("slack_source")
             ? slackSource(message.path("slack_source").asText())
-            : null);
+            : null,
+        message.hasNonNull("blocks") ? blocks(message.path("blocks").asText()) : null);
+  }
+
+  /** Returns null for invalid blocks, such as those of a later release. The text replaces them. */
+  private static @Nullable String blocks(String text) {
+    try {
+      return Layout.fits(text)
+          ? ImportedBlocks.sanitize(Json.JSON.readTree(text)).filter(ApiJson::isText).orElse(null)
+          : null;
+    } catch (JsonProcessingException e) {
+      return null;
+    }
   }
 
   /** Slack responses and hold archives embed the source unparsed, so it must be one JSON object. */
   private static String slackSource(String text) {
-    require(
-        text.getBytes(StandardCharsets.UTF_8).length <= MAX_SOURCE_BYTES, "Slack source too long");
+    require(Layout.fits(text), "Slack source too long");
     try {
       JsonNode source = Json.JSON.readTree(text);
       require(source.isObject() && ApiJson.isText(source.toString()), "invalid Slack source");

@@ -1,0 +1,27 @@
+package io.kodama.platform.slack;
+
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Resolves what blocks refer to, other than mentions. Each function returns empty for an unknown
+ * reference.
+ *
+ * @param imagePath maps the URL of an image to a path on this server
+ * @param userId maps a Slack ID to Kodama's
+ * @param roomId maps a Slack ID to Kodama's
+ */
+public record BlockReferences(
+    Function<String, Optional<String>> imagePath,
+    Function<String, Optional<UserId>> userId,
+    Function<String, Optional<RoomId>> roomId) {
+
+  public static final BlockReferences NONE =
+      new BlockReferences(_ -> Optional.empty(), _ -> Optional.empty(), _ -> Optional.empty());
+
+  public BlockReferences withImages(Function<String, Optional<String>> paths) {
+    return new BlockReferences(paths, userId, roomId);
+  }
+}
