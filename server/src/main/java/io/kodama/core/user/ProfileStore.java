@@ -215,6 +215,9 @@ public record ProfileStore(ChatDatabase database) {
 
   /** Returns the bytes of an avatar that is currently in use. */
   public Optional<byte[]> findAvatar(String pictureId, boolean large) {
+    if (pictureId.equals(DefaultAvatar.ID)) {
+      return Optional.of(DefaultAvatar.jpeg(large));
+    }
     return database
         .query(FIND_AVATAR)
         .set("picture_id", pictureId)

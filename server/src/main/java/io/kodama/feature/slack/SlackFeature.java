@@ -14,6 +14,7 @@ import io.kodama.feature.slack.api.ChannelNameStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.api.TsCutover;
 import io.kodama.feature.slack.chat.ChatContext;
 import io.kodama.feature.slack.chat.ChatMethods;
 import io.kodama.feature.slack.chat.FileMethods;
@@ -27,8 +28,11 @@ import io.kodama.feature.slack.interactions.SlackInteractionHandler;
 import io.kodama.feature.slack.messages.SlackFileJson;
 import io.kodama.feature.slack.streams.StreamMethods;
 import io.kodama.feature.streams.StreamsFeature;
+import io.kodama.platform.config.Composition;
+import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -63,6 +67,11 @@ public record SlackFeature(
   @Override
   public void start() {
     rooms.onBotConversationOpened(events::directRoomOpened);
+    if (core.hasRole(ServerRole.API)) {
+      boolean clustered = core.config().composition() == Composition.CLUSTER;
+      new TsCutover(core.database())
+          .getOrChoose(clustered ? TsCutover.CLUSTER_DELAY : Duration.ZERO);
+    }
     events.start();
   }
 
@@ -74,7 +83,7 @@ public record SlackFeature(
             api.access(),
             rooms.creator(api),
             new ChannelNameStore(core.database()));
-    SlackTimestamps timestamps = new SlackTimestamps(core.stores().messages());
+    SlackTimestamps timestamps = new SlackTimestamps(core.stores());
     List<SlackMethods> methods = new ArrayList<>();
     methods.add(new DirectoryMethods(core, api, rooms, channels));
     ChatContext chat = new ChatContext(core, api, channels);

@@ -12,8 +12,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,6 +64,7 @@ public class Database implements AutoCloseable {
   private final ReadinessProbe probe;
   private final ClusterVersions versions = new ClusterVersions();
   private final CommitMonitor commitMonitor;
+  private final Map<String, String> constants = new ConcurrentHashMap<>();
 
   private volatile @Nullable Standby standby;
   private int probes;
@@ -138,6 +141,16 @@ public class Database implements AutoCloseable {
   /** Returns the value that is stored for a key, if any. */
   public Optional<String> findInstallationValue(String key) {
     return query(Sql.of("find_installation_value")).set("key", key).one(row -> row.getString(1));
+  }
+
+  /**
+   * Like {@link #findInstallationValue}, for a value that never changes. It is cached once found.
+   */
+  public Optional<String> findInstallationConstant(String key) {
+    if (!constants.containsKey(key)) {
+      findInstallationValue(key).ifPresent(value -> constants.put(key, value));
+    }
+    return Optional.ofNullable(constants.get(key));
   }
 
   /** Stores a value for a key unless one exists, and returns the stored value. */

@@ -85,6 +85,7 @@ import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.feature.signin.password.TestPasswords;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.signin.session.CredentialRegistry.IssueResult;
+import io.kodama.feature.slack.api.TsCutover;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -272,6 +273,7 @@ public final class ApiFixture {
             InstantSource.system(),
             metrics);
     database.usePresence(OnlineFilter.of(presence, TIMEOUT));
+    new TsCutover(database).getOrChoose(Duration.ZERO);
     worker.start();
     samples.start(jobs);
     revocations.start(tokenStore, users, jobs);
@@ -453,7 +455,7 @@ public final class ApiFixture {
 
   private CoreServices core(Options options) {
 
-    CoreStores stores = CoreStores.on(database, ids);
+    CoreStores stores = stores();
     RuntimeSettings settings =
         new RuntimeSettings(
             SettingsCatalog.sources().flags(options.config).load(), database, CLOCK);
@@ -739,5 +741,9 @@ public final class ApiFixture {
     ApiUser guest = createUser();
     updateUser(guest, "guest", true);
     return guest;
+  }
+
+  public CoreStores stores() {
+    return CoreStores.on(database, ids);
   }
 }

@@ -9,7 +9,7 @@ import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.docs.ApiSpecification;
 import io.kodama.feature.slack.api.SlackIds;
-import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.api.SlackTimestamps;
 import io.kodama.model.Message;
 import io.kodama.platform.runtime.Json;
 import java.io.ByteArrayInputStream;
@@ -142,6 +142,7 @@ final class MarkerSearch {
 
   /** Omits {@code text}, so that an update keeps the stored one. */
   MarkerSearch slack(ApiUser bot) throws IOException {
+    SlackTimestamps timestamps = new SlackTimestamps(api.stores());
     for (String method : slackMethods()) {
       for (Message message : room.messages.subList(0, (int) MarkedRoom.FORWARD)) {
         ObjectNode arguments =
@@ -153,7 +154,7 @@ final class MarkerSearch {
                 .put("include_all_metadata", true);
         arguments.putObject("metadata").put("event_type", "x").putObject("event_payload");
         Stream.of("ts", "timestamp", "message_ts", "thread_ts")
-            .forEach(name -> arguments.put(name, SlackTs.of(message).toString()));
+            .forEach(name -> arguments.put(name, timestamps.of(message)));
         call(
             "POST",
             "/slack/api/" + method,

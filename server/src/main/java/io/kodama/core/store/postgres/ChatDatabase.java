@@ -69,6 +69,11 @@ public class ChatDatabase extends Database {
     return query(Sql.of("is_store_used")).single(row -> row.getBoolean(1));
   }
 
+  /** Returns the highest ID of the messages outside the external store, or 0. */
+  public long getHighestLocalMessageId() {
+    return query(Sql.of("get_highest_message_id")).single(row -> row.getLong(1));
+  }
+
   /** Sets how {@code @here} finds the online members. Call it before the first message. */
   public void usePresence(OnlineFilter filter) {
     presence = filter;

@@ -13,6 +13,10 @@ public record ChannelNameStore(Database database) {
   private static final Sql LIST_JOINED = Sql.of("list_joined_by_name");
   private static final Sql FIND_CHANNEL = Sql.of("find_channel_by_name");
 
+  private static final Sql LIST_REFERENCED = Sql.of("list_referenced_channels");
+
+  public record Channel(RoomId id, String name) {}
+
   public static String normalize(String name) {
     return SqlValues.nameKey(name).replace(' ', '-');
   }
@@ -32,5 +36,18 @@ public record ChannelNameStore(Database database) {
         .query(FIND_CHANNEL)
         .set("name", normalize(name))
         .one(row -> new RoomId(row.getLong(1)));
+  }
+
+  /**
+   * Returns the public channels that the viewer may see and that have one of these IDs or
+   * normalized names. Open channels come first, then those of the viewer, then the oldest.
+   */
+  public List<Channel> listReferenced(UserId viewer, List<RoomId> ids, List<String> names) {
+    return database
+        .query(LIST_REFERENCED)
+        .set("viewer", viewer)
+        .setLongs("room_ids", ids, RoomId::value)
+        .setTexts("names", names, name -> name)
+        .all(row -> new Channel(new RoomId(row.getLong(1)), row.getString(2)));
   }
 }

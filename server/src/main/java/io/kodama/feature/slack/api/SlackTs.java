@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.api;
 
 import io.kodama.model.Message;
+import io.kodama.model.RoomId;
 import io.kodama.platform.ids.IdGenerator;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,7 +12,9 @@ import java.util.regex.Pattern;
 
 /**
  * Slack's {@code ts}, which is both a time and the ID of a message in its room. For a message, it
- * is the second of the commit followed by the last six digits of {@code seq}, so it is not stored.
+ * is the second of the commit followed by the last six digits of {@code seq} plus an offset, so it
+ * is not stored. The offset differs between rooms, because some bots deduplicate by {@code ts}
+ * alone. It is 0 before the {@link TsCutover}.
  *
  * <p>It is unique unless a room has two messages of the same second whose {@code seq} differ by a
  * multiple of a million. It sorts like {@code seq}, except in the second in which the six digits
@@ -27,13 +30,25 @@ public record SlackTs(long seconds, int fraction) implements Comparable<SlackTs>
   /** A message that was stored later than this after it was sent is treated as imported. */
   private static final Duration MAX_COMMIT_DELAY = Duration.ofMinutes(1);
 
-  public static SlackTs of(Message message) {
+  /**
+   * Returns a room's offset. It is below half the range, so the fraction cannot wrap in the first
+   * 500,000 messages. Never change it.
+   */
+  static int offsetOf(RoomId room) {
+    long hash = (room.value() ^ (room.value() >>> 30)) * 0xbf58476d1ce4e5b9L; // SplitMix64
+    hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+    return Math.floorMod(hash ^ (hash >>> 31), MODULUS / 2);
+  }
+
+  static SlackTs of(Message message, Instant cutover) {
     // Timestamps come from many threads and nodes, whereas one worker generates the IDs in order.
     Instant committed = IdGenerator.timeOf(message.messageId().value());
     boolean live =
         Duration.between(message.timestamp(), committed).abs().compareTo(MAX_COMMIT_DELAY) <= 0;
     Instant time = live ? committed : message.timestamp();
-    return new SlackTs(Math.max(0, time.getEpochSecond()), (int) (message.seq() % MODULUS));
+    int offset = committed.isAfter(cutover) ? offsetOf(message.roomId()) : 0;
+    return new SlackTs(
+        Math.max(0, time.getEpochSecond()), (int) ((message.seq() + offset) % MODULUS));
   }
 
   /** Parses a {@code ts} or any Unix time in seconds. */

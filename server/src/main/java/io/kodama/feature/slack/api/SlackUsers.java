@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.Api;
 import io.kodama.core.store.Profile;
+import io.kodama.core.user.DefaultAvatar;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotGrant;
@@ -11,12 +12,12 @@ import io.kodama.model.UserId;
 import io.kodama.platform.slack.EmojiNames;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds Slack's user objects. Email addresses and administrator status are details that need the
@@ -25,10 +26,12 @@ import org.jspecify.annotations.Nullable;
 public record SlackUsers(CoreServices core) {
   private static final List<Integer> IMAGE_SIZES = List.of(24, 32, 48, 72, 192, 512);
   private static final int MAX_SMALL_IMAGE_SIZE = 72;
+  private static final DateTimeFormatter ZONE_LABEL =
+      DateTimeFormatter.ofPattern("zzzz", Locale.ENGLISH);
 
-  /** Returns a user, without avatar URLs. The caller must check that the bot may see the user. */
-  public Optional<ObjectNode> find(UserId user, boolean withDetails) {
-    return toJson(core.stores().profiles().findUserProfiles(List.of(user)), withDetails, null)
+  /** Returns a user. The caller must check that the bot may see the user. */
+  public Optional<ObjectNode> find(UserId user, boolean withDetails, String baseUrl) {
+    return toJson(core.stores().profiles().findUserProfiles(List.of(user)), withDetails, baseUrl)
         .stream()
         .findFirst();
   }
@@ -43,27 +46,25 @@ public record SlackUsers(CoreServices core) {
         baseUrl);
   }
 
-  private List<ObjectNode> toJson(
-      List<UserProfile> users, boolean withDetails, @Nullable String baseUrl) {
+  private List<ObjectNode> toJson(List<UserProfile> users, boolean withDetails, String baseUrl) {
     List<UserId> ids = users.stream().map(found -> found.user().userId()).toList();
-    Map<UserId, String> emails =
-        withDetails ? new UserDirectoryStore(core.database()).findEmails(ids) : Map.of();
+    var allDetails = new UserDirectoryStore(core.database()).findDetails(ids);
     List<ObjectNode> result = new ArrayList<>();
     for (UserProfile found : users) {
       ObjectNode profile = profileJson(found.user(), found.profile(), baseUrl);
-      String email = emails.get(found.user().userId());
-      if (email != null) {
-        profile.put("email", email);
+      var details = allDetails.getOrDefault(found.user().userId(), UserDirectoryStore.Details.NONE);
+      if (withDetails && details.email() != null) {
+        profile.put("email", details.email());
       }
-      ObjectNode json = userJson(found.user(), found.profile()).set("profile", profile);
+      ObjectNode json = userJson(found.user(), found.profile(), details).set("profile", profile);
       result.add(json.put("is_admin", withDetails && found.user().admin()));
     }
     return result;
   }
 
-  private ObjectNode userJson(User user, Profile profile) {
+  private ObjectNode userJson(User user, Profile profile, UserDirectoryStore.Details details) {
     Profile.WorkingHours hours = profile.workingHours();
-    ZoneId zone = hours == null ? ZoneId.of("UTC") : hours.zone();
+    ZoneId zone = hours == null ? details.deviceZone() : hours.zone();
     return SlackJson.object()
         .put("id", SlackIds.user(user.userId()))
         .put("team_id", SlackIds.TEAM)
@@ -76,11 +77,14 @@ public record SlackUsers(CoreServices core) {
         .put("is_ultra_restricted", false)
         .put("is_bot", profile.bot())
         .put("is_app_user", false)
+        .put("updated", details.updatedAt().getEpochSecond())
+        .put("locale", details.language().equals("ja") ? "ja-JP" : "en-US")
         .put("tz", zone.getId())
+        .put("tz_label", ZONE_LABEL.format(core.clock().instant().atZone(zone)))
         .put("tz_offset", zone.getRules().getOffset(core.clock().instant()).getTotalSeconds());
   }
 
-  private static ObjectNode profileJson(User user, Profile profile, @Nullable String baseUrl) {
+  private static ObjectNode profileJson(User user, Profile profile, String baseUrl) {
     Profile.Status status =
         Objects.requireNonNullElse(profile.status(), new Profile.Status(null, null, null));
     String emoji = Objects.requireNonNullElse(status.emoji(), "");
@@ -92,6 +96,9 @@ public record SlackUsers(CoreServices core) {
             .put("real_name_normalized", user.displayName())
             .put("display_name", user.displayName())
             .put("display_name_normalized", user.displayName())
+            .put("title", "")
+            .put("phone", "")
+            .put("skype", "")
             .put("status_text", Objects.requireNonNullElse(status.text(), ""))
             .put(
                 "status_emoji",
@@ -103,13 +110,23 @@ public record SlackUsers(CoreServices core) {
       json.put("bot_id", SlackIds.bot(user.userId()))
           .put("api_app_id", SlackIds.app(user.userId()));
     }
-    if (baseUrl != null && profile.pictureId() != null) {
-      String url = baseUrl + Api.BASE + "/pictures/" + profile.pictureId();
-      for (int size : IMAGE_SIZES) {
-        json.put(
-            "image_" + size, url + (size > MAX_SMALL_IMAGE_SIZE ? "?size=large" : "?size=small"));
-      }
+    return json.put("avatar_hash", pictureId(profile))
+        .put("is_custom_image", profile.pictureId() != null)
+        .setAll(images(profile, baseUrl, IMAGE_SIZES));
+  }
+
+  /** Returns an {@code image_N} field for each size, with the avatar or the default image. */
+  public static ObjectNode images(Profile profile, String baseUrl, List<Integer> sizes) {
+    ObjectNode json = SlackJson.object();
+    String url = baseUrl + Api.BASE + "/pictures/" + pictureId(profile);
+    for (int size : sizes) {
+      json.put(
+          "image_" + size, url + (size > MAX_SMALL_IMAGE_SIZE ? "?size=large" : "?size=small"));
     }
     return json;
+  }
+
+  private static String pictureId(Profile profile) {
+    return Objects.requireNonNullElse(profile.pictureId(), DefaultAvatar.ID);
   }
 }

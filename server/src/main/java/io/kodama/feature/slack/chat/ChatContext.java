@@ -26,7 +26,7 @@ public record ChatContext(CoreServices core, ApiContext api, SlackChannels chann
   }
 
   SlackTimestamps timestamps() {
-    return new SlackTimestamps(core.stores().messages());
+    return new SlackTimestamps(core.stores());
   }
 
   String baseUrl(SlackRequest request) {

@@ -9,7 +9,6 @@ import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
-import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.feature.slack.chat.ChatContext.Target;
 import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.model.Message;
@@ -61,9 +60,9 @@ public record ChatMethods(ChatContext context) implements SlackMethods {
         .put("permalink", context.json(request).permalink(target.message()));
   }
 
-  private static ObjectNode identify(Target target) {
+  private ObjectNode identify(Target target) {
     return SlackJson.ok()
         .put("channel", target.channel())
-        .put("ts", SlackTs.of(target.message()).toString());
+        .put("ts", context.timestamps().of(target.message()));
   }
 }

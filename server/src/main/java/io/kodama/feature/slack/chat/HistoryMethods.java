@@ -67,7 +67,8 @@ public record HistoryMethods(ChatContext context) implements SlackMethods {
   }
 
   private HistoryReader reader(SlackRequest request) {
-    return new HistoryReader(context.core().stores().messages(), context.requireMember(request));
+    return new HistoryReader(
+        context.core().stores().messages(), context.timestamps(), context.requireMember(request));
   }
 
   private static HistoryWindow window(SlackRequest request, HistoryReader reader, boolean forward) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one room's history as Slack presents it: bounded by times, and without deleted messages.
  */
-record HistoryReader(MessageStore store, Membership member) {
+record HistoryReader(MessageStore store, SlackTimestamps timestamps, Membership member) {
   /** A page that reaches either limit ends early and has a cursor. */
   private static final int MAX_READS = 50;
 
@@ -107,6 +107,6 @@ record HistoryReader(MessageStore store, Membership member) {
   private Optional<Long> findSeq(SlackTs ts, int offset) {
     String shifted =
         new BigDecimal(ts.toString()).add(BigDecimal.valueOf(offset, 6)).toPlainString();
-    return new SlackTimestamps(store).find(member.room(), shifted).map(Message::seq);
+    return timestamps.find(member.room(), shifted).map(Message::seq);
   }
 }

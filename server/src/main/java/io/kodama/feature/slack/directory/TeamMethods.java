@@ -3,27 +3,31 @@ package io.kodama.feature.slack.directory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.feature.slack.api.SlackUsers;
 import java.util.List;
 import java.util.Objects;
 
-/** The methods with which an SDK identifies its bot and workspace at startup. */
+/** Describes the workspace and its bots. */
 record TeamMethods(CoreServices core, PublicUrls urls) implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
     return List.of(
         SlackMethod.of("auth.test", this::identify).notAudited(Exemption.READ_ONLY),
         SlackMethod.of("team.info", this::team).notAudited(Exemption.READ_ONLY),
+        SlackMethod.of("emoji.list", Right.READ, this::listEmoji),
         SlackMethod.of("bots.info", this::bot).notAudited(Exemption.READ_ONLY));
   }
 
@@ -79,7 +83,18 @@ record TeamMethods(CoreServices core, PublicUrls urls) implements SlackMethods {
             .put("user_id", SlackIds.user(user.userId()))
             .put("app_id", SlackIds.app(user.userId()))
             .put("deleted", user.isDeleted() || found.profile().deactivated());
-    bot.putObject("icons");
+    bot.set(
+        "icons",
+        SlackUsers.images(found.profile(), urls.baseUrl(request.http()), List.of(36, 48, 72)));
     return SlackJson.ok().set("bot", bot);
+  }
+
+  private ObjectNode listEmoji(SlackRequest request) {
+    String images = urls.baseUrl(request.http()) + Api.BASE + "/emoji/pictures/";
+    ObjectNode byName = SlackJson.object();
+    new CustomEmojiStore(core.database())
+        .list()
+        .forEach(emoji -> byName.put(emoji.name().text(), images + emoji.pictureId()));
+    return SlackJson.ok().set("emoji", byName);
   }
 }

@@ -40,10 +40,13 @@ record BotEvent(
     JOINED,
     LEFT,
     RENAMED,
+    /** The detail is the ID of the new channel. */
+    CHANNEL_CREATED,
     /** A user opened the direct room with the bot. */
     OPENED,
     /** An event that was queued with its JSON, which is the detail. */
     PREPARED,
+    /** The detail is {@code joined} for a new user. */
     USER_CHANGED
   }
 }

@@ -6,12 +6,13 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
-import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.api.SlackTimestamps;
 import io.kodama.feature.slack.api.SlackUsers;
 import io.kodama.feature.slack.events.BotEvent.Kind;
 import io.kodama.feature.slack.messages.SlackMessageJson;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
+import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.Json;
@@ -29,6 +30,9 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
   Optional<String> toPayload(BotEvent event, UserId bot, Optional<Room> room) {
     if (event.kind() == Kind.PREPARED) {
       return Optional.of(callback(event, bot, prepared(event)).toString());
+    }
+    if (event.kind() == Kind.CHANNEL_CREATED) {
+      return channelCreated(event).map(json -> callback(event, bot, json).toString());
     }
     Optional<ObjectNode> body =
         event.kind() == Kind.USER_CHANGED
@@ -69,9 +73,11 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
   }
 
   private Optional<ObjectNode> userChange(BotEvent event) {
+    boolean isNew = event.detail().equals("joined");
     return Optional.ofNullable(event.userId())
-        .flatMap(id -> users.find(id, true))
-        .map(user -> start("user_change", event).set("user", user));
+        .flatMap(id -> users.find(id, true, messageJson.baseUrl()))
+        .filter(user -> !isNew || !user.path("deleted").asBoolean())
+        .map(user -> start(isNew ? "team_join" : "user_change", event).set("user", user));
   }
 
   private static ObjectNode prepared(BotEvent event) {
@@ -91,7 +97,9 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
             : json.put("inviter", SlackIds.user(new UserId(Long.parseLong(event.detail()))));
       }
       case LEFT -> membership("member_left_channel", event, room);
-      case RENAMED -> rename(event, room);
+      case RENAMED ->
+          channelEvent(
+              room.type() == RoomType.CHANNEL ? "channel_rename" : "group_rename", event, room);
       case OPENED ->
           start("app_home_opened", event)
               .put("channel", SlackIds.channel(room))
@@ -107,9 +115,24 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
         .put("team", SlackIds.TEAM);
   }
 
-  private static ObjectNode rename(BotEvent event, Room room) {
-    ObjectNode json =
-        start(room.type() == RoomType.CHANNEL ? "channel_rename" : "group_rename", event);
+  private Optional<ObjectNode> channelCreated(BotEvent event) {
+    return messageJson
+        .stores()
+        .rooms()
+        .find(new RoomId(Long.parseLong(event.detail())))
+        .filter(room -> room.type() == RoomType.CHANNEL)
+        .map(
+            room -> {
+              ObjectNode json = channelEvent("channel_created", event, room);
+              json.withObjectProperty("channel")
+                  .put("is_channel", true)
+                  .put("creator", event.userId() == null ? "" : SlackIds.user(event.userId()));
+              return json;
+            });
+  }
+
+  private static ObjectNode channelEvent(String type, BotEvent event, Room room) {
+    ObjectNode json = start(type, event);
     String name = SlackChannels.nameOf(room);
     json.putObject("channel")
         .put("id", SlackIds.channel(room))
@@ -176,7 +199,7 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
                 .put("text", ""));
   }
 
-  private static ObjectNode reaction(String type, BotEvent event, Message message, Room room) {
+  private ObjectNode reaction(String type, BotEvent event, Message message, Room room) {
     return start(type, event)
         .put("reaction", EmojiNames.toSlackName(event.detail()))
         .put("item_user", SlackIds.user(message.userId()))
@@ -211,8 +234,8 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
     };
   }
 
-  private static String ts(Message message) {
-    return SlackTs.of(message).toString();
+  private String ts(Message message) {
+    return new SlackTimestamps(messageJson.stores()).of(message);
   }
 
   private static String ts(BotEvent event) {

@@ -120,8 +120,7 @@ public final class SlackInteractionHandler implements InteractionHandler {
     String threadTs =
         message.threadSeq() == null
             ? null
-            : new SlackTimestamps(core.stores().messages())
-                .of(message.roomId(), message.threadSeq());
+            : new SlackTimestamps(core.stores()).of(message.roomId(), message.threadSeq());
     String ts = SlackEphemeralMessages.ts(message);
     return sendAction(
         interaction,

@@ -30,12 +30,16 @@ final class SlackContentJson {
 
   /** Returns the fields as a Slack bot sent them, or converted from Kodama's content. */
   static ObjectNode of(Message message) {
+    return of(message, ChannelReferences.NONE);
+  }
+
+  static ObjectNode of(Message message, ChannelReferences channels) {
     ObjectNode json = SlackJson.object().put("text", "");
     String source = message.extras().source();
     if (source != null) {
       return json.setAll(parse(source));
     }
-    String text = text(message);
+    String text = text(message, channels);
     json.put("text", text);
     if (!message.buttons().isEmpty()) {
       ArrayNode blocks = json.putArray("blocks");
@@ -77,10 +81,10 @@ final class SlackContentJson {
    * Like {@link #of}, with the forward and the poll, which an update cannot change. Keeps the
    * values as text, because a tree can need 50 times as much memory.
    */
-  static ObjectNode unparsed(Message message) {
+  static ObjectNode unparsed(Message message, ChannelReferences channels) {
     String source = message.extras().source();
     if (source == null || message.extras().forwarded() != null || message.extras().poll() != null) {
-      return withExtras(of(message), message.extras());
+      return withExtras(of(message, channels), message.extras());
     }
     ObjectNode json = SlackJson.object().put("text", "");
     try (JsonParser parser = Json.JSON.createParser(source.toCharArray())) {
@@ -114,18 +118,19 @@ final class SlackContentJson {
     }
   }
 
-  private static String text(Message message) {
+  private static String text(Message message, ChannelReferences channels) {
     return switch (message.messageType()) {
       case Message.FILE_TYPE, Message.DELETED_TYPE -> "";
       case MessageText.DEFAULT_TYPE ->
-          MarkdownConverter.toMrkdwn(message.content(), mentions(message));
+          MarkdownConverter.toMrkdwn(message.content(), mentions(message, channels));
       default -> MarkdownConverter.escape(message.content());
     };
   }
 
-  private static List<MarkdownConverter.Token> mentions(Message message) {
+  private static List<MarkdownConverter.Token> mentions(
+      Message message, ChannelReferences channels) {
     String text = message.content();
-    List<MarkdownConverter.Token> tokens = new ArrayList<>();
+    List<MarkdownConverter.Token> tokens = new ArrayList<>(channels.tokens(text));
     for (Mention mention : message.mentions()) {
       UserId user = mention.userId();
       token(

@@ -30,6 +30,7 @@ public final class SlackFileJson {
             .put("size", file.size())
             .put("mode", "hosted")
             .put("is_external", false)
+            .put("public_url_shared", false)
             .put("file_access", "visible")
             .put("url_private", url)
             .put("url_private_download", url)

@@ -5,16 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
-import io.kodama.core.store.Profile;
 import io.kodama.core.store.Viewer;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.feature.slack.api.SlackTimestamps;
 import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.api.UserDirectoryStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.Reaction;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +41,8 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
 
   /** What a message's JSON needs besides the message. */
   private record Related(
-      boolean byBot,
+      UserDirectoryStore.@Nullable BotAuthor author,
+      Function<Message, String> ts,
       @Nullable Message root,
       @Nullable Message latestReply,
       Map<FileId, StagedFileStore.FileOrigin> files) {}
@@ -47,17 +52,28 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
   }
 
   /**
-   * Converts messages, with one query for their authors, one for their files and one per thread.
-   * Their content can be written but not inspected.
+   * Converts messages, with one query for their authors, one per thread, and one each if they have
+   * files, channel names or pins. Their content can be written but not inspected.
    */
   public List<ObjectNode> toJson(List<Message> messages) {
     return toJson(messages, SlackContentJson::unparsed);
   }
 
-  private List<ObjectNode> toJson(List<Message> stored, Function<Message, ObjectNode> content) {
+  private List<ObjectNode> toJson(
+      List<Message> stored, BiFunction<Message, ChannelReferences, ObjectNode> content) {
     List<Message> messages = stored.stream().map(bot::restrict).toList();
-    Map<UserId, Profile> authors =
-        stores.profiles().findProfiles(messages.stream().map(Message::userId).distinct().toList());
+    var bots =
+        new UserDirectoryStore(stores.database())
+            .findBots(messages.stream().map(Message::userId).distinct().toList());
+    ChannelReferences channels =
+        ChannelReferences.load(
+            stores.database(),
+            bot.userId(),
+            messages.stream()
+                .filter(message -> !bots.containsKey(message.userId()))
+                .map(Message::content));
+    var ts = new SlackTimestamps(stores).formatter();
+    Map<RoomId, Optional<Room>> rooms = new HashMap<>();
     var files =
         new StagedFileStore(stores.database())
             .findOrigins(
@@ -72,19 +88,38 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
       ThreadSummary replies = message.revision().replies();
       Related related =
           new Related(
-              authors.getOrDefault(message.userId(), Profile.EMPTY).bot(),
+              bots.get(message.userId()),
+              ts,
               read(message.roomId(), message.placement().threadSeq(), known),
               read(message.roomId(), replies == null ? null : replies.lastSeq(), known),
               files);
-      result.add(write(message, content.apply(message), related));
+      // A bot reads its text back as it was sent.
+      ChannelReferences resolved = related.author() == null ? channels : ChannelReferences.NONE;
+      ObjectNode json = write(message, content.apply(message, resolved), related);
+      if (message.revision().pinnedAt() != null) {
+        rooms
+            .computeIfAbsent(message.roomId(), stores.rooms()::find)
+            .ifPresent(room -> json.putArray("pinned_to").add(SlackIds.channel(room)));
+      }
+      result.add(json);
     }
     return result;
   }
 
-  /** Converts a message that a bot has just posted. Reads nothing, so an outage cannot fail it. */
+  /**
+   * Converts a message that a bot has just posted. Reads nothing outside an upgrade, so an outage
+   * cannot fail it.
+   */
   public ObjectNode toPostedJson(Message message, @Nullable Message threadRoot) {
     return write(
-        message, SlackContentJson.of(message), new Related(true, threadRoot, null, Map.of()));
+        message,
+        SlackContentJson.of(message),
+        new Related(
+            new UserDirectoryStore.BotAuthor("", false),
+            new SlackTimestamps(stores).formatter(),
+            threadRoot,
+            null,
+            Map.of()));
   }
 
   /** Returns the URL of a message in the web app. */
@@ -120,9 +155,9 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
             .put("type", "message")
             .put("user", user)
             .put("team", SlackIds.TEAM)
-            .put("ts", SlackTs.of(message).toString());
+            .put("ts", related.ts().apply(message));
     json.setAll(content);
-    if (related.byBot()) {
+    if (related.author() != null) {
       json.put("bot_id", SlackIds.bot(message.userId()))
           .put("app_id", SlackIds.app(message.userId()));
     } else {
@@ -132,6 +167,8 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
       json.put("subtype", "tombstone").put("hidden", true);
     } else if (message.placement().inRoom()) {
       json.put("subtype", "thread_broadcast");
+    } else if (related.author() != null && related.author().isWebhook()) {
+      json.put("subtype", "bot_message").put("username", related.author().name());
     }
     Instant editedAt = message.revision().editedAt();
     if (editedAt != null) {
@@ -163,18 +200,18 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
   private static void writeThread(ObjectNode json, Message message, Related related) {
     Message root = related.root();
     if (root != null) {
-      json.put("thread_ts", SlackTs.of(root).toString())
+      json.put("thread_ts", related.ts().apply(root))
           .put("parent_user_id", SlackIds.user(root.userId()));
     }
     ThreadSummary replies = message.revision().replies();
     if (replies != null) {
-      json.put("thread_ts", SlackTs.of(message).toString())
+      json.put("thread_ts", related.ts().apply(message))
           .put("reply_count", replies.count())
           .put("reply_users_count", replies.userIds().size());
       writeUsers(json.putArray("reply_users"), replies.userIds());
     }
     if (related.latestReply() != null) {
-      json.put("latest_reply", SlackTs.of(related.latestReply()).toString());
+      json.put("latest_reply", related.ts().apply(related.latestReply()));
     }
   }
 

@@ -47,8 +47,13 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
         member, findThreadRoot(member.room(), message.path("thread_ts").asText("")), message);
   }
 
-  /** Posts a message, and attaches the bot's unshared uploads that it refers to. */
   public Message post(Membership member, @Nullable Message threadRoot, JsonNode message) {
+    return submit(member, toSubmission(member, threadRoot, message));
+  }
+
+  /** Converts a new message, and attaches the bot's unshared uploads that it refers to. */
+  public MessageSubmission toSubmission(
+      Membership member, @Nullable Message threadRoot, JsonNode message) {
     SlackContent content = parser().parse(member.userId(), message);
     List<FileId> referenced =
         FILE_REFERENCE
@@ -61,17 +66,15 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
     MessageExtras extras = content.extras();
     boolean hidesPreviews =
         !message.path("unfurl_links").asBoolean(true) && content.markdown().contains("://");
-    return submit(
-        member,
-        new MessageSubmission(
-            member.room().roomId(),
-            UUID.randomUUID(),
-            null,
-            content.markdown(),
-            placement(threadRoot, message.path("reply_broadcast").asBoolean()),
-            moveFiles(member, referenced),
-            content.buttons(),
-            SendOptions.of(hidesPreviews ? extras.withLinksRemoved() : extras)));
+    return new MessageSubmission(
+        member.room().roomId(),
+        UUID.randomUUID(),
+        null,
+        content.markdown(),
+        placement(threadRoot, message.path("reply_broadcast").asBoolean()),
+        moveFiles(member, referenced),
+        content.buttons(),
+        SendOptions.of(hidesPreviews ? extras.withLinksRemoved() : extras));
   }
 
   /** Posts uploaded files. A repeated call for the same files returns the same message. */
@@ -100,7 +103,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
       return null;
     }
     Message found =
-        new SlackTimestamps(core.stores().messages())
+        new SlackTimestamps(core.stores())
             .find(room, ts)
             .orElseThrow(
                 () ->

@@ -17,7 +17,6 @@ import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.api.SlackTimestamps;
-import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.feature.slack.messages.SlackContent;
 import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.feature.slack.messages.SlackMessageJson;
@@ -171,9 +170,9 @@ public record StreamMethods(
     return message;
   }
 
-  private static ObjectNode response(Membership bot, Message message) {
+  private ObjectNode response(Membership bot, Message message) {
     return SlackJson.ok()
         .put("channel", SlackIds.channel(bot.room()))
-        .put("ts", SlackTs.of(message).toString());
+        .put("ts", timestamps.of(message));
   }
 }

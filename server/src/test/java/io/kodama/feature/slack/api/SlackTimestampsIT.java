@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class SlackTimestampsIT {
   private final ApiFixture fixture = ApiFixture.shared();
-  private final SlackTimestamps timestamps = new SlackTimestamps(fixture.messages);
+  private final SlackTimestamps timestamps = new SlackTimestamps(fixture.stores());
 
   @Test
   void shouldResolveAMessageAfterMillionsMore() {

@@ -21,17 +21,18 @@ class SlackTsTest {
 
   private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), () -> COMMIT);
 
-  private SlackTs ts(long seq, Instant sent) {
+  private SlackTs ts(long room, long seq, Instant sent, Instant cutover) {
     return SlackTs.of(
         new Message(
-            new RoomId(1),
+            new RoomId(room),
             seq,
             new MessageId(ids.getAsLong()),
             new UserId(1),
             new UUID(0, seq),
             "text",
             "hi",
-            sent));
+            sent),
+        cutover);
   }
 
   @Test
@@ -39,7 +40,13 @@ class SlackTsTest {
     Random random = new Random(44);
     List<SlackTs> all =
         LongStream.rangeClosed(1, 200)
-            .mapToObj(seq -> ts(seq, COMMIT.plusMillis(random.nextInt(-5_000, 5_000))))
+            .mapToObj(
+                seq ->
+                    ts(
+                        1,
+                        seq,
+                        COMMIT.plusMillis(random.nextInt(-5_000, 5_000)),
+                        seq < 100 ? COMMIT : Instant.EPOCH))
             .toList();
     assertThat(all)
         .isSorted()
@@ -49,7 +56,7 @@ class SlackTsTest {
 
   @Test
   void shouldKeepTheTimeOfAnImportedMessage() {
-    assertThat(ts(3_000_042, Instant.ofEpochSecond(1_500_000_000L)))
+    assertThat(ts(1, 3_000_042, Instant.ofEpochSecond(1_500_000_000L), COMMIT))
         .hasToString("1500000000.000042");
   }
 
@@ -60,5 +67,20 @@ class SlackTsTest {
     assertThat(SlackTs.parse("17.1234567")).contains(new SlackTs(17, 123_456));
     assertThat(List.of("", "-1", "1.2.3", "now", "9".repeat(30)))
         .allMatch(text -> SlackTs.parse(text).isEmpty());
+  }
+
+  @Test
+  void shouldNeverChangeEitherFormat() {
+    assertThat(ts(1, 7, COMMIT, COMMIT)).hasToString("1800000000.000007");
+    assertThat(ts(1, 7, COMMIT, COMMIT.minusMillis(1))).hasToString("1800000000.078796");
+  }
+
+  @Test
+  void shouldDifferBetweenRoomsThatWereCreatedTogether() {
+    assertThat(
+            LongStream.generate(ids)
+                .limit(100)
+                .mapToObj(room -> ts(room, 1, COMMIT, Instant.EPOCH)))
+        .doesNotHaveDuplicates();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.model.DraftBuilder;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,9 @@ class HistoryMethodsIT extends ChatFixture {
                 ok(
                     HISTORY,
                     "oldest",
-                    newest().required("ts").asText().replace(".000003", ".000004"))))
+                    new BigDecimal(newest().required("ts").asText())
+                        .add(new BigDecimal("0.000001"))
+                        .toPlainString())))
         .isEmpty();
     assertThat(error(HISTORY, "oldest", "soon")).isEqualTo("invalid_ts_oldest");
     assertThat(error(HISTORY, "cursor", "YWJj")).isEqualTo("invalid_cursor");

@@ -1,0 +1,46 @@
+package io.kodama.feature.slack.api;
+
+import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.platform.ids.IdGenerator;
+import io.kodama.platform.version.GatedFeature;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The time after which a committed message has its room's offset in its {@link SlackTs}. Release
+ * 0.3.0 adds no offset, and bots store the values, so the time is chosen once, when no such process
+ * is left. It is compared with the time in the message's ID, which every store and backup keeps.
+ * Thread-safe and blocking.
+ */
+public record TsCutover(ChatDatabase database) {
+  /** Covers clock skew, and the requests on other nodes that have just found no cutover. */
+  public static final Duration CLUSTER_DELAY = Duration.ofMinutes(1);
+
+  private static final String KEY = "slack.ts-cutover";
+
+  /**
+   * Returns the cutover, or {@link Instant#MAX} during the upgrade. Runs no query once it is known.
+   *
+   * @param delay how far ahead it is, if this call chooses it
+   */
+  public Instant getOrChoose(Duration delay) {
+    return database
+        .findInstallationConstant(KEY)
+        .map(Instant::parse)
+        .orElseGet(
+            () ->
+                database.versions().allows(GatedFeature.SLACK_APPS) ? choose(delay) : Instant.MAX);
+  }
+
+  private Instant choose(Duration delay) {
+    long highestId = database.getHighestLocalMessageId();
+    // The clock may have been set back since the newest message.
+    Instant cutover =
+        highestId == 0 && !database.needsRemoteStore()
+            ? Instant.EPOCH
+            : Collections.max(List.of(Instant.now(), IdGenerator.timeOf(highestId))).plus(delay);
+    return Instant.parse(database.getOrSetInstallationValue(KEY, cutover.toString()));
+  }
+}
