@@ -33,6 +33,7 @@ const FEATURES: Dependencies = {
     "users",
   ],
   attachments: ["drafts"],
+  blocks: ["integrations", "messages"],
   calls: ["messages", "notifications"],
   channels: [],
   compliance: [],
@@ -79,6 +80,7 @@ const FEATURES: Dependencies = {
   threads: ["composer", "integrations", "messages", "timeline"],
   timeline: [
     "attachments",
+    "blocks",
     "calls",
     "composer",
     "integrations",

@@ -33,12 +33,14 @@ function ReplyFooter({ message, awaitsReply }: FooterProps) {
   return (
     <>
       <Suspense fallback={BUTTONS_PLACEHOLDER}>
-        {(message.buttons || pressedMessages.has(message.messageId)) && (
+        {!message.blocks && (message.buttons || pressedMessages.has(message.messageId)) && (
           <MessageButtons message={message} />
         )}
       </Suspense>
       <Reactions message={message} />
-      {awaitsReply && !isBlocked && !message.buttons && <QuickReplies message={message} />}
+      {awaitsReply && !isBlocked && !message.blocks && !message.buttons && (
+        <QuickReplies message={message} />
+      )}
     </>
   );
 }

@@ -10,8 +10,8 @@ import { onShortcuts } from "../ui/shortcuts";
 const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
   ["#main [role=log][tabindex]", "#main"],
-  ["#main textarea"],
-  ["[data-part=panel] textarea", "[data-part=panel] button"],
+  ["#main textarea:not([data-control])"],
+  ["[data-part=panel] textarea:not([data-control])", "[data-part=panel] button"],
   ["[data-part=ringing] button"],
   ["[data-part=call] button"],
 ];

@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/enLazy";
 import { texts as attachments } from "../features/attachments/texts/enLazy";
+import { texts as blocks } from "../features/blocks/texts/enLazy";
 import { texts as calls } from "../features/calls/texts/enLazy";
 import { texts as compliance } from "../features/compliance/texts/enLazy";
 import { texts as composer } from "../features/composer/texts/enLazy";
@@ -24,6 +25,7 @@ import { texts as common } from "./texts/enLazy";
 export const enLazy = {
   ...admin,
   ...attachments,
+  ...blocks,
   ...calls,
   ...common,
   ...compliance,

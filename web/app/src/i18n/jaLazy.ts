@@ -1,5 +1,6 @@
 import { texts as admin } from "../features/admin/texts/jaLazy";
 import { texts as attachments } from "../features/attachments/texts/jaLazy";
+import { texts as blocks } from "../features/blocks/texts/jaLazy";
 import { texts as calls } from "../features/calls/texts/jaLazy";
 import { texts as compliance } from "../features/compliance/texts/jaLazy";
 import { texts as composer } from "../features/composer/texts/jaLazy";
@@ -25,6 +26,7 @@ import { texts as common } from "./texts/jaLazy";
 export const jaLazy: LazyTexts = {
   ...admin,
   ...attachments,
+  ...blocks,
   ...calls,
   ...common,
   ...compliance,

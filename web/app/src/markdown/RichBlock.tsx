@@ -5,7 +5,7 @@ import { cx } from "../ui/classes";
 import { ChecklistItem } from "./ChecklistItem";
 import { HighlightedCode } from "./highlight/HighlightedCode";
 import { renderInline, renderParagraph } from "./inline";
-import type { Align, Block, Inline, Item } from "./tree";
+import type { Align, Block, Item } from "./tree";
 
 export function renderBlock(block: Block, index: number): ReactNode {
   return block.kind === "paragraph" ? (
@@ -45,7 +45,12 @@ function RichBlock({ block }: { readonly block: Exclude<Block, { kind: "paragrap
         </ul>
       );
     case "table":
-      return <Table align={block.align} rows={block.rows} />;
+      return (
+        <Table
+          align={block.align}
+          rows={block.rows.map((row) => row.map((cell) => cell.map(renderInline)))}
+        />
+      );
   }
 }
 
@@ -103,12 +108,12 @@ const ALIGN = {
 } as const satisfies Record<Align, string>;
 
 /** A table that scrolls horizontally if it is wider than its message. */
-function Table({
-  align,
+export function Table({
+  align = [],
   rows: [head = [], ...body],
 }: {
-  readonly align: readonly Align[];
-  readonly rows: readonly (readonly (readonly Inline[])[])[];
+  readonly align?: readonly Align[];
+  readonly rows: readonly (readonly ReactNode[])[];
 }) {
   const t = useT();
   const classOf = (column: number) =>
@@ -132,7 +137,7 @@ function Table({
                 scope="col"
                 className={cx(classOf(column), "font-semibold")}
               >
-                {cell.map(renderInline)}
+                {cell}
               </th>
             ))}
           </tr>
@@ -150,7 +155,7 @@ function Table({
                   key={column}
                   className={classOf(column)}
                 >
-                  {cell.map(renderInline)}
+                  {cell}
                 </td>
               ))}
             </tr>

@@ -7,6 +7,8 @@ const NAME_PART = /(?:\w+|.)\p{M}*/gu;
 /** The maximum number of users that one text makes the app search for. */
 const MAX_UNKNOWN = 10;
 
+type Named = Pick<User, "userId" | "username">;
+
 interface Candidate {
   /** The position of the `@`, in code points. */
   readonly from: number;
@@ -15,7 +17,7 @@ interface Candidate {
 }
 
 /** Finds the mentions of these users by their usernames. As on the server, the longest name wins. */
-export function findMentions(text: string, users: Iterable<User>): readonly Mention[] {
+export function findMentions(text: string, users: Iterable<Named>): readonly Mention[] {
   const candidates = candidatesIn(text);
   if (candidates.length === 0) {
     return [];
@@ -29,7 +31,7 @@ export function findMentions(text: string, users: Iterable<User>): readonly Ment
 }
 
 /** Returns search terms for the mentions that name none of these users. */
-export function unknownUsernames(text: string, users: Iterable<User>): readonly string[] {
+export function unknownUsernames(text: string, users: Iterable<Named>): readonly string[] {
   const known = new Set(findMentions(text, users).map(({ from }) => from));
   const terms = candidatesIn(text)
     .filter(({ from }) => !known.has(from))

@@ -17,6 +17,15 @@ const SIZES = {
   small: "min-h-9 px-2.5 text-fine md:min-h-7.5",
 } as const;
 
+/** Returns the classes of a text button, which a link can also use. */
+export function buttonClass(kind: Kind, size: keyof typeof SIZES): string {
+  return cx(
+    "inline-flex items-center justify-center gap-2 rounded-lg font-semibold whitespace-nowrap transition-colors disabled:cursor-not-allowed disabled:opacity-50",
+    VARIANTS[kind],
+    SIZES[size],
+  );
+}
+
 /** A text button. It is disabled while `busy`. */
 export function Button({
   kind = "plain",
@@ -37,12 +46,7 @@ export function Button({
       aria-busy={busy || undefined}
       {...rest}
       disabled={disabled === true || busy}
-      className={cx(
-        "inline-flex items-center justify-center gap-2 rounded-lg font-semibold whitespace-nowrap transition-colors disabled:cursor-not-allowed disabled:opacity-50",
-        VARIANTS[kind],
-        SIZES[size],
-        className,
-      )}
+      className={cx(buttonClass(kind, size), className)}
     >
       {children}
     </button>

@@ -67,7 +67,9 @@ export function Dialog({
               }
             }}
             onEscapeKeyDown={(event) => {
-              if (isComposing(event) || !mayClose()) {
+              // An open menu or list closes first.
+              const isInPopup = document.activeElement?.closest("[data-floating]");
+              if (isInPopup || isComposing(event) || !mayClose()) {
                 event.preventDefault();
                 if (question) {
                   keepEditing();

@@ -72,13 +72,15 @@ export function Floating({
     <div
       {...rest}
       ref={layer}
+      data-floating
       tabIndex={-1}
       className={cx(
         "rise fixed z-50 max-w-[calc(100vw-1rem)] bg-raise shadow-lift outline-none",
         className,
       )}
     />,
-    document.body,
+    // A modal dialog blocks the pointer and the focus outside of itself.
+    control.current?.closest("[role=dialog][data-state]") ?? document.body,
   );
 }
 

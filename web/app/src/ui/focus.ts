@@ -9,7 +9,9 @@ export function hasKeyboard(): boolean {
 /** Focuses the composer, or the main region if that would open an on-screen keyboard. */
 export function focusPage(): void {
   const main = document.getElementById("main");
-  const area = hasKeyboard() ? main?.querySelector("textarea") : null;
+  const area = hasKeyboard()
+    ? main?.querySelector<HTMLElement>("textarea:not([data-control])")
+    : null;
   (area ?? main)?.focus();
 }
 

@@ -25,7 +25,9 @@ export interface Toast {
 /** A bot's response to a slash command, or its ephemeral message. It is lost on reload. */
 export interface CommandResponse
   extends Omit<RoomEvent, "kind">,
-    Partial<Pick<EphemeralMessage, "ephemeralId" | "threadSeq" | "buttons" | "buttonToken">> {
+    Partial<
+      Pick<EphemeralMessage, "ephemeralId" | "threadSeq" | "buttons" | "blocks" | "buttonToken">
+    > {
   readonly kind: "commandResponse";
   /** The command as typed; absent for an ephemeral message. */
   readonly command?: string;

@@ -88,7 +88,8 @@ export function useDestinations(text: string) {
   };
 }
 
-function nameOfRoom(room: Room, state: ChatState, t: Translate): string {
+/** Returns a room's display name. An unnamed group uses its loaded members. */
+export function nameOfRoom(room: Room, state: ChatState, t: Translate): string {
   const members =
     state.members.get(room.roomId)?.byId.keys() ?? state.groupMembers.get(room.roomId) ?? [];
   const others = (room.name === null ? [...members] : [])

@@ -8,6 +8,7 @@ import { putCommandResponse } from "../integrations/bots/commandResponses";
 import { EphemeralMessage } from "../integrations/bots/EphemeralMessage";
 import { BotButtons } from "../integrations/bots/MessageButtons";
 import { AccountBadge } from "../users/UserBadges";
+import { MessageBlocks } from "./MessageContent";
 import type { RowLayout } from "./rowLayout";
 
 /** A bot's response to the user's slash command, or its ephemeral message. */
@@ -22,6 +23,7 @@ export default function CommandResponseRow({
 }) {
   const { client, store } = useChat();
   const { userId, command, text, ephemeralId, buttons, buttonToken } = response;
+  const hasBlocks = !!response.blocks?.length;
   const name = useName(userId);
   return (
     <div
@@ -46,10 +48,17 @@ export default function CommandResponseRow({
         </p>
         <EphemeralMessage
           text={text}
+          blocksSlot={
+            hasBlocks &&
+            ephemeralId && (
+              <MessageBlocks message={{ ...response, roomId, messageId: ephemeralId }} />
+            )
+          }
           onClose={() => putCommandResponse(store, roomId, { ...response, text: "" })}
         >
-          {ephemeralId && buttonToken && (
+          {!hasBlocks && ephemeralId && buttonToken && (
             <BotButtons
+              roomId={roomId}
               messageId={ephemeralId}
               buttons={buttons}
               onPress={(id, options) =>

@@ -13,6 +13,7 @@ import { useMentionRanges } from "./useMentions";
 const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
 const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
+export const MessageBlocks = lazyComponent(() => import("../blocks/MessageBlocks"));
 const UnfinishedAnswer = lazyComponent(() => import("./streaming/UnfinishedAnswer"));
 
 /** The message text, if any, and the attachments below it, which stay visible during an edit. */
@@ -52,9 +53,14 @@ export function MessageContent({
   }
   // An answer that the user saw grow must not collapse when it ends.
   const collapsible = !streamedTextsOf(chat).has(message?.messageId ?? "");
+  const body = {
+    id,
+    content: message?.streaming ? t("message.writing") : content,
+    mentions,
+    collapsible,
+    className: files || forwarded ? cx("w-fit max-w-full", className) : className,
+  };
   if (message?.streaming || message?.interrupted) {
-    const text = message.streaming ? t("message.writing") : content;
-    const body = { id, content: text, mentions, collapsible, className };
     return (
       <Text row={row}>
         <Suspense fallback={<MessageBody {...body} />}>
@@ -63,22 +69,25 @@ export function MessageContent({
       </Text>
     );
   }
+  const textSlot = hasText && (
+    <MessageBody
+      {...body}
+      onCheck={
+        message && canCheck
+          ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
+          : undefined
+      }
+    />
+  );
   return (
     <>
       <Text row={row}>
-        {hasText && (
-          <MessageBody
-            id={id}
-            content={content}
-            mentions={mentions}
-            collapsible={collapsible}
-            onCheck={
-              message && canCheck
-                ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
-                : undefined
-            }
-            className={files || forwarded ? cx("w-fit max-w-full", className) : className}
-          />
+        {message?.blocks ? (
+          <Suspense fallback={textSlot}>
+            <MessageBlocks message={message} {...body} />
+          </Suspense>
+        ) : (
+          textSlot
         )}
       </Text>
       {forwarded && (

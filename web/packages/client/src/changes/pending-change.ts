@@ -33,8 +33,8 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
   const now = new Date(createdAtMs).toISOString();
   switch (deed.kind) {
     case "edit": {
-      // The mention ranges refer to the old text.
-      const { mentions: _, groupMentions: __, ...rest } = message;
+      // The mention ranges and the blocks refer to the old text.
+      const { mentions: _, groupMentions: __, blocks: ___, ...rest } = message;
       return { ...rest, ...editedContent(message, deed.content), editedAt: now };
     }
     case "delete":

@@ -1,4 +1,4 @@
-import type { ButtonConfirmation } from "@kodama/client";
+import type { BlockConfirmation } from "@kodama/client";
 import { useId, useLayoutEffect } from "react";
 import { createStore, useStore } from "zustand";
 import { BlockText } from "../../../content/BlockText";
@@ -18,13 +18,13 @@ function useIsFirstInstance(): boolean {
   return useStore(instances, (ids) => ids[0] === id);
 }
 
-/** The confirmation dialog that a bot has attached to a button. */
+/** The confirmation dialog that a bot has attached to a control. */
 export default function ConfirmPressDialog({
-  confirmation: { title, text, confirmLabel, cancelLabel, danger },
+  confirmation: { title, text, confirm, deny, danger },
   onConfirm,
   onClose,
 }: {
-  readonly confirmation: ButtonConfirmation;
+  readonly confirmation: BlockConfirmation;
   readonly onConfirm: () => void;
   readonly onClose: () => void;
 }) {
@@ -34,24 +34,24 @@ export default function ConfirmPressDialog({
     return null;
   }
   return (
-    <Dialog open onClose={onClose} title={title ?? t("bots.confirm.title")}>
-      {text && (
+    <Dialog open onClose={onClose} title={title || t("bots.confirm.title")}>
+      {text.text !== "" && (
         <DialogBody isText>
           <div data-prose className="text-body wrap-anywhere text-ink">
-            <BlockText text={text} />
+            {text.markdown ? <BlockText text={text.text} /> : <p className="typed">{text.text}</p>}
           </div>
         </DialogBody>
       )}
       <DialogActions>
         <Button onClick={onClose} className="shrink whitespace-normal wrap-anywhere">
-          {cancelLabel ?? t("app.cancel")}
+          {deny || t("app.cancel")}
         </Button>
         <Button
           kind={danger ? "danger" : "primary"}
           onClick={onConfirm}
           className="shrink whitespace-normal wrap-anywhere"
         >
-          {confirmLabel ?? t("bots.confirm.action")}
+          {confirm || t("bots.confirm.action")}
         </Button>
       </DialogActions>
     </Dialog>

@@ -1,5 +1,5 @@
 import { X } from "lucide-react";
-import type { ReactNode } from "react";
+import { type ReactNode, Suspense } from "react";
 import { BlockText } from "../../../content/BlockText";
 import { useT } from "../../../i18n/i18n";
 import { IconButton } from "../../../ui/Button";
@@ -7,21 +7,27 @@ import { IconButton } from "../../../ui/Button";
 /** An ephemeral bot response that only this user sees, until they dismiss it or leave the page. */
 export function EphemeralMessage({
   text,
+  blocksSlot,
   onClose,
   children,
 }: {
   readonly text: string;
+  /** Replaces the text once it has loaded. */
+  readonly blocksSlot?: ReactNode;
   readonly onClose: () => void;
   readonly children?: ReactNode;
 }) {
   const t = useT();
+  const textSlot = (
+    <div data-prose className="text-body wrap-anywhere text-ink">
+      <BlockText text={text} />
+    </div>
+  );
   return (
     <div className="my-1 flex w-fit max-w-full items-start gap-2 rounded-xl border border-dashed border-edge py-1.5 pr-1 pl-3">
       <div className="min-w-0 flex-1 pb-0.5">
         <p className="text-xs leading-5 text-ink-faint">{t("bots.onlyYou")}</p>
-        <div data-prose className="text-body wrap-anywhere text-ink">
-          <BlockText text={text} />
-        </div>
+        <Suspense fallback={textSlot}>{blocksSlot || textSlot}</Suspense>
         {children}
       </div>
       <IconButton label={t("bots.putAway")} onClick={onClose} className="md:size-7">

@@ -3,6 +3,7 @@ import { act, render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
 import { member, message, SELF } from "../../../../test/values";
+import { tabId } from "../../../browser/tabId";
 import type { Chat } from "../../../chat/chat";
 import { ChatProvider } from "../../../chat/context";
 import { createChatStore } from "../../../chat/store/store";
@@ -54,7 +55,10 @@ test("a button is submitted once, and the bot's response can be dismissed", asyn
   await userEvent.tab();
   await userEvent.keyboard("{Enter}{Enter}");
   await userEvent.click(button("Wait"));
-  expect(press).toHaveBeenCalledExactlyOnceWith("r1", 1, "yes", { askConfirmation: true });
+  expect(press).toHaveBeenCalledExactlyOnceWith("r1", 1, "yes", {
+    askConfirmation: true,
+    tabId: tabId(),
+  });
   expect(button("Deploy")).toHaveAttribute("aria-busy", "true");
 
   await act(async () => answer({ text: "It is **under way**" }));
@@ -101,7 +105,7 @@ test("a message that is shown twice opens one confirmation dialog", async () => 
   expect(await screen.findAllByText("Proceed")).toHaveLength(1);
 
   await userEvent.click(button("Proceed"));
-  expect(press).toHaveBeenLastCalledWith("r1", 1, "yes", {});
+  expect(press).toHaveBeenLastCalledWith("r1", 1, "yes", { tabId: tabId() });
   expect(screen.queryByText("Proceed")).toBeNull();
 });
 

@@ -1,23 +1,18 @@
 import type { BotResponse, Message, PressOptions } from "@kodama/client";
-import { Suspense, useEffect, useRef } from "react";
-import { useStore } from "zustand";
-import { useChat } from "../../../chat/context";
+import { tabId } from "../../../browser/tabId";
+import { useChat, useChatState } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
-import { cx } from "../../../ui/classes";
-import { lazyComponent } from "../../../ui/lazy";
-import { dismissResponse, type Press, pressButton, pressesOf } from "./buttonPresses";
-import { EphemeralMessage } from "./EphemeralMessage";
+import { ActionArea } from "./ActionArea";
+import { BotButton } from "./BotButton";
+import { useBotActions } from "./botActions";
 
-const ConfirmPressDialog = lazyComponent(() => import("./ConfirmPressDialog"));
-const EMPTY: Press = {};
-
-/** The buttons of a stored message. */
+/** The buttons of a stored message without blocks. */
 export default function MessageButtons({ message }: { readonly message: Message }) {
   const { api } = useChat().client;
   const { roomId, seq, messageId, buttons } = message;
   return (
     <BotButtons
+      roomId={roomId}
       messageId={messageId}
       buttons={buttons}
       onPress={(id, options) => api.bots.press(roomId, seq, id, options)}
@@ -27,90 +22,53 @@ export default function MessageButtons({ message }: { readonly message: Message 
 
 /** The buttons of a stored or ephemeral message, and the bot's response to a press. */
 export function BotButtons({
+  roomId,
   messageId,
   buttons = [],
   onPress,
 }: {
+  readonly roomId: string;
   readonly messageId: string;
   readonly buttons: Message["buttons"];
   readonly onPress: (id: string, options: PressOptions) => Promise<BotResponse>;
 }) {
   const t = useT();
-  const chat = useChat();
-  const { pending, text, failure, unconfirmed } = useStore(
-    pressesOf(chat),
-    (presses) => presses.get(messageId) ?? EMPTY,
-  );
-  const press = (id: string, options: PressOptions) =>
-    void pressButton(chat, messageId, id, () => onPress(id, options));
-  const part = useRef<HTMLDivElement>(null);
-  const focused = useRef<HTMLElement>(null);
-  const focusMessage = () => part.current?.closest<HTMLElement>("article, [role=log]")?.focus();
-  useEffect(() => {
-    // React fires no blur event when the focused button is removed.
-    if (focused.current?.isConnected === false) {
-      focused.current = null;
-      focusMessage();
-    }
-  });
+  const actions = useBotActions(messageId);
+  const isArchived = useChatState(({ rooms }) => rooms.get(roomId)?.archived);
+  const press = (id: string, options: PressOptions) => {
+    const submit = async () => {
+      const response = await onPress(id, { ...options, tabId: tabId() });
+      if (!response.confirmation) {
+        return actions.showResponse(response);
+      }
+      const { title = "", text = "", danger } = response.confirmation;
+      const { confirmLabel: confirm = "", cancelLabel: deny = "" } = response.confirmation;
+      actions.confirm({ title, text: { text, markdown: true }, confirm, deny, danger }, () =>
+        press(id, {}),
+      );
+    };
+    actions.send({ id, isPress: true, submit });
+  };
   return (
-    <div ref={part} className="print:hidden">
+    <ActionArea actions={actions} className="print:hidden">
       {buttons.length > 0 && (
-        // biome-ignore lint/a11y/useSemanticElements: a fieldset is for forms
-        <div
-          role="group"
+        <fieldset
           aria-label={t("bots.buttons")}
-          onFocus={({ target }) => {
-            focused.current = target;
-          }}
-          onBlur={() => {
-            focused.current = null;
-          }}
-          className="flex flex-wrap gap-1.5 pt-1.5 pb-0.5"
+          disabled={isArchived}
+          className="flex min-w-0 flex-wrap gap-1.5 pt-1.5 pb-0.5"
         >
-          {buttons.map(({ id, label, style }) => (
-            <Button
-              key={id}
-              size="small"
-              kind={style === "danger" ? "quietDanger" : (style ?? "plain")}
-              // A disabled button would lose focus.
-              aria-disabled={pending !== undefined}
-              aria-busy={pending === id}
-              onClick={() => press(id, { askConfirmation: true })}
-              className={cx(
-                "max-w-full whitespace-normal max-md:min-h-10 max-md:px-4",
-                style === "danger" && "border border-current bg-surface",
-                pending !== undefined && "cursor-default opacity-50",
-                pending === id && "animate-pulse",
-              )}
+          {buttons.map((button) => (
+            <BotButton
+              key={button.id}
+              button={button}
+              actions={actions}
+              onClick={() => press(button.id, { askConfirmation: true })}
             >
-              <bdi className="wrap-anywhere">{label}</bdi>
-            </Button>
+              <bdi className="wrap-anywhere">{button.label}</bdi>
+            </BotButton>
           ))}
-        </div>
+        </fieldset>
       )}
-      {unconfirmed && (
-        <Suspense>
-          <ConfirmPressDialog
-            confirmation={unconfirmed.confirmation}
-            onConfirm={() => press(unconfirmed.id, {})}
-            onClose={() => dismissResponse(chat, messageId)}
-          />
-        </Suspense>
-      )}
-      <div role="status">
-        {pending !== undefined && <span className="sr-only">{t("bots.asking")}</span>}
-        {failure !== undefined && <p className="py-1 text-fine text-danger">{failure}</p>}
-        {text !== undefined && text !== "" && (
-          <EphemeralMessage
-            text={text}
-            onClose={() => {
-              focusMessage();
-              dismissResponse(chat, messageId);
-            }}
-          />
-        )}
-      </div>
-    </div>
+    </ActionArea>
   );
 }

@@ -27,6 +27,7 @@ export function putCommandResponse(
       afterSeq: rooms.get(roomId)?.lastSeq ?? 0,
       ...known,
       buttons: [],
+      blocks: [],
       ...response,
     };
     const all = known ? before.map((one) => (one === known ? next : one)) : [...before, next];

@@ -10,7 +10,7 @@ export const texts = {
   "bots.asking": "Waiting for the bot…",
   "bots.confirm.title": "Are you sure?",
   "bots.confirm.action": "Continue",
-  "bots.buttonGone": "This button is no longer available.",
+  "bots.actionGone": "This action is no longer available.",
   "commands.runs": "Runs {usage}",
   "outgoing.title": "Outgoing webhooks",
   "outgoing.add": "Add an outgoing webhook",

@@ -13,7 +13,7 @@ export const texts: Translated<typeof english> = {
   "bots.asking": "ボットの応答を待っています…",
   "bots.confirm.title": "実行しますか？",
   "bots.confirm.action": "実行",
-  "bots.buttonGone": "このボタンは利用できなくなりました。",
+  "bots.actionGone": "この操作は利用できなくなりました。",
   "commands.runs": "{usage} を実行します",
   "outgoing.title": "送信Webhook",
   "outgoing.add": "送信Webhookを追加",

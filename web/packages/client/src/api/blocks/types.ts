@@ -61,11 +61,16 @@ export interface BlockElement {
   readonly confirm?: BlockConfirmation;
   /** Whether each change is sent to the bot at once. */
   readonly dispatch?: boolean;
+  /** Whether no bot receives the control's actions. */
+  readonly disabled?: boolean;
   /** Whether the control gets the focus when its view opens. */
   readonly autofocus?: boolean;
   /** The text of a `button`. */
   readonly label?: string;
-  readonly style?: "primary" | "danger";
+  /** `primary` or `danger`. */
+  readonly style?: string;
+  /** For a `button` of an incoming webhook, the id to pass to `BotsApi.press`. */
+  readonly buttonId?: string;
   readonly accessibilityLabel?: string;
   /** For `feedback`, the positive option and then the negative one. */
   readonly options?: readonly BlockOption[];
@@ -75,14 +80,16 @@ export interface BlockElement {
   readonly maxSelected?: number;
   /** The types of room that a `select` offers; all if absent. */
   readonly roomTypes?: readonly string[];
+  /** Whether a `select` of rooms starts with the room that the user has open. */
+  readonly defaultToCurrentRoom?: boolean;
   /** The format of a `text_input`: `email`, `url`, `integer` or `decimal`. */
   readonly format?: string;
   readonly multiline?: boolean;
   readonly minLength?: number;
   readonly maxLength?: number;
-  /** The bounds of a number, in decimal notation. */
-  readonly min?: string;
-  readonly max?: string;
+  /** The bounds of a number. */
+  readonly min?: number;
+  readonly max?: number;
   /** When a `text_input` with `dispatch` is sent: on `enter` (the default), on `input`, or both. */
   readonly dispatchOn?: readonly string[];
 }
@@ -98,12 +105,13 @@ export interface BlockOption {
   readonly url?: string;
 }
 
+/** Use a default for an empty title or label. */
 export interface BlockConfirmation {
-  readonly title?: string;
-  readonly text?: BlockText;
+  readonly title: string;
+  readonly text: BlockText;
   /** The labels of the two buttons. */
-  readonly confirm?: string;
-  readonly deny?: string;
+  readonly confirm: string;
+  readonly deny: string;
   readonly danger?: boolean;
 }
 
