@@ -4,7 +4,7 @@ import { clearPrefetched } from "../browser/prefetch";
 import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
 import { Chat } from "../chat/chat";
 import { ChatProvider } from "../chat/context";
-import { syncEmailLanguage } from "../features/notifications/emailLanguage";
+import { syncLocale } from "../features/notifications/syncLocale";
 import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { useServerInfo } from "../features/signin/useServerInfo";
 import { useLanguage } from "../i18n/i18n";
@@ -179,7 +179,7 @@ function SignedIn({
   }, [session, userId]);
   const language = useLanguage((state) => state.language);
   useEffect(() => {
-    syncEmailLanguage(session.api, userId, language);
+    syncLocale(session.api, userId, language);
     renewPush(session.api, userId, language).catch(() => {
       // The push subscription is unchanged, and the settings page shows its state.
     });

@@ -2,13 +2,14 @@ import type { KodamaApi } from "@kodama/client";
 import { readStorage, writeStorage } from "../../browser/storage";
 import type { Language } from "../../i18n/i18n";
 
-const KEY = "kodama.email-language";
+const KEY = "kodama.locale";
 
-/** Sets the language of the user's email, unless this browser has already set it to that one. */
-export function syncEmailLanguage(api: KodamaApi, userId: string, language: Language): void {
-  const synced = `${userId} ${language}`;
+/** Reports the language and time zone, unless this browser has already reported the same ones. */
+export function syncLocale(api: KodamaApi, userId: string, language: Language): void {
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  const synced = `${userId} ${language} ${timeZone}`;
   if (readStorage(KEY) !== synced) {
-    api.changeEmailNotificationSettings({ language }).then(
+    api.setLocale(language, timeZone).then(
       () => writeStorage(KEY, synced),
       () => undefined, // The next page load tries again.
     );

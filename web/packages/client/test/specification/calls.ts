@@ -263,6 +263,7 @@ export const CALLS = {
   getMessageDelivery: (api) => api.messageDelivery("5", 12),
   listUserDeliveries: (api) => api.admin.deliveries("1"),
   getEmailNotificationSettings: (api) => api.emailNotificationSettings(),
+  setLocale: (api) => api.setLocale("ja", "Asia/Tokyo"),
   updateEmailNotificationSettings: (
     api,
     body: Parameters<Api["changeEmailNotificationSettings"]>[0],

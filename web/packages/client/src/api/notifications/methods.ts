@@ -104,6 +104,11 @@ export abstract class NotificationMethods extends ApiBase {
     return this.http.get("/users/me/notifications/email", options);
   }
 
+  /** Reports this device's language and IANA time zone, for email and Slack bots. */
+  setLocale(language: "en" | "ja", timeZone: string, options?: CallOptions): Promise<void> {
+    return this.http.put("/users/me/locale", { language, time_zone: timeZone }, options);
+  }
+
   changeEmailNotificationSettings(
     change: EmailNotificationChange,
     options?: CallOptions,
