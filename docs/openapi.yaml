@@ -1956,6 +1956,7 @@ paths:
       description: |
         Returns a square JPEG for use in an `img` element. No token is required. The URL comes from the user's `picture_url`. It is
         unguessable and changes with each new avatar, so browsers can cache it. Returns 404 after the avatar is replaced.
+        The ID `default` returns a placeholder.
       security: []
       parameters:
         - name: size
@@ -5543,6 +5544,34 @@ paths:
                 value: {enabled: true, language: ja}
       responses:
         "204": {description: The settings are updated.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
+  /users/me/locale:
+    put:
+      operationId: setLocale
+      x-permission: user_write
+      tags: [users]
+      summary: Report the device's language and time zone
+      description: |
+        Sets the language of the caller's email. Slack bots read both values in `users.info`; other users do not see them.
+        Call it when either value changes.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/DeviceLocale"}
+            examples:
+              tokyo:
+                value: {language: ja, time_zone: Asia/Tokyo}
+      responses:
+        "204": {description: The values are stored.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -11077,6 +11106,12 @@ components:
         available: {type: boolean, description: Whether the server sends such email and the account has an address.}
         language: {type: string, enum: [en, ja], description: "Defaults to the language of the newest push subscription, or else English."}
         delay_s: {type: integer, description: How long a message must stay unread. Absent if the server sends no such email.}
+    DeviceLocale:
+      type: object
+      required: [language]
+      properties:
+        language: {type: string, enum: [en, ja]}
+        time_zone: {type: string, description: An IANA time zone. An absent or unknown one clears the stored value.}
     EmailNotificationChange:
       type: object
       description: Absent fields stay unchanged.

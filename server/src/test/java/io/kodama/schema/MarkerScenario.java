@@ -121,6 +121,7 @@ record MarkerScenario(
     user.call("PUT /rooms/" + room + "/notifications", "{'level':'all'}");
     user.call("PUT /users/me/notifications/keywords", "{'keywords':['%s']}", marker);
     user.call("PATCH /users/me/notifications/email", "{'language':'ja'}");
+    user.call("PUT /users/me/locale", "{'language':'ja','time_zone':'Asia/Tokyo'}");
   }
 
   private void addSignInMethods() {

@@ -1,6 +1,7 @@
 package io.kodama.client.http;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -135,6 +136,15 @@ public final class AccountApi {
         "PATCH",
         "/users/me/notifications/email",
         KodamaApi.body("enabled", enabled, "language", language));
+  }
+
+  /**
+   * Reports this device's language, {@code en} or {@code ja}, and time zone, for email and Slack
+   * bots.
+   */
+  public void setLocale(String language, ZoneId timeZone) {
+    transport.call(
+        "PUT", "/users/me/locale", Map.of("language", language, "time_zone", timeZone.getId()));
   }
 
   /** Returns whether the caller was notified of a message of the last three days, and why. */

@@ -9,6 +9,7 @@ import io.kodama.client.frame.Button;
 import io.kodama.client.frame.PostPage;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -346,6 +347,10 @@ final class ExampleCalls {
           entry(
               "updateEmailNotificationSettings",
               (api, b) -> withoutResult(() -> api.account().changeEmailNotifications(true, "ja"))),
+          entry(
+              "setLocale",
+              (api, b) ->
+                  withoutResult(() -> api.account().setLocale("ja", ZoneId.of("Asia/Tokyo")))),
           entry("createSignInCode", (api, b) -> api.signInCodes().create(text(b, "password"))),
           entry("getSignInCodeAccount", (api, b) -> api.signInCodes().account(text(b, "code"))),
           entry(

@@ -12,6 +12,7 @@ import io.kodama.feature.notifications.diagnostics.DiagnosticsRoutes;
 import io.kodama.feature.notifications.diagnostics.TestNotifications;
 import io.kodama.feature.notifications.email.EmailNotificationRoutes;
 import io.kodama.feature.notifications.email.EmailRecipients;
+import io.kodama.feature.notifications.email.LocaleRoutes;
 import io.kodama.feature.notifications.email.MissedMessageComposer;
 import io.kodama.feature.notifications.email.MissedMessageMailer;
 import io.kodama.feature.notifications.keywords.KeywordScanner;
@@ -155,6 +156,7 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             new EmailRecipients(core.database()),
             () -> missedMessageMail().map(MailConfig::missedDelay),
             api.roomChanges()));
+    api.add(new LocaleRoutes(new EmailRecipients(core.database())));
     DeliveryReports reports =
         new DeliveryReports(
             core.database(),

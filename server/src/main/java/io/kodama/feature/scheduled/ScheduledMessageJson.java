@@ -5,23 +5,79 @@ import io.kodama.core.api.MessageRoutes.SendMessageRequest;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.protocol.Timestamps;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
+import io.kodama.model.Button;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.Placement;
+import io.kodama.model.SendOptions;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.runtime.Json;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the stored body of a scheduled message for responses and for the intake. */
 final class ScheduledMessageJson {
 
+  /**
+   * Holds what the server added to a message that it converted. Clients neither send nor see it.
+   */
+  private static final String PRESET = "preset";
+
   private ScheduledMessageJson() {}
+
+  /**
+   * Returns the body of a converted message, which has no poll, confirmation request or forward.
+   */
+  static String toBody(MessageSubmission submission, Instant now) {
+    Placement placement = submission.placement();
+    ObjectNode body =
+        Json.JSON
+            .createObjectNode()
+            .put("client_id", submission.clientId().toString())
+            .put("content", submission.content())
+            .put("thread_seq", placement.threadSeq())
+            .put("in_room", placement.inRoom());
+    submission.fileIds().forEach(file -> body.withArrayProperty("file_ids").add(file.toString()));
+    for (Button button : submission.buttons()) {
+      body.withArrayProperty("buttons")
+          .addObject()
+          .put("id", button.id())
+          .put("label", button.label())
+          .put("style", button.style() == null ? null : ApiJson.wireName(button.style()));
+    }
+    body.putObject(PRESET)
+        .put("created_at", now.getEpochSecond())
+        .put("extras", MessageExtrasJson.write(submission.options().preset()));
+    return body.toString();
+  }
+
+  static MessageScheduler.Entry toEntry(ScheduledMessage message) {
+    ObjectNode body = bodyOf(message);
+    return new MessageScheduler.Entry(
+        message.id(),
+        message.key().roomId(),
+        message.sendAt(),
+        Instant.ofEpochSecond(body.path(PRESET).path("created_at").asLong()),
+        body.path("content").asText(),
+        presetOf(body).source());
+  }
+
+  private static ObjectNode bodyOf(ScheduledMessage message) {
+    return ApiJson.read(message.body().getBytes(StandardCharsets.UTF_8), ObjectNode.class);
+  }
+
+  private static MessageExtras presetOf(ObjectNode body) {
+    return MessageExtrasJson.read(body.path(PRESET).path("extras").textValue());
+  }
 
   /** Returns the fields of the message body, with the id, time and state. */
   static ObjectNode view(ScheduledMessage message) {
-    ObjectNode view =
-        ApiJson.read(message.body().getBytes(StandardCharsets.UTF_8), ObjectNode.class);
+    ObjectNode view = bodyOf(message).without(PRESET);
     view.put("scheduled_id", Long.toString(message.id()))
         .put("room_id", message.key().roomId().toString())
         .put("content", view.path("content").asText())
@@ -50,15 +106,25 @@ final class ScheduledMessageJson {
   /**
    * Parses the body of a waiting or failed message.
    *
-   * @param content replaces the stored content unless it is null
+   * @param content replaces the stored content and its blocks unless it is null
    */
   static MessageSubmission toSubmission(
       ScheduledMessage message, @Nullable String content, ProfileStore profiles) {
-    byte[] body =
-        content == null
-            ? message.body().getBytes(StandardCharsets.UTF_8)
-            : ApiJson.write(view(message).put("content", content));
-    return ApiJson.read(body, SendMessageRequest.class)
-        .toSubmission(message.key().roomId(), message.key().userId(), profiles);
+    ObjectNode body = content == null ? bodyOf(message) : view(message).put("content", content);
+    MessageExtras preset = presetOf(body);
+    MessageSubmission parsed =
+        ApiJson.read(ApiJson.write(body), SendMessageRequest.class)
+            .toSubmission(message.key().roomId(), message.key().userId(), profiles);
+    return preset.isEmpty()
+        ? parsed
+        : new MessageSubmission(
+            parsed.roomId(),
+            parsed.clientId(),
+            parsed.messageType(),
+            parsed.content(),
+            parsed.placement(),
+            parsed.fileIds(),
+            parsed.buttons(),
+            SendOptions.of(preset));
   }
 }

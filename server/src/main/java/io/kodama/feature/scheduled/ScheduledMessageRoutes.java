@@ -199,7 +199,7 @@ public record ScheduledMessageRoutes(
             Code.SENT, "The message has already been sent. Edit or delete it in its room.");
   }
 
-  private static ApiException tooMany() {
+  static ApiException tooMany() {
     return ApiException.invalid(
         "You can have at most %d scheduled messages. Cancel one and try again."
             .formatted(ScheduledMessageStore.MAX_UNSENT));

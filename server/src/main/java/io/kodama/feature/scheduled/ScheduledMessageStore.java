@@ -114,10 +114,16 @@ record ScheduledMessageStore(Database database) {
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   Slice<ScheduledMessage> list(UserId user, @Nullable String cursor, int limit) {
-    return ReadBudget.fit(limit, size -> readPage(user, cursor, size));
+    return list(user, ScheduleFilter.ALL, cursor, limit);
   }
 
-  private Slice<ScheduledMessage> readPage(UserId user, @Nullable String cursor, int limit) {
+  Slice<ScheduledMessage> list(
+      UserId user, ScheduleFilter filter, @Nullable String cursor, int limit) {
+    return ReadBudget.fit(limit, size -> readPage(user, filter, cursor, size));
+  }
+
+  private Slice<ScheduledMessage> readPage(
+      UserId user, ScheduleFilter filter, @Nullable String cursor, int limit) {
     Matcher after = CURSOR.matcher(cursor == null ? "0-0" : cursor);
     if (!after.matches()) {
       throw new UnknownCursorException();
@@ -126,6 +132,9 @@ record ScheduledMessageStore(Database database) {
         database
             .query(LIST)
             .set("user_id", user)
+            .set("room_id", filter.room() == null ? 0 : filter.room().value())
+            .set("oldest", filter.oldest())
+            .set("latest", filter.latest())
             .set("after_time", Instant.ofEpochMilli(Long.parseLong(after.group(1))))
             .set("after_id", Long.parseLong(after.group(2)))
             .set("limit", limit + 1)

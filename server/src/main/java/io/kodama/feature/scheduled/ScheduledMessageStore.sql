@@ -25,11 +25,13 @@ WHERE room_id = :room_id AND user_id = :user_id AND client_id = :client_id::uuid
 -- name: list_scheduled
 SELECT {budgeted} scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
 WHERE user_id = :user_id AND body IS NOT NULL AND state <> 'sending' AND (send_at, scheduled_id) > (:after_time, :after_id)
+  AND :room_id::bigint IN (0, room_id) AND send_at BETWEEN coalesce(:oldest, send_at) AND coalesce(:latest, send_at)
 ORDER BY send_at, scheduled_id LIMIT :limit
 
 -- name: edit_scheduled
 UPDATE scheduled_messages
-SET body = body || jsonb_strip_nulls(jsonb_build_object('content', :content::text)), send_at = coalesce(:send_at, send_at),
+SET body = CASE WHEN :content::text IS NULL THEN body ELSE (body - 'preset') || jsonb_build_object('content', :content::text) END,
+  send_at = coalesce(:send_at, send_at),
   due_at = coalesce(:send_at, send_at), state = 'waiting', reason = NULL, version = version + 1
 WHERE scheduled_id = :scheduled_id AND state IN ('waiting', 'failed')
 RETURNING scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason

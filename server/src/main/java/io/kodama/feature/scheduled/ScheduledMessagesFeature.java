@@ -65,6 +65,11 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
     return List.of(ScheduledMessageStore.ERASE_USER);
   }
 
+  public MessageScheduler scheduler() throws StartupException {
+    return new MessageScheduler(
+        new ScheduledMessageStore(core.database()), intake(), changeNotifier());
+  }
+
   private IntakeCheck intake() {
     return new IntakeCheck(core.stores(), core.clock(), core.metrics().traces());
   }

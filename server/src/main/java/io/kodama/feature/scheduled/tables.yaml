@@ -4,5 +4,5 @@ scheduled_messages:
   erasure: deleted
   retention: none. It applies once the message is sent.
   hold: none
-  export: partial. No files, forwards or buttons.
+  export: partial. No files, forwards, buttons or blocks.
   expiry: job data-expiry. Sent and cancelled ones 30 days after `send_at`. A user can have 500 others.

@@ -10,6 +10,7 @@ import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
+import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.slack.api.ChannelNameStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackMethods;
@@ -22,6 +23,7 @@ import io.kodama.feature.slack.chat.FileTransferRoutes;
 import io.kodama.feature.slack.chat.HistoryMethods;
 import io.kodama.feature.slack.chat.PinMethods;
 import io.kodama.feature.slack.chat.ReactionMethods;
+import io.kodama.feature.slack.chat.ScheduleMethods;
 import io.kodama.feature.slack.directory.DirectoryMethods;
 import io.kodama.feature.slack.events.SlackEvents;
 import io.kodama.feature.slack.interactions.SlackInteractionHandler;
@@ -43,6 +45,7 @@ import java.util.function.UnaryOperator;
   EmojiFeature.class,
   GroupsFeature.class,
   RoomsFeature.class,
+  ScheduledMessagesFeature.class,
   StreamsFeature.class,
   IntegrationsFeature.class
 })
@@ -89,6 +92,7 @@ public record SlackFeature(
     ChatContext chat = new ChatContext(core, api, channels);
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));
+    methods.add(new ScheduleMethods(chat, new ScheduledMessagesFeature(core).scheduler()));
     methods.add(new StreamMethods(core, api, streams.service(api), channels, timestamps));
     methods.add(events.mountSocketMode(api, integrations.bots()));
     methods.add(new HistoryMethods(chat));

@@ -48,6 +48,7 @@ import io.kodama.feature.notifications.DeviceRoutes;
 import io.kodama.feature.notifications.NotificationOptionRoutes;
 import io.kodama.feature.notifications.NotificationSettingsRoutes;
 import io.kodama.feature.notifications.email.EmailNotificationRoutes;
+import io.kodama.feature.notifications.email.LocaleRoutes;
 import io.kodama.feature.polls.PollRoutes;
 import io.kodama.feature.readreceipts.ReadStateRoutes;
 import io.kodama.feature.rooms.DefaultChannelRoutes;
@@ -200,6 +201,7 @@ class ApiWireExamplesTest {
           entry(
               "updateEmailNotificationSettings",
               EmailNotificationRoutes.EmailSettingsRequest.class),
+          entry("setLocale", LocaleRoutes.LocaleRequest.class),
           entry("scheduleMessage", ScheduledMessageRoutes.ScheduleRequest.class),
           entry("updateScheduledMessage", ScheduledMessageRoutes.EditRequest.class),
           entry("saveMessage", SavedMessageRoutes.SaveRequest.class),

@@ -72,6 +72,7 @@ final class AuthorizationTables {
       DELETE  /users/me/email/pending        | 204 204 204 403
       GET     /users/me/notifications/email  | 200 200 200 403
       PATCH   /users/me/notifications/email  | 204 204 204 403
+      PUT     /users/me/locale               | 204 204 204 403
       POST    /push/test                     | 200 200 200 403
       GET     /emoji                         | 200 200 200 403
       PUT     /emoji/{name}                  | 422 422 422 403

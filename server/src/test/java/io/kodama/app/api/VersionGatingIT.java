@@ -47,6 +47,7 @@ class VersionGatingIT {
           "POST /admin/api-keys", // gated if the key expires
           "DELETE /admin/api-keys/:key_id",
           "DELETE /users/me/email/pending",
+          "PUT /users/me/locale",
           "POST /inbox/read",
           "POST /inbox/unread");
 

@@ -19,7 +19,8 @@ import java.util.Optional;
 record KodamaPersonalStateWriter(
     Exporter.Ports ports, JsonLinesWriter lines, ExportOmissions omissions) {
 
-  private static final List<String> OMITTED_FIELDS = List.of("file_ids", "forward", "buttons");
+  private static final List<String> OMITTED_FIELDS =
+      List.of("file_ids", "forward", "buttons", "preset");
 
   void write(UserId user) throws IOException {
     Sidebar sidebar = ports.sidebars().find(user).sidebar();

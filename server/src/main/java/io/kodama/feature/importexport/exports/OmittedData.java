@@ -43,7 +43,7 @@ enum OmittedData {
   LINK_IMAGES("The images of link previews", "link_images"),
   DRAFTS("Drafts", "drafts"),
   UNSENT(
-      "Unsent files, and the forwards and buttons of scheduled messages",
+      "Unsent files, and the forwards, buttons and blocks of scheduled messages",
       "files scheduled_messages");
 
   private final String text;

@@ -51,6 +51,14 @@ public final class SlackIds {
     return format('S', group);
   }
 
+  public static String scheduledMessage(long id) {
+    return format('Q', id);
+  }
+
+  public static Optional<Long> parseScheduledMessage(String text) {
+    return parse("Q", text);
+  }
+
   public static Optional<UserId> parseUser(String text) {
     return parse("UW", text).map(UserId::new);
   }

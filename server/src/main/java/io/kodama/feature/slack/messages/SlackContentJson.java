@@ -23,9 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the {@code text}, {@code blocks} and {@code attachments} of a stored message. */
-final class SlackContentJson {
+public final class SlackContentJson {
   private SlackContentJson() {}
 
   /** Returns the fields as a Slack bot sent them, or converted from Kodama's content. */
@@ -53,6 +54,13 @@ final class SlackContentJson {
       message.buttons().forEach(button -> writeButton(elements.addObject(), button));
     }
     return json;
+  }
+
+  /** Returns the fields of a bot's message that has not been sent yet. */
+  public static ObjectNode ofUnsent(String markdown, @Nullable String source) {
+    return source == null
+        ? SlackJson.object().put("text", MarkdownConverter.toMrkdwn(markdown, List.of()))
+        : SlackJson.object().put("text", "").setAll(parse(source));
   }
 
   /** Slack has no fields for a forward or a poll, so they become attachments. */

@@ -1,0 +1,88 @@
+package io.kodama.feature.scheduled;
+
+import io.kodama.core.api.RoomAccess;
+import io.kodama.core.intake.MessageSubmission;
+import io.kodama.core.rest.ApiException;
+import io.kodama.feature.scheduled.ScheduledMessageStore.WriteResult;
+import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Slice;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules the messages that another API has converted. The caller applies rate limits.
+ * Thread-safe and blocking.
+ */
+public final class MessageScheduler {
+  private final ScheduledMessageStore store;
+  private final IntakeCheck intake;
+  private final Consumer<UserId> onChange;
+
+  /**
+   * @param createdAt the epoch, unless this class scheduled the message
+   * @param source see {@link MessageExtras}
+   */
+  public record Entry(
+      long id,
+      RoomId room,
+      Instant sendAt,
+      Instant createdAt,
+      String content,
+      @Nullable String source) {}
+
+  MessageScheduler(ScheduledMessageStore store, IntakeCheck intake, Consumer<UserId> onChange) {
+    this.store = store;
+    this.intake = intake;
+    this.onChange = onChange;
+  }
+
+  /**
+   * Schedules a message with a new client ID.
+   *
+   * @throws ApiException if the sender could not send it now, or has too many
+   */
+  public Entry add(UserId sender, MessageSubmission submission, Instant sendAt) {
+    Optional<ApiException> error = intake.dryRun(submission, sender);
+    if (error.isPresent()) {
+      throw error.get();
+    }
+    MessageKey key =
+        new MessageKey(Objects.requireNonNull(submission.roomId()), sender, submission.clientId());
+    String body = ScheduledMessageJson.toBody(submission, intake.clock().instant());
+    return switch (store.add(key, sendAt, body, submission.fileIds())) {
+      case WriteResult.Written(ScheduledMessage added) -> {
+        onChange.accept(sender);
+        yield ScheduledMessageJson.toEntry(added);
+      }
+      case WriteResult.Conflict() -> throw RoomAccess.notFound();
+      case WriteResult.TooMany() -> throw ScheduledMessageRoutes.tooMany();
+    };
+  }
+
+  /** Lists the sender's unsent messages, soonest first. */
+  public Slice<Entry> list(
+      UserId sender, ScheduleFilter filter, @Nullable String cursor, int limit) {
+    Slice<ScheduledMessage> page = store.list(sender, filter, cursor, limit);
+    return new Slice<>(
+        page.items().stream().map(ScheduledMessageJson::toEntry).toList(), page.nextCursor());
+  }
+
+  /** Cancels a message. Returns false if the sender has no unsent message with this ID. */
+  public boolean cancel(UserId sender, long id) {
+    boolean cancelled =
+        store
+            .find(sender, id)
+            .filter(ScheduledMessage::isEditable)
+            .map(store::cancel)
+            .orElse(false);
+    if (cancelled) {
+      onChange.accept(sender);
+    }
+    return cancelled;
+  }
+}
