@@ -929,7 +929,7 @@ components:
           blocks: {$ref: "openapi.yaml#/components/schemas/Message/properties/blocks"}
           button_token:
             type: string
-            description: Present with `buttons`. To press one, send it to `POST /rooms/{room_id}/ephemeral-messages/buttons`.
+            description: Present with buttons or other controls. Send it to `POST /rooms/{room_id}/ephemeral-messages/buttons` or `…/actions`.
       examples:
         - payload:
             type: ephemeral

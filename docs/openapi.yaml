@@ -3185,6 +3185,7 @@ paths:
         Returns 404 if the button no longer exists.
       parameters:
         - $ref: "#/components/parameters/AskConfirmation"
+        - $ref: "#/components/parameters/InteractionTab"
       responses:
         "200":
           description: The integration's reply to the caller.
@@ -3253,6 +3254,7 @@ paths:
         was replaced.
       parameters:
         - $ref: "#/components/parameters/AskConfirmation"
+        - $ref: "#/components/parameters/InteractionTab"
       requestBody:
         required: true
         content:
@@ -5786,6 +5788,126 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/actions:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: sendAction
+      x-permission: write
+      tags: [messages]
+      summary: Use a control of a message
+      description: |
+        Sends the use of a control in `blocks` to the message's bot, with the limits of a slash command. Show the control's `confirm`
+        dialog first. Returns 404 if the control no longer exists, and 422 for values that it does not offer.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BlockAction"}
+            examples:
+              example:
+                value: {control_id: c1, values: [o2]}
+      responses:
+        "200":
+          description: The bot's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages/actions:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: sendEphemeralAction
+      x-permission: write
+      tags: [messages]
+      summary: Use a control of an ephemeral message
+      description: Works as for a stored message. Returns 404 if the caller is not the recipient or the message is more than 24 hours old.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralBlockAction"}
+            examples:
+              example:
+                value: {button_token: token-from-the-frame, control_id: c1}
+      responses:
+        "200":
+          description: The bot's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /shortcuts:
+    get:
+      operationId: listShortcuts
+      x-permission: user_read
+      tags: [messages]
+      summary: List bot shortcuts
+      description: Returns the shortcuts of the active Slack bots that the caller has not blocked. A guest needs a room in common with the bot.
+      responses:
+        "200":
+          description: The shortcuts.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Shortcuts"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /bots/{user_id}/shortcuts:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    post:
+      operationId: runShortcut
+      x-permission: user_read_write
+      tags: [messages]
+      summary: Run a bot shortcut
+      description: |
+        Calls the bot, with the limits of a slash command. A message shortcut sends that message to the bot, even if the bot is not a
+        member of the room. The caller must be one.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ShortcutRun"}
+            examples:
+              example:
+                value: {callback_id: new_ticket}
+      responses:
+        "204":
+          description: The bot has acknowledged the shortcut.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/commands:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -5794,7 +5916,7 @@ paths:
       x-permission: read
       tags: [rooms]
       summary: List slash commands
-      description: Returns the commands of the bots that are members of the room.
+      description: Returns the commands of the room's bots, followed by those that Slack bots offer in every conversation.
       responses:
         "200":
           description: The commands.
@@ -5825,6 +5947,8 @@ paths:
 
         A user can trigger 5 requests to bots and integrations per second, with a burst of 30. Each server allows at most 8 pending
         requests per user and 24 per bot, and returns 503 beyond that.
+      parameters:
+        - $ref: "#/components/parameters/InteractionTab"
       requestBody:
         required: true
         content:
@@ -8732,6 +8856,11 @@ components:
       description: |
         Reads a public channel without joining it. Guests, bots and banned users get 404. Cannot be combined with `include`.
       schema: {type: boolean, default: false}
+    InteractionTab:
+      name: tab_id
+      in: query
+      description: The client in which a Slack bot may open a modal.
+      schema: {$ref: "#/components/schemas/InteractionTabId"}
     AskConfirmation:
       name: ask_confirmation
       in: query
@@ -11727,6 +11856,72 @@ components:
       required: [ephemeral_id]
       properties:
         ephemeral_id: {type: string}
+    InteractionTabId:
+      type: string
+      pattern: "^[A-Za-z0-9_-]{1,64}$"
+      description: A random ID of the browser tab or other client. A modal that the bot opens in response appears only there.
+    BlockAction:
+      type: object
+      required: [control_id]
+      properties:
+        control_id: {type: string, description: The `id` of a control with `dispatch`.}
+        values:
+          type: array
+          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
+          items: {type: string}
+        state:
+          type: object
+          description: |
+            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
+            unknown ID is ignored.
+          additionalProperties: {type: array, items: {type: string}}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
+    EphemeralBlockAction:
+      type: object
+      required: [button_token, control_id]
+      properties:
+        button_token: {type: string, description: From the `ephemeral` frame.}
+        control_id: {type: string, description: The `id` of a control with `dispatch`.}
+        values:
+          type: array
+          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
+          items: {type: string}
+        state:
+          type: object
+          description: |
+            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
+            unknown ID is ignored.
+          additionalProperties: {type: array, items: {type: string}}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
+    Shortcut:
+      type: object
+      required: [user_id, bot_name, type, callback_id, name]
+      properties:
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The bot.
+        bot_name: {type: string, description: The bot's display name.}
+        type: {type: string, enum: [global, message]}
+        callback_id: {type: string}
+        name: {type: string}
+        description: {type: string}
+    Shortcuts:
+      type: object
+      required: [shortcuts]
+      properties:
+        shortcuts:
+          type: array
+          items: {$ref: "#/components/schemas/Shortcut"}
+    ShortcutRun:
+      type: object
+      required: [callback_id]
+      properties:
+        callback_id: {type: string}
+        room_id:
+          $ref: "#/components/schemas/Id"
+          description: The room of the message. For a global shortcut, the room that is open, which a menu in a modal can preselect.
+        seq: {type: integer, format: int64, description: The message. Omit it for a global shortcut.}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
     EphemeralButtonPress:
       type: object
       required: [button_token, button_id]

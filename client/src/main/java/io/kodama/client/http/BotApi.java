@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * from a bot causes a {@link ProblemException} with the code {@code bot_failed}. Threading and
  * exceptions are as in {@link KodamaApi}.
  *
- * <p>A private response that has buttons also arrives as an ephemeral message.
+ * <p>A private response that has buttons or blocks also arrives as an ephemeral message.
  */
 public final class BotApi {
 
@@ -29,7 +29,7 @@ public final class BotApi {
     return transport.call("POST", roomPath(post.roomId()) + "/messages", body, Accepted.class);
   }
 
-  /** Returns the commands of the bots that are members of a room. */
+  /** Returns the commands that the user can run in a room. */
   public List<Command> commands(String roomId) {
     return transport
         .call("GET", roomPath(roomId) + "/commands", null, CommandsResponse.class)
@@ -75,6 +75,44 @@ public final class BotApi {
     return transport
         .call("POST", roomPath(roomId) + "/ephemeral-messages", body, EphemeralResponse.class)
         .ephemeralId();
+  }
+
+  /** Uses a control in the blocks of a message. The result is as for {@link #press}. */
+  public @Nullable String act(String roomId, long seq, BlockAction action) {
+    String path = roomPath(roomId) + "/messages/" + seq + "/actions";
+    return transport.call("POST", path, action.toBody(), BotResponse.class).text();
+  }
+
+  /** Uses a control of an ephemeral message. The result is as for {@link #press}. */
+  public @Nullable String actEphemeral(String roomId, String buttonToken, BlockAction action) {
+    Map<String, Object> body = action.toBody();
+    body.put("button_token", buttonToken);
+    return transport
+        .call("POST", roomPath(roomId) + "/ephemeral-messages/actions", body, BotResponse.class)
+        .text();
+  }
+
+  /** Returns the shortcuts of all bots that the user may use. */
+  public List<Shortcut> shortcuts() {
+    return transport.call("GET", "/shortcuts", null, ShortcutsResponse.class).shortcuts();
+  }
+
+  /**
+   * Runs a shortcut.
+   *
+   * @param seq the message to send to the bot, or null for a global shortcut, which needs no room
+   * @param tabId identifies the client in which the bot may open a modal
+   */
+  public void runShortcut(
+      String botId,
+      String callbackId,
+      @Nullable String roomId,
+      @Nullable Long seq,
+      @Nullable String tabId) {
+    transport.call(
+        "POST",
+        "/bots/" + QueryBuilder.encode(botId) + "/shortcuts",
+        KodamaApi.body("callback_id", callbackId, "room_id", roomId, "seq", seq, "tab_id", tabId));
   }
 
   /** Presses a button of an ephemeral message. The result is as for {@link #press}. */
@@ -144,6 +182,8 @@ public final class BotApi {
   }
 
   private record CommandsResponse(List<Command> commands) {}
+
+  private record ShortcutsResponse(List<Shortcut> shortcuts) {}
 
   private record BotResponse(@Nullable String text) {}
 

@@ -7,15 +7,30 @@ import static java.util.Map.entry;
 
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.http.ExampleCalls.ApiCall;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 /** Maps the operations in {@code docs/wire/http.json} to the methods of {@link BotApi}. */
 final class BotExampleCalls {
 
+  private static final BlockAction ACTION =
+      new BlockAction("c1", List.of("o2"), Map.of("c2", List.of("Friday")), "tab1");
+
   static final Map<String, ApiCall> CALLS =
       Map.ofEntries(
           entry("listCommands", (api, b) -> api.bots().commands("5")),
+          entry(
+              "sendAction",
+              (api, b) -> ExampleResponses.botResponse(api.bots().act("5", 12, ACTION))),
+          entry(
+              "sendEphemeralAction",
+              (api, b) -> ExampleResponses.botResponse(api.bots().actEphemeral("5", "t1", ACTION))),
+          entry("listShortcuts", (api, b) -> api.bots().shortcuts()),
+          entry(
+              "runShortcut",
+              (api, b) ->
+                  withoutResult(() -> api.bots().runShortcut("9", "file", "5", 12L, "tab1"))),
           entry(
               "runCommand",
               (api, b) ->

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * A bot's message that only one member sees. A later frame with the same ID replaces it.
  *
  * @param content empty to remove the message
- * @param buttonToken the client returns it with a button press; null if there are no buttons
+ * @param buttonToken the client returns it with a button press or an action; null if there are no
+ *     controls
+ * @param blocks the layout as JSON, or null
  */
 public record EphemeralFrame(
     RoomId room,
@@ -21,7 +23,8 @@ public record EphemeralFrame(
     Instant timestamp,
     @Nullable Long threadSeq,
     List<Button> buttons,
-    @Nullable String buttonToken) {
+    @Nullable String buttonToken,
+    @Nullable String blocks) {
 
   public byte[] encode() {
     return ServerFrames.frame(
@@ -35,8 +38,14 @@ public record EphemeralFrame(
           if (threadSeq != null) {
             json.writeNumberField("thread_seq", threadSeq);
           }
-          if (buttonToken != null) {
+          if (blocks != null) {
+            json.writeFieldName("blocks");
+            json.writeRawValue(blocks);
+          }
+          if (!buttons.isEmpty()) {
             MessageJson.writeButtons(json, buttons);
+          }
+          if (buttonToken != null) {
             json.writeStringField("button_token", buttonToken);
           }
         });

@@ -11,6 +11,9 @@ public final class GatedRoutes {
   public static final Map<String, GatedFeature> FEATURES =
       Map.ofEntries(
           Map.entry("POST /rooms/:room_id/streams", GatedFeature.STREAMS),
+          Map.entry("POST /rooms/:room_id/messages/:seq/actions", GatedFeature.SLACK_APPS),
+          Map.entry("POST /rooms/:room_id/ephemeral-messages/actions", GatedFeature.SLACK_APPS),
+          Map.entry("POST /bots/:user_id/shortcuts", GatedFeature.SLACK_APPS),
           Map.entry("POST /scheduled", GatedFeature.SCHEDULED_MESSAGES),
           Map.entry("PUT /users/me/email", GatedFeature.EMAIL_CHANGES),
           Map.entry("POST /users/me/email/verify", GatedFeature.EMAIL_CHANGES),

@@ -12,22 +12,18 @@ import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
-import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookService;
-import io.kodama.feature.integrations.interactions.BotCalls;
 import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.feature.integrations.interactions.Interaction;
@@ -37,7 +33,6 @@ import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageText;
 import io.kodama.model.Room;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,9 +47,7 @@ public record BotInteractionRoutes(
     BotService bots,
     IncomingWebhookService webhooks,
     InteractionServices services,
-    RoomAccess access,
-    ApiRateLimits limits,
-    PublicUrls urls)
+    RoomAccess access)
     implements Routes {
 
   private static final String COMMANDS_PATH = "/rooms/:room_id/commands";
@@ -94,11 +87,10 @@ public record BotInteractionRoutes(
 
   /** Lists the room's commands. If two bots use the same command name, the first one wins. */
   private ApiResponse listCommands(ApiRequest request) {
-    RoomId room = request.roomInPath();
-    access.requireMember(room, request.userId());
+    Membership member = access.requireMember(request.roomInPath(), request.userId());
     List<CommandView> commands = new ArrayList<>();
     Set<String> names = new HashSet<>();
-    for (Bot bot : bots.listInRoom(room)) {
+    for (Bot bot : services.access().listForCommands(member)) {
       for (Command one : bot.commands()) {
         if (names.add(one.name().toLowerCase(Locale.ROOT))) {
           commands.add(new CommandView(one.name(), one.hint(), one.description(), bot.userId()));
@@ -109,17 +101,18 @@ public record BotInteractionRoutes(
   }
 
   private ApiResponse runCommand(ApiRequest request) {
-    Room room = requireResponder(request).room();
+    Membership member = requireResponder(request);
+    Room room = member.room();
     RunCommandRequest body = request.body(RunCommandRequest.class);
     String name = RequestFields.required(body.name(), "name");
     String text = body.text() == null ? "" : body.text();
     if (MessageText.check(null, text) == MessageText.Check.TOO_LONG) {
       throw ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
     }
-    for (Bot bot : bots.listInRoom(room.roomId())) {
+    for (Bot bot : services.access().listForCommands(member)) {
       for (Command command : bot.commands()) {
         if (command.name().equalsIgnoreCase(name)) {
-          return show(
+          return services.show(
               services.handlerFor(bot).runCommand(begin(request, room), bot, command, text));
         }
       }
@@ -136,7 +129,7 @@ public record BotInteractionRoutes(
     for (Message message : found) {
       for (Button button : message.buttons()) {
         if (button.id().equals(id)) {
-          return show(pressButton(request, room, message, button));
+          return services.show(pressButton(request, room, message, button));
         }
       }
     }
@@ -145,8 +138,12 @@ public record BotInteractionRoutes(
 
   private Reply pressButton(ApiRequest request, Room room, Message message, Button button) {
     UserId author = message.userId();
-    requireAuthorInRoom(room, author);
     Bot bot = bots.find(author).orElse(null);
+    if (bot == null
+        ? !services.access().isMember(author, room.roomId())
+        : !services.access().mayPost(bot, room)) {
+      throw buttonNotFound();
+    }
     if (bot != null) {
       return services
           .handlerFor(bot)
@@ -167,37 +164,19 @@ public record BotInteractionRoutes(
     Press press =
         services
             .ephemeral()
-            .findPress(member, token, id)
+            .find(member, token)
+            .flatMap(message -> message.press(id))
             .orElseThrow(BotInteractionRoutes::buttonNotFound);
-    requireAuthorInRoom(room, press.bot().userId());
-    return show(services.handlerFor(press.bot()).pressEphemeralButton(begin(request, room), press));
-  }
-
-  private void requireAuthorInRoom(Room room, UserId author) {
-    if (stores.rooms().findMembership(room.roomId(), author).isEmpty()) {
-      throw buttonNotFound();
-    }
+    return services.show(
+        services.handlerFor(press.bot()).pressEphemeralButton(begin(request, room), press));
   }
 
   private Membership requireResponder(ApiRequest request) {
     return access.require(request.roomInPath(), request.userId(), new RoomAction.Respond());
   }
 
-  private ApiResponse show(Reply reply) {
-    try {
-      access.guard().requireTexts(new RoomAction.ShowEphemeral(reply.text()));
-    } catch (ApiException e) {
-      throw BotCalls.asBotFailure(e);
-    }
-    return ApiResponse.ok(reply);
-  }
-
-  /** Counts an interaction against the caller's rate limit. */
   private Interaction begin(ApiRequest request, Room room) {
-    limits.checkBotInteraction(request.userId());
-    User user = stores.users().find(request.userId()).orElseThrow(ApiException::userDeleted);
-    return new Interaction(
-        room, user, urls.baseUrl(request), request.queryFlag("ask_confirmation"));
+    return services.begin(request, room, request.queryText("tab_id"));
   }
 
   private static ApiException buttonNotFound() {

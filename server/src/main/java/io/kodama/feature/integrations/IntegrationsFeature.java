@@ -106,9 +106,7 @@ public final class IntegrationsFeature implements Feature {
     api.add(new BotRoutes(bots, stores.rooms(), api.membershipPublisher(), core.clock()));
     interactions = new InteractionServices(core, api, bots, botClient.get());
     api.add(new EphemeralMessageRoutes(interactions.ephemeral(), bots, api.access()));
-    api.add(
-        new BotInteractionRoutes(
-            stores, bots, incoming, interactions, api.access(), api.limits(), api.urls()));
+    api.add(new BotInteractionRoutes(stores, bots, incoming, interactions, api.access()));
   }
 
   private IncomingWebhookService incomingWebhooks() {

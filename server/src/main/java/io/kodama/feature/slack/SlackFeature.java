@@ -26,7 +26,7 @@ import io.kodama.feature.slack.chat.ReactionMethods;
 import io.kodama.feature.slack.chat.ScheduleMethods;
 import io.kodama.feature.slack.directory.DirectoryMethods;
 import io.kodama.feature.slack.events.SlackEvents;
-import io.kodama.feature.slack.interactions.SlackInteractionHandler;
+import io.kodama.feature.slack.interactions.SlackInteractions;
 import io.kodama.feature.slack.messages.SlackFileJson;
 import io.kodama.feature.slack.streams.StreamMethods;
 import io.kodama.feature.streams.StreamsFeature;
@@ -96,7 +96,8 @@ public record SlackFeature(
     methods.add(new StreamMethods(core, api, streams.service(api), channels, timestamps));
     methods.add(events.mountSocketMode(api, integrations.bots()));
     methods.add(new HistoryMethods(chat));
-    methods.add(SlackInteractionHandler.register(core, api, integrations, events, channels));
+    var interactions = new SlackInteractions(core, api, integrations, events, channels);
+    methods.add(interactions.register(api));
     methods.add(new ReactionMethods(chat));
     methods.add(new PinMethods(chat));
     methods.add(new FileMethods(chat, uploads));

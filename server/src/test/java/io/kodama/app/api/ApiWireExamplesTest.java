@@ -36,6 +36,7 @@ import io.kodama.feature.inbox.ReadPositionList;
 import io.kodama.feature.integrations.BotInteractionRoutes;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
+import io.kodama.feature.integrations.interactions.ControlAction;
 import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.invitations.InvitationRoutes;
@@ -72,6 +73,8 @@ import io.kodama.feature.signin.SignInCodeRoutes;
 import io.kodama.feature.signin.SingleSignOnRoutes;
 import io.kodama.feature.signin.TwoFactorRoutes;
 import io.kodama.feature.signin.oidc.OpenIdTestRoutes;
+import io.kodama.feature.slack.interactions.EphemeralAction;
+import io.kodama.feature.slack.interactions.ShortcutRoutes;
 import io.kodama.feature.streams.StreamRoutes;
 import io.kodama.feature.threads.ThreadRoutes;
 import io.kodama.feature.users.UserRoutes;
@@ -220,6 +223,9 @@ class ApiWireExamplesTest {
           entry("addBot", BotRoutes.CreateBotRequest.class),
           entry("changeBot", BotRoutes.UpdateBotRequest.class),
           entry("sendEphemeralMessage", EphemeralMessageRoutes.SendRequest.class),
+          entry("sendAction", ControlAction.class),
+          entry("sendEphemeralAction", EphemeralAction.class),
+          entry("runShortcut", ShortcutRoutes.RunRequest.class),
           entry("pressEphemeralButton", BotInteractionRoutes.EphemeralPressRequest.class),
           entry("runCommand", BotInteractionRoutes.RunCommandRequest.class),
           entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),

@@ -717,6 +717,8 @@ public class AuthorizationIT {
       case "POST/webhooks" -> Map.of("name", "Builds");
       case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
       case "POST/ephemeral-messages" -> Map.of("user_id", "1", "content", "hello");
+      case "POST/messages/{seq}/actions" -> Map.of("control_id", "x");
+      case "POST/ephemeral-messages/actions" -> Map.of("button_token", "x", "control_id", "x");
       case "POST/ephemeral-messages/buttons" -> Map.of("button_token", "x", "button_id", "x");
       case "POST/outgoing-webhooks", "POST/listeners" ->
           Map.of("url", "https://archive.example/chat");

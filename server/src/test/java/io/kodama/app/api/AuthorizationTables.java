@@ -74,6 +74,8 @@ final class AuthorizationTables {
       PATCH   /users/me/notifications/email  | 204 204 204 403
       PUT     /users/me/locale               | 204 204 204 403
       POST    /push/test                     | 200 200 200 403
+      GET     /shortcuts                     | 200 200 200 403
+      POST    /bots/{user_id}/shortcuts      | 404 404 404 403
       GET     /emoji                         | 200 200 200 403
       PUT     /emoji/{name}                  | 422 422 422 403
       DELETE  /emoji/{name}                  | 204 204 204 403
@@ -260,6 +262,8 @@ final class AuthorizationTables {
       POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
       POST    /ephemeral-messages        | 403 403 403 404 404 404
       POST    /ephemeral-messages/buttons | 404 404 404 404 404 404
+      POST    /ephemeral-messages/actions | 404 404 404 404 404 404
+      POST    /messages/{seq}/actions    | 404 404 404 404 404 404
       GET     /webhooks                  | 200 200 403 404 404 404
       POST    /webhooks                  | 201 201 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404
@@ -365,6 +369,8 @@ final class AuthorizationTables {
       POST    /messages/{seq}/buttons/{button_id} | 404 404 404 404 404 404
       POST    /ephemeral-messages        | 404 404 403 404 404 404
       POST    /ephemeral-messages/buttons | 404 404 404 404 404 404
+      POST    /ephemeral-messages/actions | 404 404 404 404 404 404
+      POST    /messages/{seq}/actions    | 404 404 404 404 404 404
       GET     /webhooks                  | 404 404 403 404 404 404
       POST    /webhooks                  | 404 404 403 404 404 404
       DELETE  /webhooks/{webhook_id}     | 404 404 403 404 404 404

@@ -37,7 +37,8 @@ class EphemeralGatewayIT {
           RawConnection other = connect(fixture, ben, "laptop")) {
         for (RoomId in : List.of(room, foreign)) {
           byte[] frame =
-              new EphemeralFrame(in, "1", author, "Only you", Instant.EPOCH, null, List.of(), null)
+              new EphemeralFrame(
+                      in, "1", author, "Only you", Instant.EPOCH, null, List.of(), null, null)
                   .encode();
           publish(
               fixture,

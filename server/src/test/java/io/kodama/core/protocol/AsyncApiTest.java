@@ -142,7 +142,17 @@ class AsyncApiTest {
     frames.put(
         "ephemeral",
         List.of(
-            new EphemeralFrame(ROOM, "9", USER, "Failed", TIME, 7L, buttons, "token").encode()));
+            new EphemeralFrame(
+                    ROOM,
+                    "9",
+                    USER,
+                    "Failed",
+                    TIME,
+                    7L,
+                    buttons,
+                    "token",
+                    "[{\"type\":\"divider\"}]")
+                .encode()));
     HeadVersion versions = new HeadVersion(new RoomHead(9, 3), 0, 77);
     frames.put(
         "head", List.of(ServerFrames.head(ROOM, versions, List.of(new ReadMarker(ROOM, USER, 9)))));

@@ -130,7 +130,8 @@ final class ExampleFrames {
         frame.has("buttons")
             ? List.of(WireJson.read(frame.get("buttons"), Button[].class))
             : List.of(),
-        frame.path("button_token").textValue());
+        frame.path("button_token").textValue(),
+        frame.has("blocks") ? frame.get("blocks").toString() : null);
   }
 
   private static Call call(JsonNode frame) throws JsonProcessingException {

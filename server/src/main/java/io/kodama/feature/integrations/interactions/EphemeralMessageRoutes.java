@@ -51,7 +51,8 @@ public record EphemeralMessageRoutes(
     if (bots.find(sender.userId()).isEmpty()) {
       throw ApiException.notAllowed("Only bots can send ephemeral messages.");
     }
-    EphemeralAddress sent = messages.send(sender, recipient, body.threadSeq(), content);
+    EphemeralAddress sent =
+        messages.send(sender.userId(), sender.room(), recipient, body.threadSeq(), content);
     return ApiResponse.ok(new SendResponse(sent.ephemeralId()));
   }
 }

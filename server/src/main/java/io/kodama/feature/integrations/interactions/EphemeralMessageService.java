@@ -1,5 +1,6 @@
 package io.kodama.feature.integrations.interactions;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.feature.ApiContext;
@@ -8,14 +9,15 @@ import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.protocol.EphemeralFrame;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
+import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.RoomStore.Membership;
-import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.model.Button;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.Room;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
 import java.nio.charset.StandardCharsets;
@@ -33,38 +35,78 @@ import org.jspecify.annotations.Nullable;
 public final class EphemeralMessageService {
 
   private static final Duration BUTTON_LIFETIME = Duration.ofDays(1);
-  private static final int MAX_BUTTON_TOKEN_LENGTH = 64 * 1024;
+
+  /** Half of the largest request body, which must also hold the values of the controls. */
+  private static final int MAX_BUTTON_TOKEN_LENGTH = 128 * 1024;
 
   private final CoreServices core;
   private final ApiContext api;
+  private final BotAccess access;
   private final BotTickets<ButtonState> buttonTokens;
 
   /**
    * @param buttonData text by button ID, which is returned in a {@link Press}
    * @param source the Slack message from which the content was converted, or null
+   * @param blocks the layout for clients as JSON, or null
+   * @param controls text that describes the controls of the blocks and is returned in the token;
+   *     null if there are none
    */
   public record Content(
       String markdown,
       List<Button> buttons,
       Map<String, String> buttonData,
-      @Nullable String source) {
+      @Nullable String source,
+      @Nullable String blocks,
+      @Nullable String controls) {
     Content(String markdown, List<Button> buttons) {
-      this(markdown, buttons, Map.of(), null);
+      this(markdown, buttons, Map.of(), null, null, null);
     }
   }
 
   /** A press of a button on an ephemeral message. */
-  public record Press(Bot bot, EphemeralAddress message, Button button, @Nullable String data) {}
+  public record Press(
+      Bot bot,
+      EphemeralAddress message,
+      Button button,
+      @Nullable String data,
+      @Nullable String controls) {}
 
-  record ButtonState(
-      EphemeralAddress message, Map<String, String> labels, Map<String, String> data) {}
+  /** The contents of a button token. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record ButtonState(
+      EphemeralAddress message,
+      Map<String, String> labels,
+      Map<String, String> data,
+      @Nullable String controls) {}
 
-  public EphemeralMessageService(CoreServices core, ApiContext api, BotService bots) {
+  /** A message whose token its recipient has returned. */
+  public record Received(Bot bot, ButtonState state) {
+
+    public EphemeralAddress address() {
+      return state.message();
+    }
+
+    /** Returns empty unless the message has this button. */
+    public Optional<Press> press(String buttonId) {
+      return Optional.ofNullable(state.labels().get(buttonId))
+          .map(
+              label ->
+                  new Press(
+                      bot,
+                      address(),
+                      new Button(buttonId, label, null),
+                      state.data().get(buttonId),
+                      state.controls()));
+    }
+  }
+
+  public EphemeralMessageService(CoreServices core, ApiContext api, BotAccess access) {
+    this.access = access;
     this.core = core;
     this.api = api;
     this.buttonTokens =
         new BotTickets<>(
-            bots,
+            access.bots(),
             core.accessTokens().signer("kodama-buttons+jwt"),
             ButtonState.class,
             BUTTON_LIFETIME,
@@ -74,13 +116,12 @@ public final class EphemeralMessageService {
   /**
    * Sends a new message.
    *
-   * @param bot the sender, whose write right the caller has checked
+   * @param bot the sender, whose write right and access to the room the caller has checked
    * @throws ApiException {@code not_found} if the recipient is not a member, and otherwise as for a
    *     stored message
    */
   public EphemeralAddress send(
-      Membership bot, UserId recipient, @Nullable Long threadSeq, Content content) {
-    Room room = bot.room();
+      UserId bot, Room room, UserId recipient, @Nullable Long threadSeq, Content content) {
     if (api.access().rooms().findMembership(room.roomId(), recipient).isEmpty()) {
       throw ApiException.notFound("member");
     }
@@ -94,44 +135,40 @@ public final class EphemeralMessageService {
             room.roomId().value(),
             recipient.value(),
             threadSeq);
-    replace(bot, address, content);
+    replace(bot, room, address, content);
     return address;
   }
 
-  public void replace(Membership bot, EphemeralAddress address, Content content) {
+  public void replace(UserId bot, Room room, EphemeralAddress address, Content content) {
     api.access()
         .guard()
         .require(
+            room,
             bot,
+            ActingAs.USER,
             new RoomAction.ShowEphemeral(content.markdown(), content.buttons(), content.source()));
     Reason rejection = validate(content.markdown());
     if (rejection != null) {
       throw MessageSubmitter.toProblem(rejection);
     }
-    publish(bot.userId(), address, content);
+    publish(bot, address, content);
   }
 
-  public void remove(Membership bot, EphemeralAddress address) {
-    publish(bot.userId(), address, new Content("", List.of()));
+  public void remove(UserId bot, EphemeralAddress address) {
+    publish(bot, address, new Content("", List.of()));
   }
 
-  /** Returns empty unless the token is valid, was sent to this member and has this button. */
-  public Optional<Press> findPress(Membership member, String buttonToken, String buttonId) {
-    BotTickets.Ticket<ButtonState> ticket = buttonTokens.read(buttonToken).orElse(null);
-    if (ticket == null) {
-      return Optional.empty();
-    }
-    ButtonState state = ticket.state();
-    EphemeralAddress message = state.message();
-    String label = state.labels().get(buttonId);
-    if (label == null
-        || !message.roomId().equals(member.room().roomId())
-        || !message.recipientId().equals(member.userId())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Press(
-            ticket.bot(), message, new Button(buttonId, label, null), state.data().get(buttonId)));
+  /** Returns empty unless the token is valid, was sent to this member, and its bot is available. */
+  public Optional<Received> find(Membership member, String buttonToken) {
+    RoomId room = member.room().roomId();
+    return buttonTokens
+        .read(buttonToken)
+        .map(ticket -> new Received(ticket.bot(), ticket.state()))
+        .filter(
+            found ->
+                found.address().roomId().equals(room)
+                    && found.address().recipientId().equals(member.userId())
+                    && access.mayInteract(found.bot(), room, member.userId()));
   }
 
   private static @Nullable Reason validate(String text) {
@@ -160,7 +197,10 @@ public final class EphemeralMessageService {
             address.timestamp(),
             address.threadSeq(),
             content.buttons(),
-            content.buttons().isEmpty() ? null : buttonToken(bot, address, content));
+            content.buttons().isEmpty() && content.controls() == null
+                ? null
+                : buttonToken(bot, address, content),
+            content.blocks());
     String json = new String(frame.encode(), StandardCharsets.UTF_8);
     api.roomChanges()
         .publishSignal(new RoomSignal.Ephemeral(address.roomId(), address.recipientId(), json));
@@ -169,9 +209,13 @@ public final class EphemeralMessageService {
   private String buttonToken(UserId bot, EphemeralAddress address, Content content) {
     Map<String, String> labels =
         content.buttons().stream().collect(Collectors.toMap(Button::id, Button::label));
-    String token = buttonTokens.issue(bot, new ButtonState(address, labels, content.buttonData()));
+    String token =
+        buttonTokens.issue(
+            bot, new ButtonState(address, labels, content.buttonData(), content.controls()));
     if (token.length() > MAX_BUTTON_TOKEN_LENGTH) {
-      throw ApiException.of(Code.TOO_LARGE, "The values of the buttons are too long.");
+      throw ApiException.of(
+          Code.TOO_LARGE,
+          "The controls are too large for an ephemeral message. Shorten their values.");
     }
     return token;
   }

@@ -17,7 +17,8 @@ public interface InteractionHandler {
 
   /**
    * @param text shown only to the caller
-   * @param ephemeralId not null if the text was also sent as an ephemeral message, with buttons
+   * @param ephemeralId not null if the text was also sent as an ephemeral message, with buttons or
+   *     blocks
    * @param confirmation not null if the bot was not called, because the user must confirm first
    */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -221,10 +221,11 @@ public record KodamaInteractionHandler(
     Membership bot = access.requireMember(press.message().roomId(), press.bot().userId());
     try {
       if (update.content() == null) {
-        ephemeral.remove(bot, press.message());
+        ephemeral.remove(bot.userId(), press.message());
       } else {
         List<Button> buttons = RequestFields.buttons(update.buttons());
-        ephemeral.replace(bot, press.message(), new Content(update.content(), buttons));
+        ephemeral.replace(
+            bot.userId(), bot.room(), press.message(), new Content(update.content(), buttons));
       }
     } catch (ApiException e) {
       throw asBotFailure(e);

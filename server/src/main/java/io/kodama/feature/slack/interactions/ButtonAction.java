@@ -11,20 +11,27 @@ import io.kodama.model.Shortcodes;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.slack.SlackButton;
+import io.kodama.platform.slack.SlackControl;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 
 /**
- * The part of a button that its bot receives when it is pressed.
+ * The part of an item of {@code buttons} that its bot receives when it is pressed.
  *
  * @param blockId the {@code block_id}, or the {@code callback_id} of a legacy attachment
  */
 record ButtonAction(String blockId, JsonNode element) {
 
   static ButtonAction of(SlackButton button) {
-    ObjectNode element = button.element().deepCopy();
+    return of(button.blockId(), button.element());
+  }
+
+  private static ButtonAction of(String blockId, JsonNode element) {
     return new ButtonAction(
-        button.blockId(),
-        element.retain("type", "action_id", "name", "text", "value", "style", "confirm"));
+        blockId,
+        element
+            .<ObjectNode>deepCopy()
+            .retain("type", "action_id", "name", "text", "value", "style", "confirm"));
   }
 
   /** Describes a button that was sent through Kodama's own API. */
@@ -44,6 +51,17 @@ record ButtonAction(String blockId, JsonNode element) {
 
   String encode() {
     return new String(ApiJson.write(this), StandardCharsets.UTF_8);
+  }
+
+  boolean matches(SlackControl control) {
+    return equals(of(control.blockId(), control.element()));
+  }
+
+  /** Returns the button as a control, for a message whose blocks do not contain it. */
+  SlackControl toControl() {
+    ObjectNode wire = SlackJson.object().put("type", "button").put("dispatch", true);
+    ObjectNode block = SlackJson.object().put(isLegacy() ? "callback_id" : "block_id", blockId);
+    return new SlackControl("button", blockId, element, wire, Map.of(), block, 0);
   }
 
   boolean hasConfirmation() {

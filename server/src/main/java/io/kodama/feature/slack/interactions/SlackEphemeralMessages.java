@@ -22,6 +22,7 @@ import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.feature.slack.messages.SlackMessageService;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
+import io.kodama.model.Room;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.SlackButton;
 import java.util.List;
@@ -48,15 +49,15 @@ record SlackEphemeralMessages(
         SlackContentParser.messageOf(request).put("thread_ts", request.text("thread_ts"));
     UserId user = request.user("user");
     Membership bot = channels.requireMember(request, request.requiredText("channel"));
-    return SlackJson.ok().put("message_ts", ts(send(bot, user, message)));
+    return SlackJson.ok().put("message_ts", ts(send(bot.userId(), bot.room(), user, message)));
   }
 
-  EphemeralAddress send(Membership bot, UserId user, JsonNode message) {
+  EphemeralAddress send(UserId bot, Room room, UserId user, JsonNode message) {
 
-    Content content = parse(bot.userId(), message);
-    Message root = messages.findThreadRoot(bot.room(), message.path("thread_ts").asText(""));
+    Content content = parse(bot, message);
+    Message root = messages.findThreadRoot(room, message.path("thread_ts").asText(""));
     try {
-      return service.send(bot, user, root == null ? null : root.seq(), content);
+      return service.send(bot, room, user, root == null ? null : root.seq(), content);
     } catch (ApiException e) {
       throw e.code() == Code.NOT_FOUND
           ? new SlackException("user_not_in_channel")
@@ -64,22 +65,29 @@ record SlackEphemeralMessages(
     }
   }
 
-  void replace(Membership bot, EphemeralAddress address, JsonNode message) {
-    service.replace(bot, address, parse(bot.userId(), message));
+  void replace(UserId bot, Room room, EphemeralAddress address, JsonNode message) {
+    service.replace(bot, room, address, parse(bot, message));
   }
 
-  void remove(Membership bot, EphemeralAddress address) {
+  void remove(UserId bot, EphemeralAddress address) {
     service.remove(bot, address);
   }
 
   Content parse(UserId bot, JsonNode message) {
     SlackContent content = parser.parse(bot, message);
+    MessageControls controls = MessageControls.parse(content.source());
     List<String> shown = content.buttons().stream().map(Button::id).toList();
     Map<String, String> actions =
-        SlackButton.findAll(message).stream()
+        SlackButton.findAll(controls.source()).stream()
             .filter(button -> shown.contains(button.id()))
             .collect(Collectors.toMap(SlackButton::id, button -> ButtonAction.of(button).encode()));
-    return new Content(content.markdown(), content.buttons(), actions, content.source());
+    return new Content(
+        content.markdown(),
+        content.buttons(),
+        actions,
+        content.source(),
+        content.blocks(),
+        content.blocks() == null ? null : controls.encode());
   }
 
   /** Returns the message's {@code ts}. As in Slack, no method accepts it. */

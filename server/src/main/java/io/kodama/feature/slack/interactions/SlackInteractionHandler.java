@@ -1,152 +1,130 @@
 package io.kodama.feature.slack.interactions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.auth.StateSigner;
-import io.kodama.core.feature.ApiContext;
-import io.kodama.core.feature.CoreServices;
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.rest.ApiException;
-import io.kodama.feature.integrations.IntegrationsFeature;
-import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.BotStore.Command;
 import io.kodama.feature.integrations.interactions.BotCalls;
-import io.kodama.feature.integrations.interactions.BotTickets;
+import io.kodama.feature.integrations.interactions.ControlAction;
 import io.kodama.feature.integrations.interactions.EphemeralAddress;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.feature.integrations.interactions.Interaction;
 import io.kodama.feature.integrations.interactions.InteractionHandler;
-import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackException;
-import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackTimestamps;
-import io.kodama.feature.slack.events.SlackBotCaller;
-import io.kodama.feature.slack.events.SlackEvents;
-import io.kodama.feature.slack.messages.SlackContentParser;
+import io.kodama.feature.slack.messages.MrkdwnWriter;
 import io.kodama.feature.slack.messages.SlackMessageJson;
-import io.kodama.feature.slack.messages.SlackMessageService;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.platform.slack.SlackButton;
+import io.kodama.platform.slack.SlackControl;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
-/** Sends slash commands and button presses to Slack bots, and applies their acknowledgements. */
-public final class SlackInteractionHandler implements InteractionHandler {
+/**
+ * Sends slash commands and the actions of messages to Slack bots, and applies their
+ * acknowledgements.
+ */
+record SlackInteractionHandler(
+    CoreStores stores, SlackInteractions interactions, ResponseApplier responses)
+    implements InteractionHandler {
 
-  private final CoreServices core;
-  private final BotCalls calls;
-  private final SlackBotCaller caller;
-  private final SlackEphemeralMessages ephemeral;
-  private final ResponseApplier responses;
-  private final ResponseUrls urls;
-
-  private SlackInteractionHandler(
-      CoreServices core,
-      ApiContext api,
-      IntegrationsFeature integrations,
-      SlackEvents events,
-      SlackChannels channels) {
-    SlackMessageService messages = new SlackMessageService(core, api);
-    this.core = core;
-    this.calls = integrations.interactions().calls();
-    this.caller = events.caller(calls.client());
-    this.ephemeral =
-        new SlackEphemeralMessages(
-            integrations.interactions().ephemeral(),
-            messages,
-            new SlackContentParser(core.stores()),
-            channels);
-    this.responses = new ResponseApplier(api.access(), messages, ephemeral);
-    StateSigner signer = core.accessTokens().signer("kodama-response+jwt");
-    this.urls =
-        new ResponseUrls(
-            new BotTickets<>(
-                integrations.bots(),
-                signer,
-                ResponseTarget.class,
-                ResponseUrls.LIFETIME,
-                core.clock()),
-            responses);
-  }
-
-  /** Registers the handler and the response URLs. Returns this package's Web API methods. */
-  public static SlackMethods register(
-      CoreServices core,
-      ApiContext api,
-      IntegrationsFeature integrations,
-      SlackEvents events,
-      SlackChannels channels) {
-    var handler = new SlackInteractionHandler(core, api, integrations, events, channels);
-    integrations.interactions().register(BotProtocol.SLACK, handler);
-    api.api().mount(ResponseUrls.BASE, UnaryOperator.identity(), handler.urls);
-    return handler.ephemeral;
-  }
+  /** The message whose control a user has used. */
+  record Origin(
+      Interaction interaction,
+      Bot bot,
+      ResponseTarget target,
+      InteractionPayloads.Container container) {}
 
   @Override
   public Reply runCommand(Interaction interaction, Bot bot, Command command, String text) {
     ResponseTarget target = ResponseTarget.of(interaction, null, null);
-    ObjectNode payload = payloads(interaction, bot, target).command(command.name(), text);
-    String ack =
-        calls.call(bot.userId(), target.userId(), () -> caller.command(bot.userId(), payload));
+    String sent =
+        bot.features().shouldEscape(command.name())
+            ? new MrkdwnWriter(stores, bot.userId()).escapeNames(text)
+            : text;
+    ObjectNode payload =
+        interactions
+            .payloads(interaction, bot.userId())
+            .command(interactions.channel(interaction, bot.userId(), target), command.name(), sent);
+    String ack = interactions.callCommand(bot.userId(), target.userId(), payload);
     return handleAcknowledgement(ack, response -> responses.applyToCommand(bot, target, response));
   }
 
   @Override
   public Reply pressButton(Interaction interaction, Bot bot, Message message, Button button) {
-    ResponseTarget target = ResponseTarget.of(interaction, message.seq(), null);
-    ObjectNode json =
-        new SlackMessageJson(core.stores(), interaction.baseUrl(), bot.viewer()).toJson(message);
-    ButtonAction action =
-        SlackButton.findPressed(json, button.id())
+    ButtonAction pressed =
+        SlackButton.findPressed(
+                MessageControls.parse(message.extras().source()).source(), button.id())
             .map(ButtonAction::of)
             .orElseGet(() -> ButtonAction.of(button));
-    String threadTs = json.path("thread_ts").textValue();
-    String ts = json.path("ts").asText();
-    return sendAction(
-        interaction,
-        bot,
-        target,
-        action,
-        payloads(interaction, bot, target).action(action, ts, threadTs, json));
+    return press(origin(interaction, bot, message), MessageControls.of(message), pressed);
   }
 
   @Override
   public Reply pressEphemeralButton(Interaction interaction, Press press) {
-    Bot bot = press.bot();
-    EphemeralAddress message = press.message();
-    ResponseTarget target = ResponseTarget.of(interaction, null, message);
-    ButtonAction action =
+    ButtonAction pressed =
         press.data() == null ? ButtonAction.of(press.button()) : ButtonAction.decode(press.data());
+    return press(
+        origin(interaction, press.bot(), press.message()),
+        MessageControls.decode(press.controls()),
+        pressed);
+  }
+
+  Origin origin(Interaction interaction, Bot bot, Message message) {
+    ObjectNode json =
+        new SlackMessageJson(stores, interaction.baseUrl(), bot.viewer()).toJson(message);
+    return new Origin(
+        interaction,
+        bot,
+        ResponseTarget.of(interaction, message.seq(), null),
+        new InteractionPayloads.Container(
+            json.path("ts").asText(), json.path("thread_ts").textValue(), json));
+  }
+
+  Origin origin(Interaction interaction, Bot bot, EphemeralAddress message) {
     String threadTs =
         message.threadSeq() == null
             ? null
-            : new SlackTimestamps(core.stores()).of(message.roomId(), message.threadSeq());
-    String ts = SlackEphemeralMessages.ts(message);
-    return sendAction(
+            : new SlackTimestamps(stores).of(message.roomId(), message.threadSeq());
+    return new Origin(
         interaction,
         bot,
-        target,
-        action,
-        payloads(interaction, bot, target).action(action, ts, threadTs, null));
+        ResponseTarget.of(interaction, null, message),
+        new InteractionPayloads.Container(SlackEphemeralMessages.ts(message), threadTs, null));
   }
 
-  private InteractionPayloads payloads(Interaction interaction, Bot bot, ResponseTarget target) {
-    String url = urls.issue(interaction.baseUrl(), bot.userId(), target);
-    return new InteractionPayloads(interaction, bot.userId(), url, core.clock().instant());
-  }
-
-  private Reply sendAction(
-      Interaction interaction,
-      Bot bot,
-      ResponseTarget target,
-      ButtonAction action,
-      ObjectNode payload) {
-    if (interaction.asksConfirmation() && action.hasConfirmation()) {
-      return new Reply(null, null, action.confirmation(bot.userId(), ephemeral.parser()));
+  private Reply press(Origin origin, MessageControls message, ButtonAction button) {
+    if (origin.interaction().asksConfirmation() && button.hasConfirmation()) {
+      return new Reply(
+          null, null, button.confirmation(origin.bot().userId(), responses.ephemeral().parser()));
     }
-    String ack =
-        calls.call(bot.userId(), target.userId(), () -> caller.interaction(bot.userId(), payload));
-    if (!action.isLegacy()) {
+    Map<String, SlackControl> controls = new LinkedHashMap<>(message.byId());
+    SlackControl control =
+        controls.values().stream().filter(button::matches).findFirst().orElseGet(button::toControl);
+    controls.put(control.id(), control);
+    return act(origin, controls, new ControlAction(control.id(), null, null, null));
+  }
+
+  /** Checks an action against the controls of its message, and sends it. */
+  Reply act(Origin origin, Map<String, SlackControl> controls, ControlAction action) {
+    Bot bot = origin.bot();
+    ResponseTarget target = origin.target();
+    ControlValues values = interactions.values(target.userId(), controls);
+    SlackControl control = values.requireControl(action);
+    ObjectNode payload =
+        interactions
+            .payloads(origin.interaction(), bot.userId())
+            .action(
+                interactions.channel(origin.interaction(), bot.userId(), target),
+                origin.container(),
+                control,
+                values.action(action),
+                values.stateAfter(action));
+    String ack = interactions.call(bot.userId(), target.userId(), payload);
+    if (!control.isLegacy()) {
       return Reply.NONE; // the acknowledgement of block_actions carries no message
     }
     return handleAcknowledgement(
