@@ -1,6 +1,8 @@
 package io.kodama.feature.slack.api;
 
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.version.GatedFeature;
 import java.time.Duration;
@@ -19,6 +21,7 @@ public record TsCutover(ChatDatabase database) {
   public static final Duration CLUSTER_DELAY = Duration.ofMinutes(1);
 
   private static final String KEY = "slack.ts-cutover";
+  private static final Sql GET_TIME = Sql.of("get_time");
 
   /**
    * Returns the cutover, or {@link Instant#MAX} during the upgrade. Runs no query once it is known.
@@ -36,11 +39,12 @@ public record TsCutover(ChatDatabase database) {
 
   private Instant choose(Duration delay) {
     long highestId = database.getHighestLocalMessageId();
+    Instant now = database.query(GET_TIME).single(row -> SqlValues.instant(row, 1));
     // The clock may have been set back since the newest message.
     Instant cutover =
         highestId == 0 && !database.needsRemoteStore()
             ? Instant.EPOCH
-            : Collections.max(List.of(Instant.now(), IdGenerator.timeOf(highestId))).plus(delay);
+            : Collections.max(List.of(now, IdGenerator.timeOf(highestId))).plus(delay);
     return Instant.parse(database.getOrSetInstallationValue(KEY, cutover.toString()));
   }
 }

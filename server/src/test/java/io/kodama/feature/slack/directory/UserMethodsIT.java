@@ -3,14 +3,20 @@ package io.kodama.feature.slack.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.slack.api.methods.response.users.UsersInfoResponse;
+import com.slack.api.util.json.GsonFactory;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
 
 class UserMethodsIT {
@@ -88,5 +94,55 @@ class UserMethodsIT {
     assertThat(listed.get("users")).map(JsonNode::asText).containsExactly(aliceId);
     assertThat(bot.ok("usergroups.users.list", "usergroup", listed.get("id").asText()).get("users"))
         .isEqualTo(listed.get("users"));
+  }
+
+  private UsersInfoResponse info() {
+    return GsonFactory.createSnakeCase()
+        .fromJson(plain.ok("users.info", "user", aliceId).toString(), UsersInfoResponse.class);
+  }
+
+  @Test
+  void shouldHaveAnImageWithoutAnAvatar() throws IOException {
+    var user = info().getUser();
+
+    assertThat(user.getUpdated()).isPositive();
+    assertThat(user.getProfile().getAvatarHash()).isNotEmpty();
+    assertThat(ImageIO.read(URI.create(user.getProfile().getImage48()).toURL()).getWidth())
+        .isEqualTo(96);
+  }
+
+  @Test
+  void shouldUseTheZoneOfTheWorkingHoursOrElseOfTheBrowser() {
+    alice.put("/users/me/locale", Map.of("language", "ja", "time_zone", "Etc/Unknown"));
+    assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
+
+    alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
+    assertThat(info().getUser())
+        .extracting("tz", "tzOffset", "tzLabel", "locale")
+        .containsExactly("Asia/Tokyo", 32_400, "Japan Standard Time", "en-US");
+    assertThat(fixture.createUser().get("/users/" + alice.id()).body()).doesNotContain("Tokyo");
+
+    alice.patch(
+        "/users/me",
+        Map.of(
+            "working_hours",
+            Map.of(
+                "days", List.of(1), "from", "09:00", "to", "17:00", "time_zone", "Europe/Berlin")));
+    assertThat(info().getUser().getTz()).isEqualTo("Europe/Berlin");
+  }
+
+  @Test
+  void shouldListCustomEmojiWithTheirImages() throws IOException {
+    String name = fixture.newUsername();
+    try (InputStream image =
+        URI.create(info().getUser().getProfile().getImage48()).toURL().openStream()) {
+      fixture.admin().put("/emoji/" + name, image.readAllBytes());
+    }
+
+    assertThat(
+            ImageIO.read(
+                URI.create(plain.ok("emoji.list").requiredAt("/emoji/" + name).asText()).toURL()))
+        .isNotNull();
+    fixture.admin().delete("/emoji/" + name);
   }
 }

@@ -198,6 +198,25 @@ class SlackEventsIT {
   }
 
   @Test
+  void shouldAnnounceNewUsersAndChannelsOnlyWithTheRights() {
+    ok(
+        ann.patch(
+            "/admin/bots/" + bot.id(),
+            Map.of("features", Map.of("events", List.of("team_join", "channel_created")))));
+    team.createBot(Map.of());
+    team.createChannel();
+    team.setRights(bot, "read", "users", "rooms");
+    String name = "new" + bot.username();
+    ok(ann.post("/admin/users", Map.of("users", List.of(Map.of("username", name)))));
+    ok(ann.post("/rooms", Map.of("room_type", "group", "name", "private")));
+    ok(ann.post("/rooms", Map.of("room_type", "channel", "name", name)));
+
+    assertField("team_join", "/user/name", name);
+    assertField("channel_created", "/channel/name", name);
+    assertField("channel_created", "/channel/creator", SlackIds.user(ann.userId()));
+  }
+
+  @Test
   void shouldSendTheEventsOfADirectRoom() {
     String room =
         "/rooms/"

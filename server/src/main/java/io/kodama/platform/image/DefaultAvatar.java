@@ -1,4 +1,4 @@
-package io.kodama.core.user;
+package io.kodama.platform.image;
 
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +17,7 @@ public final class DefaultAvatar {
 
   private DefaultAvatar() {}
 
-  static byte[] jpeg(boolean large) {
+  public static byte[] jpeg(boolean large) {
     return (large ? LARGE : SMALL).clone();
   }
 

@@ -1,0 +1,2 @@
+-- name: get_time
+SELECT clock_timestamp()
