@@ -1124,14 +1124,15 @@ components:
       summary: |
         Delivers a live event from a watched room. The server itself publishes `watchers`, the number of connections that watch the
         room. Only members receive `$stream`, a piece of a streamed answer with the data `seq`, `offset` (in UTF-16 code units) and
-        `text`, and `$status`, the status of a bot with the data `text` and optionally `thread_seq`. Clients cannot publish these.
+        `text`, and `$status`, the status of a bot with the data `text` and optionally `thread_seq`. `$agent` reports a change of
+        `GET /rooms/{room_id}/agent-threads`, with the `thread_seq` or 0 for the room. Clients cannot publish these.
       payload:
         type: object
         required: [type, room_id, name, data]
         properties:
           type: {const: event}
           room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
-          name: {anyOf: [{$ref: "#/components/schemas/EventName"}, {enum: [$stream, $status]}]}
+          name: {anyOf: [{$ref: "#/components/schemas/EventName"}, {enum: [$stream, $status, $agent]}]}
           data: {$ref: "#/components/schemas/EventData"}
           keep: {$ref: "#/components/schemas/Keep"}
           user_id:

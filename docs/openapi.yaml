@@ -3522,6 +3522,35 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /block-images/{token}:
+    parameters:
+      - {name: token, in: path, required: true, description: The signed token from the `url` of an image element., schema: {type: string}}
+    get:
+      operationId: getBlockImage
+      x-permission: public
+      tags: [messages]
+      summary: Get an image of a block
+      description: |
+        Returns an image for use in an `img` element. No access token is required. The server downloads and re-encodes an external
+        image on demand, and returns 404 if that fails.
+      security: []
+      responses:
+        "200":
+          description: A PNG, JPEG, GIF or WebP image.
+          content:
+            image/png:
+              schema: {type: string, format: binary}
+            image/jpeg:
+              schema: {type: string, format: binary}
+            image/gif:
+              schema: {type: string, format: binary}
+            image/webp:
+              schema: {type: string, format: binary}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/pins:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3844,6 +3873,31 @@ paths:
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/agent-threads:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: listAgentThreads
+      x-permission: read
+      tags: [messages]
+      summary: List the thread titles and suggested prompts of bots
+      description: |
+        Returns the 200 newest threads that a bot has described with Slack's agent methods, and the prompts of the room. After a change,
+        members who watch the room receive an `$agent` event.
+      parameters:
+        - {name: thread_seq, in: query, description: Returns only this thread and its prompts., schema: {type: integer, format: int64, minimum: 1}}
+      responses:
+        "200":
+          description: The threads, newest first.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AgentThreads"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/call:
@@ -10667,6 +10721,36 @@ components:
       properties:
         text: {type: string}
         streaming: {type: boolean}
+    AgentThreads:
+      type: object
+      required: [agent, threads]
+      properties:
+        agent: {type: boolean, description: "Whether this is a direct room with an agent or assistant, which answers in threads."}
+        threads: {type: array, items: {$ref: "#/components/schemas/AgentThread"}}
+        prompts: {$ref: "#/components/schemas/AgentPrompts"}
+    AgentThread:
+      type: object
+      required: [thread_seq, user_id, status]
+      properties:
+        thread_seq: {type: integer, format: int64}
+        user_id: {type: string, description: The bot.}
+        title: {type: string, description: Plain text.}
+        status: {type: string, description: "`active`, `processing`, `suspended` (the bot waits for a user) or `closed`."}
+    AgentPrompts:
+      type: object
+      description: Messages that the bot of a direct room suggests to the user.
+      required: [items, after_seq]
+      properties:
+        title: {type: string}
+        after_seq: {type: integer, format: int64, description: A thread's prompts are outdated once the user has replied after this message.}
+        items:
+          type: array
+          items:
+            type: object
+            required: [title, message]
+            properties:
+              title: {type: string}
+              message: {type: string}
     BotStatus:
       type: object
       required: [text]

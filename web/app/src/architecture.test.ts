@@ -32,6 +32,7 @@ const FEATURES: Dependencies = {
     "signin",
     "users",
   ],
+  agents: [],
   attachments: ["drafts"],
   blocks: ["integrations", "messages"],
   calls: ["messages", "notifications"],
@@ -77,8 +78,9 @@ const FEATURES: Dependencies = {
   search: ["messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
-  threads: ["composer", "integrations", "messages", "timeline"],
+  threads: ["agents", "composer", "integrations", "messages", "timeline"],
   timeline: [
+"agents",
     "attachments",
     "blocks",
     "calls",

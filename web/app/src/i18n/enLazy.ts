@@ -1,4 +1,5 @@
 import { texts as admin } from "../features/admin/texts/enLazy";
+import { texts as agents } from "../features/agents/texts/enLazy";
 import { texts as attachments } from "../features/attachments/texts/enLazy";
 import { texts as blocks } from "../features/blocks/texts/enLazy";
 import { texts as calls } from "../features/calls/texts/enLazy";
@@ -24,6 +25,7 @@ import { texts as common } from "./texts/enLazy";
 /** The English texts of lazily loaded components. */
 export const enLazy = {
   ...admin,
+  ...agents,
   ...attachments,
   ...blocks,
   ...calls,

@@ -1,4 +1,5 @@
 import { texts as admin } from "../features/admin/texts/jaLazy";
+import { texts as agents } from "../features/agents/texts/jaLazy";
 import { texts as attachments } from "../features/attachments/texts/jaLazy";
 import { texts as blocks } from "../features/blocks/texts/jaLazy";
 import { texts as calls } from "../features/calls/texts/jaLazy";
@@ -25,6 +26,7 @@ import { texts as common } from "./texts/jaLazy";
 /** The Japanese texts of lazily loaded components. */
 export const jaLazy: LazyTexts = {
   ...admin,
+  ...agents,
   ...attachments,
   ...blocks,
   ...calls,

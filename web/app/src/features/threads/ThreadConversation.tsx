@@ -7,6 +7,7 @@ import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { ComposerArea } from "../composer/ComposerArea";
 import DeliveryWarnings from "../composer/DeliveryWarnings";
+import AgentPrompts from "../agents/AgentPrompts";
 import BotStatus from "../integrations/bots/BotStatus";
 import { useHasBot } from "../integrations/bots/useHasBot";
 import { Announcer } from "../timeline/Announcer";
@@ -87,6 +88,7 @@ export default function ThreadConversation({
           <BotStatus roomId={roomId} rootSeq={rootSeq} />
         </div>
       )}
+{hasBot && room.role !== null && <AgentPrompts key={rootSeq} room={room} rootSeq={rootSeq} replies={view.messages} />}
       <DeliveryWarnings room={room} rootSeq={rootSeq} />
       <ComposerArea room={room} rootSeq={rootSeq} />
       <Announcer roomId={roomId} rootSeq={rootSeq} view={view} />

@@ -1,6 +1,8 @@
 import type { Room } from "@kodama/client";
 import { ArrowLeft, Bell, BellOff, X } from "lucide-react";
 import type { ReactNode } from "react";
+import { useAgentThread } from "../agents/agentThreads";
+import { SessionStatus } from "../agents/SessionStatus";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useServerList } from "../../chat/store/serverList";
@@ -26,6 +28,7 @@ export default function ThreadPanel({
   const chat = useChat();
   const title = useRoomTitle(room);
   const root = useCachedMessage(room.roomId, rootSeq);
+  const agent = useAgentThread(room.roomId, rootSeq);
   const follows = useServerList(
     chat.threads.list,
     (all) => findThread(all, room.roomId, rootSeq) !== undefined,
@@ -37,11 +40,12 @@ export default function ThreadPanel({
           <ArrowLeft size={20} aria-hidden="true" />
         </IconButton>
         <div className="min-w-0 flex-1">
-          <h2 className="truncate text-base leading-snug font-bold">{t("thread.title")}</h2>
+          <h2 title={agent?.title} className="truncate text-base leading-snug font-bold">{(!root?.deleted && agent?.title) || t("thread.title")}</h2>
           <p translate="no" className="truncate text-fine leading-snug text-ink-faint">
             <bdi>{title}</bdi>
           </p>
         </div>
+<SessionStatus status={agent?.status} />
         {root?.replies && room.role !== null && (
           <IconButton
             label={t(follows ? "thread.unfollow" : "thread.follow")}

@@ -1,4 +1,6 @@
 import type { Message } from "@kodama/client";
+import { useAgentThread } from "../agents/agentThreads";
+import { SessionStatus } from "../agents/SessionStatus";
 import { useChat } from "../../chat/context";
 import { useServerList } from "../../chat/store/serverList";
 import { findThread } from "../../chat/store/threads";
@@ -18,7 +20,7 @@ export default function ThreadSummary({ message }: { readonly message: Message }
 }
 
 function Line({
-  message: { roomId, seq },
+  message: { roomId, seq, deleted },
   replies: { count, lastAt, userIds },
 }: {
   readonly message: Message;
@@ -29,6 +31,7 @@ function Line({
   const today = useToday();
   const users = useUsers(userIds);
   const { threads } = useChat();
+  const agent = useAgentThread(roomId, seq);
   const unread = useServerList(threads.list, (all) => findThread(all, roomId, seq)?.unread ?? 0);
   return (
     <Link
@@ -36,15 +39,15 @@ function Line({
       className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pr-2 text-fine hover:bg-wash max-md:min-h-11"
     >
       <AvatarStack users={users} size="tiny" />
-      <span className="font-semibold text-accent-text">{t("thread.replies", { count })}</span>
+      <span className="shrink-0 font-semibold text-accent-text">{t("thread.replies", { count })}</span>
       {unread > 0 && (
         <span className="size-2 shrink-0 rounded-full bg-moss">
           <span className="sr-only">{t("thread.unread", { count: unread })}</span>
         </span>
       )}
       <span className="truncate text-ink-faint">
-        {t("thread.last", { time: dates.brief(new Date(lastAt), today) })}
-      </span>
+        {(!deleted && agent?.title) || t("thread.last", { time: dates.brief(new Date(lastAt), today) })}</span>
+<SessionStatus status={agent?.status} />
     </Link>
   );
 }

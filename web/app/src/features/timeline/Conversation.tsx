@@ -24,6 +24,7 @@ import {
 import { TypingIndicator } from "./TypingIndicator";
 import { useTimeline } from "./useTimeline";
 
+const AgentPrompts = lazyComponent(() => import("../agents/AgentPrompts"));
 const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"), {
   lazyTexts: false,
 });
@@ -205,7 +206,8 @@ function Conversation({
       />
       <TypingIndicator roomId={roomId} />
       <Suspense>
-        <DeliveryWarnings room={room} />
+        {room.peer?.bot && <AgentPrompts room={room} />}
+<DeliveryWarnings room={room} />
       </Suspense>
       <ComposerArea room={room} />
       <Announcer roomId={roomId} view={view} />

@@ -98,6 +98,7 @@ export const CALLS = {
     api.bots.startStream("5", body),
   appendStream: (api, body: Parameters<Api["bots"]["appendStream"]>[2]) =>
     api.bots.appendStream("5", 12, body),
+  listAgentThreads: (api) => api.bots.agentThreads("5", 4),
   getStream: (api) => api.bots.stream("5", 12),
   finishStream: (api, body: Parameters<Api["bots"]["finishStream"]>[2]) =>
     api.bots.finishStream("5", 12, body),

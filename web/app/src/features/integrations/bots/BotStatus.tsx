@@ -1,16 +1,25 @@
 import { liveEvents } from "@kodama/client";
-import { useEffect, useLayoutEffect, useState } from "react";
+import { Suspense, useEffect, useLayoutEffect, useState } from "react";
 import { useChat, useChatState } from "../../../chat/context";
 import { useName } from "../../../chat/store/names";
 import { withTyping } from "../../../chat/store/typing";
+import { perChat } from "../../../chat/perChat";
+import { lazyComponent } from "../../../ui/lazy";
+
+const WorkingStatus = lazyComponent(() => import("./WorkingStatus"));
 
 const EXPIRY_MS = 2 * 60_000;
+/** The text that the server sends for an agent session's status `processing`. */
+const WORKING = "is working…";
 
 interface Status {
   readonly userId: string;
   readonly text: string;
   readonly threadSeq: number | undefined;
 }
+
+/** The status that each open room shows, for a thread that opens after the event. */
+const roomStatusesOf = perChat(() => new Map<string, Status>());
 
 /** The latest status of a bot, such as "is thinking…", in a whole room or in one thread. */
 export default function BotStatus({
@@ -20,9 +29,13 @@ export default function BotStatus({
   readonly roomId: string;
   readonly rootSeq?: number;
 }) {
-  const { client, store } = useChat();
+  const chat = useChat();
+const { client, store } = chat;
+const roomStatuses = roomStatusesOf(chat);
   const [status, setStatus] = useState<Status>();
   useEffect(() => {
+const earlier = roomStatuses.get(roomId);
+if (earlier && earlier.threadSeq === rootSeq) { setStatus(earlier); }
     const clear = (userId: string, threadSeq: number | undefined) =>
       setStatus((shown) =>
         shown?.userId === userId && shown.threadSeq === threadSeq ? undefined : shown,
@@ -52,7 +65,12 @@ export default function BotStatus({
       unsubscribe();
       setStatus(undefined);
     };
-  }, [client, store, roomId, rootSeq]);
+  }, [client, store, roomStatuses, roomId, rootSeq]);
+useEffect(() => {
+ if (!status || rootSeq !== undefined) { return; }
+ roomStatuses.set(roomId, status);
+ return () => void roomStatuses.delete(roomId);
+}, [roomStatuses, roomId, rootSeq, status]);
   useEffect(() => {
     const timer = status && setTimeout(() => setStatus(undefined), EXPIRY_MS);
     return () => clearTimeout(timer);
@@ -72,7 +90,7 @@ function StatusLine({ userId, text }: Status) {
   return (
     <p className="truncate leading-6">
       <bdi translate="no">{useName(userId)}</bdi>
-      <bdi>{` ${text}`}</bdi>
+      <Suspense>{text === WORKING ? <WorkingStatus /> : <bdi>{` ${text}`}</bdi>}</Suspense>
     </p>
   );
 }

@@ -4,6 +4,7 @@ export const texts = {
   "bots.title": "Bots",
   "bots.secret.hint":
     "Use this secret to verify request signatures (Standard Webhooks). It is shown only once.",
+  "bots.working": "is working…",
   "bots.onlyYou": "Only you can see this",
   "bots.putAway": "Dismiss",
   "bots.buttons": "Message buttons",

@@ -7,6 +7,7 @@ export const texts: Translated<typeof english> = {
   "bots.title": "ボット",
   "bots.secret.hint":
     "リクエストの署名検証に使います（Standard Webhooks）。一度しか表示されません。",
+  "bots.working": "が処理しています…",
   "bots.onlyYou": "あなただけに表示されています",
   "bots.putAway": "閉じる",
   "bots.buttons": "このメッセージのボタン",

@@ -6,6 +6,7 @@ import type { BlockAction } from "../blocks/types.js";
 import type { Message } from "../messages/types.js";
 import { messagePath, roomPath } from "../paths.js";
 import type {
+  AgentThreads,
   BotResponse,
   BotStatus,
   InteractionOptions,
@@ -112,6 +113,12 @@ export class BotsApi extends ApiBase {
   /** Shows what the bot is doing, until its next message or for two minutes. For bots. */
   setStatus(roomId: string, status: BotStatus, options?: CallOptions): Promise<void> {
     return this.http.put(`${roomPath(roomId)}/bot-status`, toWire(status), options);
+  }
+
+  /** Returns the titles, statuses and prompts that bots have given one thread or the newest ones. */
+  agentThreads(roomId: string, threadSeq?: number, options?: CallOptions): Promise<AgentThreads> {
+    const query = threadSeq ? `?thread_seq=${threadSeq}` : "";
+    return this.http.get(`${roomPath(roomId)}/agent-threads${query}`, options);
   }
 
   /** Posts the placeholder of a streamed answer. For bots. `StreamWriter` is easier to use. */

@@ -244,3 +244,27 @@ export interface BotStatus {
   readonly text: string;
   readonly threadSeq?: number | undefined;
 }
+
+/** The title and status that a bot has given a thread. */
+export interface AgentThread {
+  readonly threadSeq: number;
+  readonly userId: string;
+  readonly title?: string;
+  /** `active`, `processing`, `suspended` or `closed`. */
+  readonly status: string;
+}
+
+/** Messages that the bot of a direct room suggests to the user. */
+export interface AgentPrompts {
+  readonly title?: string;
+  readonly items: readonly { readonly title: string; readonly message: string }[];
+  /** A thread's prompts are outdated once the user has replied after this message. */
+  readonly afterSeq: number;
+}
+
+export interface AgentThreads {
+  /** Whether this is a direct room with an agent or assistant, which answers in threads. */
+  readonly agent: boolean;
+  readonly threads: readonly AgentThread[];
+  readonly prompts?: AgentPrompts;
+}

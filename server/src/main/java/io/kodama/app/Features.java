@@ -62,6 +62,7 @@ public final class Features {
     var signIn = add(new SignInFeature(core, users));
     var email = add(new EmailFeature(core, signIn, invitations));
     var attachments = add(new AttachmentsFeature(core));
+    add(new LinkPreviewsFeature(core, attachments));
     var integrations = add(new IntegrationsFeature(core));
     var streams = add(new StreamsFeature(core));
     add(new PollsFeature(core));
@@ -82,7 +83,6 @@ public final class Features {
     add(new CallsFeature(core));
     add(new SidebarFeature(core));
     add(new DraftsFeature(core));
-    add(new LinkPreviewsFeature(core));
     add(new ScheduledMessagesFeature(core));
     add(new EmojiFeature(core));
     add(new ComplianceFeature(core, attachments));

@@ -13,6 +13,7 @@ import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.calls.CallSettings;
 import io.kodama.feature.health.HealthSettings;
 import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.linkpreviews.BlockImageSettings;
 import io.kodama.feature.mcp.McpSettings;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.scim.ScimSettings;
@@ -63,6 +64,7 @@ public final class SettingsCatalog {
           RebalanceSettings.GROUP,
           LiveSettings.GROUP,
           StreamSettings.GROUP,
+          BlockImageSettings.GROUP,
           McpSettings.GROUP,
           CallSettings.GROUP,
           PushSettings.GROUP,

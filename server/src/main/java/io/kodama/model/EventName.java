@@ -19,6 +19,9 @@ public final class EventName {
   /** The status of a bot, such as "is thinking". */
   public static final String STATUS = "$status";
 
+  /** The title, status or prompts of a thread have changed. */
+  public static final String AGENT = "$agent";
+
   private static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
 
   private EventName() {}

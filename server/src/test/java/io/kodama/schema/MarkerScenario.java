@@ -294,6 +294,22 @@ record MarkerScenario(
             .body()
             .requiredAt("/channel/id")
             .asText();
+    String image =
+        "{'type':'image','alt_text':'Chart','image_url':'%s'}"
+            .formatted(services.receiver("/chart"));
+    String ts =
+        bot.call(
+                "POST /slack/api/chat.postMessage",
+                "{'channel':'%s','blocks':[%s]}",
+                channel,
+                image)
+            .text("ts");
+    bot.call(
+        "POST /slack/api/agents.sessions.rename",
+        "{'channel_id':'%s','thread_ts':'%s','title':'%s'}",
+        channel,
+        ts,
+        marker);
     bot.call(
         "POST /slack/api/chat.postMessage",
         "{'channel':'%s','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}",

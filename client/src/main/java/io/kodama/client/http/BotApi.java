@@ -136,6 +136,17 @@ public final class BotApi {
   }
 
   /**
+   * Returns the titles, statuses and prompts that bots have given the newest threads of a room.
+   *
+   * @param threadSeq selects one thread and its prompts
+   */
+  public AgentThreads agentThreads(String roomId, @Nullable Long threadSeq) {
+    String query = threadSeq == null ? "" : "?thread_seq=" + threadSeq;
+    return transport.call(
+        "GET", roomPath(roomId) + "/agent-threads" + query, null, AgentThreads.class);
+  }
+
+  /**
    * Posts the placeholder of a streamed answer. For bots only. {@code StreamWriter} is easier to
    * use.
    *

@@ -54,6 +54,7 @@ final class BotExampleCalls {
           entry(
               "setBotStatus",
               (api, b) -> withoutResult(() -> api.bots().setStatus("5", text(b, "text"), 4L))),
+          entry("listAgentThreads", (api, b) -> api.bots().agentThreads("5", 4L)),
           entry("startStream", (api, b) -> api.bots().startStream(reply(text(b, "client_id")))),
           entry(
               "appendStream",

@@ -89,12 +89,16 @@ WITH copies AS (DELETE FROM file_copies WHERE file_id = ANY (:file_ids))
 DELETE FROM removed_files WHERE file_id = ANY (:file_ids)
 
 -- name: delete_unattached_files
--- Files that were uploaded before :before and never attached.
-DELETE FROM files WHERE file_id IN (SELECT file_id FROM files WHERE seq IS NULL AND created_at < :before LIMIT :limit)
+-- Files that were uploaded before :before and never attached. An image in blocks stays for a year, or for the retention period.
+DELETE FROM files WHERE file_id IN (SELECT file_id FROM files WHERE seq IS NULL AND created_at < :before
+  AND (embedded_at IS NULL OR embedded_at < :before::timestamptz - least(365, (SELECT nullif(retention_days, 0) FROM team_settings)) * interval '1 day')
+  LIMIT :limit)
 
 -- name: postpone_overdue_files
 -- Selects files like delete_unattached_files and list_deleted_files. The trigger on files keeps the rows inserted here.
-WITH unattached AS (DELETE FROM files WHERE seq IS NULL AND created_at < :before RETURNING file_id)
+WITH unattached AS (DELETE FROM files WHERE seq IS NULL AND created_at < :before
+  AND (embedded_at IS NULL OR embedded_at < :before::timestamptz - least(365, (SELECT nullif(retention_days, 0) FROM team_settings)) * interval '1 day')
+  RETURNING file_id)
 INSERT INTO removed_files (file_id, removed_at)
 SELECT file_id, now() + :delay_millis * interval '1 ms' FROM (
   SELECT file_id FROM unattached

@@ -24,6 +24,7 @@ public record StagedFileStore(Database database) {
   private static final Sql SET_TITLE = Sql.of("set_title");
   private static final Sql FIND_ORIGINS = Sql.of("find_origins");
   private static final Sql MARK_EMBEDDED = Sql.of("mark_embedded");
+  private static final Sql MAY_EMBED = Sql.of("may_embed");
   private static final Sql FIND_COPY = Sql.of("find_copy");
 
   /**
@@ -76,6 +77,13 @@ public record StagedFileStore(Database database) {
   /** Postpones the deletion of an unattached file of the user, because a block displays it. */
   public void markEmbedded(FileId file, UserId uploader) {
     database.write(MARK_EMBEDDED).set("file_id", file).set("user_id", uploader).update();
+  }
+
+  /**
+   * Returns whether a bot uploaded the file or has the read right. The caller must check access.
+   */
+  public boolean mayEmbed(FileId file, UserId bot) {
+    return database.query(MAY_EMBED).set("file_id", file).set("user_id", bot).exists();
   }
 
   /** Returns the origins of any existing files. The caller must check access. */

@@ -21,3 +21,7 @@ SELECT FROM file_copies WHERE file_id = :file_id
 
 -- name: mark_embedded
 UPDATE files SET embedded_at = now() WHERE file_id = :file_id AND user_id = :user_id AND seq IS NULL
+
+-- name: may_embed
+SELECT FROM files f, bots b WHERE f.file_id = :file_id AND b.user_id = :user_id
+  AND ('read' = ANY (b.rights) OR f.user_id = b.user_id AND NOT EXISTS (SELECT FROM file_copies c WHERE c.file_id = f.file_id))

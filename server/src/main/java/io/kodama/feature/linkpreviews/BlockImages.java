@@ -5,6 +5,7 @@ import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
+import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class BlockImages {
   static final String PATH = "/block-images/";
   static final Pattern FILE_SOURCE = Pattern.compile("(\\d+)/(\\d+)");
+
+  /** After percent-encoding. Its path fits the 8 KiB request line of a reverse proxy. */
+  private static final int MAX_URL_LENGTH = 5_800;
 
   /** Bots can reach this server under any name, so the host is ignored. */
   private static final Pattern AVATAR =
@@ -35,7 +39,10 @@ public final class BlockImages {
     Matcher avatar = AVATAR.matcher(url);
     return avatar.find()
         ? Optional.of(avatar.group())
-        : WebUrls.parse(url.strip()).map(parsed -> sign(parsed.toString()));
+        : WebUrls.parse(url.strip(), MAX_URL_LENGTH)
+            .map(URI::toString)
+            .filter(encoded -> encoded.length() <= MAX_URL_LENGTH)
+            .map(this::sign);
   }
 
   /** Returns the path for a file. It works for as long as the bot may read the file. */

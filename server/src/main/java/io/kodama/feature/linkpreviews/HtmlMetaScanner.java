@@ -22,6 +22,7 @@ final class HtmlMetaScanner {
 
   private static final Set<String> META_ATTRIBUTES =
       Set.of("name", "property", "content", "charset", "http-equiv");
+  private static final Set<String> LINK_ATTRIBUTES = Set.of("type", "href");
 
   private final String html;
   private final Consumer<Map<String, String>> onMeta;
@@ -38,7 +39,7 @@ final class HtmlMetaScanner {
   /**
    * Returns the title, or an empty string. Values are {@linkplain #decode not decoded}.
    *
-   * @param onMeta receives the standard attributes of each meta tag, by lowercase name
+   * @param onMeta receives the standard attributes of each meta and link tag, by lowercase name
    */
   static String scan(String html, Consumer<Map<String, String>> onMeta) {
     HtmlMetaScanner scanner = new HtmlMetaScanner(html, onMeta);
@@ -75,11 +76,12 @@ final class HtmlMetaScanner {
 
   private void readElement() {
     String name = readWhile(c -> !endsName(c)).toLowerCase(Locale.ROOT);
-    Map<String, String> attributes = readAttributes();
+    Map<String, String> attributes =
+        readAttributes(name.equals("link") ? LINK_ATTRIBUTES : META_ATTRIBUTES);
     if (!skipPast(">")) {
       return;
     }
-    if (name.equals("meta")) {
+    if (name.equals("meta") || name.equals("link")) {
       onMeta.accept(attributes);
     } else if (!html.startsWith("/>", position - 2)) {
       switch (name) {
@@ -92,14 +94,14 @@ final class HtmlMetaScanner {
     }
   }
 
-  private Map<String, String> readAttributes() {
+  private Map<String, String> readAttributes(Set<String> wanted) {
     Map<String, String> attributes = new HashMap<>();
     while (isAt(c -> c != '>')) {
       skipWhile(c -> isSpace(c) || c == '/');
       String name = readWhile(c -> !endsName(c) && c != '=').toLowerCase(Locale.ROOT);
       skipWhile(HtmlMetaScanner::isSpace);
       String value = isAt("=") ? readValue() : "";
-      if (META_ATTRIBUTES.contains(name)) {
+      if (wanted.contains(name)) {
         attributes.putIfAbsent(name, value);
       }
     }

@@ -3,14 +3,19 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.core.auth.Secrets;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import java.util.Optional;
 
 /** The key of {@link ImageTokens}, which is created on first use. */
 record ImageKeyStore(Database database) {
   private static final Sql FIND_KEY = Sql.of("find_key");
   private static final Sql CREATE_KEY = Sql.of("create_key");
 
+  Optional<String> find() {
+    return database.query(FIND_KEY).one(row -> row.getString(1));
+  }
+
   String get() {
-    return database.query(FIND_KEY).one(row -> row.getString(1)).orElseGet(this::create);
+    return find().orElseGet(this::create);
   }
 
   private String create() {

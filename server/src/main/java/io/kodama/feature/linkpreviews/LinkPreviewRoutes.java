@@ -21,7 +21,7 @@ import java.util.Optional;
 record LinkPreviewRoutes(LinkPreviewStore store, RoomAccess access, MessageChangeService changes)
     implements Routes {
   static final String IMAGES_PATH = "/link-images/";
-  private static final Map<String, String> IMAGE_HEADERS =
+  static final Map<String, String> IMAGE_HEADERS =
       Map.of(
           "Cache-Control",
           "private, max-age=86400",

@@ -2,16 +2,11 @@ package io.kodama.feature.linkpreviews;
 
 import java.net.URI;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The Open Graph properties of an HTML page, with the standard tags as a fallback. */
+/** The description of a page: from Open Graph, Twitter tags, oEmbed or the standard tags. */
 record PageMetadata(
     @Nullable String title,
     @Nullable String description,
@@ -20,40 +15,21 @@ record PageMetadata(
   private static final int MAX_TITLE = 200;
   private static final int MAX_DESCRIPTION = 300;
   private static final int MAX_SITE = 100;
-  private static final Set<String> PROPERTIES =
-      Set.of("og:title", "og:description", "og:site_name", "og:image", "description");
 
   /** White space, controls, lone surrogates and bidirectional overrides. */
   private static final Pattern SEPARATORS =
       Pattern.compile("[\\s\\p{Cc}\\p{Cs}\\x{2028}-\\x{202E}\\x{2066}-\\x{2069}]+");
 
-  /** Parses a page, which may be truncated or malformed. */
-  static PageMetadata parse(byte[] html, String contentType, URI url) {
-    Map<String, String> page = new HashMap<>();
-    String title =
-        HtmlMetaScanner.scan(
-            new String(html, PageEncoding.detect(html, contentType)),
-            tag -> addProperty(tag, page));
+  static PageMetadata of(PageTags page, OEmbed embed) {
     return new PageMetadata(
-        firstText(MAX_TITLE, meta(page, "og:title"), HtmlMetaScanner.decode(title, false)),
-        firstText(MAX_DESCRIPTION, meta(page, "og:description"), meta(page, "description")),
-        firstText(MAX_SITE, meta(page, "og:site_name")),
-        WebUrls.resolve(url, meta(page, "og:image")));
-  }
-
-  /** Of a repeated property, the first value counts. */
-  private static void addProperty(Map<String, String> tag, Map<String, String> page) {
-    String content = tag.get("content");
-    for (String attribute : List.of("property", "name")) {
-      String name = tag.getOrDefault(attribute, "").strip().toLowerCase(Locale.ROOT);
-      if (content != null && PROPERTIES.contains(name)) {
-        page.putIfAbsent(name, content);
-      }
-    }
-  }
-
-  private static String meta(Map<String, String> page, String name) {
-    return HtmlMetaScanner.decode(page.getOrDefault(name, ""), true);
+        firstText(MAX_TITLE, page.cardTitle(), embed.title(), page.title()),
+        firstText(
+            MAX_DESCRIPTION,
+            page.get("og:description", "twitter:description"),
+            page.get("description"),
+            embed.author()),
+        firstText(MAX_SITE, page.get("og:site_name"), embed.provider()),
+        page.image().or(embed::image));
   }
 
   /** Returns the first text that is not blank, on one line and cut to a number of code points. */

@@ -15,12 +15,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads the metadata of a page and a thumbnail of its image. Thread-safe; blocks. */
+/** Loads the previews of pages, and images. Thread-safe; blocks. */
 final class PreviewLoader implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PreviewLoader.class);
   private static final int THUMBNAIL_WIDTH = 360;
 
   record Preview(PageMetadata page, Optional<ByteBuffer> jpeg) {}
+
+  private interface Encoder {
+    boolean encode(Path source, Path target) throws IOException;
+  }
 
   private final WebFetcher fetcher;
   private final ThumbnailGenerator thumbnails = new ThumbnailGenerator(List.of());
@@ -36,10 +40,7 @@ final class PreviewLoader implements AutoCloseable {
   Optional<Preview> load(URI url) throws InterruptedException {
     PageMetadata page;
     try {
-      WebFetcher.Download html = fetcher.fetch(url, WebFetcher.Kind.PAGE);
-      synchronized (parseLock) {
-        page = PageMetadata.parse(html.body(), html.contentType(), html.url());
-      }
+      page = describe(url);
     } catch (WebFetcher.ImageResponseException _) {
       page = new PageMetadata(null, null, null, Optional.of(url));
     } catch (IOException | RuntimeException e) {
@@ -53,20 +54,63 @@ final class PreviewLoader implements AutoCloseable {
         : Optional.of(new Preview(page, jpeg));
   }
 
+  private PageMetadata describe(URI url) throws IOException, InterruptedException {
+    OEmbed known = loadOEmbed(OEmbed.knownEndpoint(url));
+    if (!known.title().isBlank()) {
+      return PageMetadata.of(PageTags.empty(url), known);
+    }
+    PageTags tags = loadTags(url);
+    return PageMetadata.of(tags, loadOEmbed(tags.neededOEmbed()));
+  }
+
+  private PageTags loadTags(URI url) throws IOException, InterruptedException {
+    WebFetcher.Download html = fetcher.fetch(url, WebFetcher.Kind.PAGE);
+    synchronized (parseLock) {
+      return PageTags.parse(html.body(), html.contentType(), html.url());
+    }
+  }
+
+  private OEmbed loadOEmbed(Optional<URI> url) throws InterruptedException {
+    if (url.isEmpty()) {
+      return OEmbed.NONE;
+    }
+    try {
+      WebFetcher.Download json = fetcher.fetch(url.get(), WebFetcher.Kind.OEMBED);
+      synchronized (parseLock) {
+        return OEmbed.parse(json.body(), json.url());
+      }
+    } catch (IOException e) {
+      LOG.debug("No oEmbed response from {}: {}", url.get().getHost(), e.toString());
+      return OEmbed.NONE;
+    }
+  }
+
+  /** Returns an image for display at full size, or empty if it cannot be loaded. */
+  Optional<byte[]> loadImage(URI url) throws InterruptedException {
+    return download(url, thumbnails::reencode);
+  }
+
   private Optional<ByteBuffer> loadThumbnail(URI url) throws InterruptedException {
+    return download(
+            url,
+            (source, target) ->
+                thumbnails
+                    .generate(source, new LinkedHashMap<>(Map.of(THUMBNAIL_WIDTH, target)))
+                    .isPresent())
+        .map(ByteBuffer::wrap);
+  }
+
+  private Optional<byte[]> download(URI url, Encoder encoder) throws InterruptedException {
     try (ScratchFolder scratch =
         ScratchFolder.create(Path.of(System.getProperty("java.io.tmpdir")))) {
       Path source = scratch.path().resolve("source");
       fetcher.saveImage(url, source);
       Path target = Files.createFile(scratch.path().resolve("thumbnail"));
-      return ImageSize.of(source).isPresent()
-              && thumbnails
-                  .generate(source, new LinkedHashMap<>(Map.of(THUMBNAIL_WIDTH, target)))
-                  .isPresent()
-          ? Optional.of(ByteBuffer.wrap(Files.readAllBytes(target)))
+      return ImageSize.of(source).isPresent() && encoder.encode(source, target)
+          ? Optional.of(Files.readAllBytes(target))
           : Optional.empty();
     } catch (IOException e) {
-      LOG.debug("No link preview image from {}: {}", url.getHost(), e.toString());
+      LOG.debug("No image from {}: {}", url.getHost(), e.toString());
       return Optional.empty();
     }
   }

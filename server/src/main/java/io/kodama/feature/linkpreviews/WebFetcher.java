@@ -34,6 +34,7 @@ final class WebFetcher implements AutoCloseable {
   /** The expected type of a download, with the number of decompressed bytes that are read. */
   enum Kind {
     PAGE("text/html, application/xhtml+xml, image/*;q=0.8", 1024 * 1024),
+    OEMBED("application/json", 64 * 1024),
     IMAGE("image/png, image/jpeg, image/webp, image/gif", 5 * 1024 * 1024);
 
     private final String accept;
@@ -139,7 +140,7 @@ final class WebFetcher implements AutoCloseable {
     if (response.statusCode() != 200) {
       throw new IOException("status " + response.statusCode());
     }
-    if (kind == Kind.PAGE && type.startsWith("image/")) {
+    if (kind == Kind.PAGE && isImage(type, response.uri())) {
       throw new ImageResponseException();
     }
     if (kind == Kind.PAGE && !type.isEmpty() && !type.contains("html")) {
@@ -158,6 +159,13 @@ final class WebFetcher implements AutoCloseable {
         throw new IOException("the image has more than " + kind.maxBytes + " bytes");
       }
     }
+  }
+
+  /** Object stores often serve images without their type. */
+  private static boolean isImage(String type, URI url) {
+    return type.startsWith("image/")
+        || ((type.isEmpty() || type.contains("octet-stream"))
+            && url.getRawPath().matches("(?i).*\\.(png|jpe?g|gif|webp)"));
   }
 
   private static String contentType(HttpResponse<?> response) {

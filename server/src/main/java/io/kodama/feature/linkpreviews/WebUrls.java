@@ -43,8 +43,12 @@ final class WebUrls {
 
   /** Returns the ASCII form of a URL without its fragment, or empty if it cannot be requested. */
   static Optional<URI> parse(String text) {
+    return parse(text, MAX_LENGTH);
+  }
+
+  static Optional<URI> parse(String text, int maxLength) {
     Matcher url = URL.matcher(text);
-    if (text.length() > MAX_LENGTH || !url.matches()) {
+    if (text.length() > maxLength || !url.matches()) {
       return Optional.empty();
     }
     String scheme = url.group(1).toLowerCase(Locale.ROOT);

@@ -28,6 +28,9 @@ import io.kodama.feature.slack.directory.DirectoryMethods;
 import io.kodama.feature.slack.events.SlackEvents;
 import io.kodama.feature.slack.interactions.SlackInteractions;
 import io.kodama.feature.slack.messages.SlackFileJson;
+import io.kodama.feature.slack.streams.AgentMethods;
+import io.kodama.feature.slack.streams.AgentThreadRoutes;
+import io.kodama.feature.slack.streams.AgentThreadStore;
 import io.kodama.feature.slack.streams.StreamMethods;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.platform.config.Composition;
@@ -93,7 +96,11 @@ public record SlackFeature(
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));
     methods.add(new ScheduleMethods(chat, new ScheduledMessagesFeature(core).scheduler()));
-    methods.add(new StreamMethods(core, api, streams.service(api), channels, timestamps));
+    var threads = new AgentThreadStore(core.database(), core.clock());
+    var agents = new AgentMethods(core, api, streams.service(api), channels, threads);
+    methods.add(agents);
+    methods.add(new StreamMethods(core, api, agents.streams(), channels, timestamps, agents));
+    api.add(new AgentThreadRoutes(threads, api.access(), integrations.bots()));
     methods.add(events.mountSocketMode(api, integrations.bots()));
     methods.add(new HistoryMethods(chat));
     var interactions = new SlackInteractions(core, api, integrations, events, channels);
@@ -123,6 +130,6 @@ public record SlackFeature(
 
   @Override
   public List<Sql> userErasureStatements() {
-    return List.of(UnsupportedMethodStore.ERASE_USER);
+    return List.of(UnsupportedMethodStore.ERASE_USER, AgentThreadStore.ERASE_USER);
   }
 }

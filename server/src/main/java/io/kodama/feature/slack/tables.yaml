@@ -7,6 +7,13 @@ slack_channels:
   export: omitted
   expiry: follows rooms
 
+agent_threads:
+  erasure: deleted. Those of a bot. A title is also deleted with the first message of its thread.
+  retention: deleted
+  hold: none
+  export: omitted
+  expiry: follows rooms
+
 slack_unsupported_methods:
   erasure: deleted
   retention: none

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the pieces and the status of a bot to the members who watch its room. */
@@ -44,6 +45,10 @@ record StreamEvents(LiveEventBus bus, InstantSource clock) {
 
   void publishStatus(Membership bot, Status status) {
     publish(List.of(event(bot, EventName.STATUS, status)));
+  }
+
+  void publishAgentChange(Membership bot, long threadSeq) {
+    publish(List.of(event(bot, EventName.AGENT, Map.of("thread_seq", threadSeq))));
   }
 
   /** Waits, so that the bot's next request cannot overtake this one on another server. */

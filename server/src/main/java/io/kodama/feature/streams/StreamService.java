@@ -231,6 +231,13 @@ public final class StreamService {
         .publishSignal(new RoomSignal.Typing(bot.room().roomId(), bot.userId(), !text.isEmpty()));
   }
 
+  /**
+   * Makes watching members reload the title, status and prompts of a thread, or with 0 of the room.
+   */
+  public void publishAgentChange(Membership bot, long threadSeq) {
+    events.publishAgentChange(bot, threadSeq);
+  }
+
   Message find(Membership member, long seq) {
     return store
         .find(new StreamKey(member.room().roomId(), seq))

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts a PNG, JPEG, WebP or GIF into a custom emoji image: downscaled, with transparency
- * preserved and metadata removed. An animated image keeps its size and frames. Thread-safe; blocks,
- * and processes one image at a time.
+ * Converts a PNG, JPEG, WebP or GIF into a custom emoji or another inline image: downscaled, with
+ * transparency preserved and metadata removed. An animated image keeps its size and frames.
+ * Thread-safe; blocks, and processes one image at a time.
  */
 public final class EmojiImageProcessor {
 
@@ -36,6 +36,17 @@ public final class EmojiImageProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(EmojiImageProcessor.class);
 
   private final Semaphore permit = new Semaphore(1, true);
+  private final int maxSide;
+  private final int maxAnimatedSide;
+
+  public EmojiImageProcessor() {
+    this(MAX_SIDE, MAX_ANIMATED_SIDE);
+  }
+
+  EmojiImageProcessor(int maxSide, int maxAnimatedSide) {
+    this.maxSide = maxSide;
+    this.maxAnimatedSide = maxAnimatedSide;
+  }
 
   /** The result of processing an image. */
   public sealed interface Outcome {
@@ -59,7 +70,7 @@ public final class EmojiImageProcessor {
     try {
       Optional<AnimatedImage> animated = AnimatedImage.of(bytes, format.get());
       if (animated.isPresent()) {
-        return Math.max(animated.get().width(), animated.get().height()) > MAX_ANIMATED_SIDE
+        return Math.max(animated.get().width(), animated.get().height()) > maxAnimatedSide
             ? new Outcome.TooLarge()
             : new Outcome.Processed(animated.get().bytes(), mediaType(format.get()));
       }
@@ -76,7 +87,7 @@ public final class EmojiImageProcessor {
     return "image/" + format.formatName();
   }
 
-  private static Outcome processStill(byte[] bytes, ImageFormat format) throws IOException {
+  private Outcome processStill(byte[] bytes, ImageFormat format) throws IOException {
     Iterator<ImageReader> readers = ImageIO.getImageReadersByFormatName(format.formatName());
     ImageReader reader = readers.next();
     BufferedImage image;
@@ -87,7 +98,7 @@ public final class EmojiImageProcessor {
       if ((long) width * height > MAX_PIXELS) {
         return new Outcome.TooLarge();
       }
-      int step = Math.max(1, Math.min(width, height) / (3 * MAX_SIDE));
+      int step = Math.max(1, Math.min(width, height) / (3 * maxSide));
       ImageReadParam readParam = reader.getDefaultReadParam();
       readParam.setSourceSubsampling(step, step, 0, 0);
       image = reader.read(0, readParam);
@@ -95,7 +106,7 @@ public final class EmojiImageProcessor {
       reader.dispose();
     }
     if (format == ImageFormat.JPEG) {
-      int maxWidth = Math.max(1, MAX_SIDE * image.getWidth() / longerSide(image));
+      int maxWidth = Math.max(1, maxSide * image.getWidth() / longerSide(image));
       ByteBuffer encoded =
           RgbImage.of(image)
               .scaleToWidth(maxWidth)
@@ -115,12 +126,12 @@ public final class EmojiImageProcessor {
   }
 
   /** Downscales by averaging source pixels, weighting colours by their opacity. */
-  private static BufferedImage downscale(BufferedImage image) {
+  private BufferedImage downscale(BufferedImage image) {
     int sourceWidth = image.getWidth();
     int sourceHeight = image.getHeight();
-    int longer = Math.max(MAX_SIDE, longerSide(image));
-    int width = Math.max(1, sourceWidth * MAX_SIDE / longer);
-    int height = Math.max(1, sourceHeight * MAX_SIDE / longer);
+    int longer = Math.max(maxSide, longerSide(image));
+    int width = Math.max(1, sourceWidth * maxSide / longer);
+    int height = Math.max(1, sourceHeight * maxSide / longer);
     int[] colours = RgbImage.toArgb(image);
     BufferedImage scaled = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
     for (int y = 0; y < height; y++) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** An image format, detected from the first bytes regardless of the declared type. */
-enum ImageFormat {
+public enum ImageFormat {
   PNG("png", "\u0089PNG\r\n\u001a\n", 0),
   JPEG("jpeg", "\u00ff\u00d8\u00ff", 0),
   GIF("gif", "GIF8", 0),
@@ -26,11 +26,11 @@ enum ImageFormat {
     this.offset = offset;
   }
 
-  String formatName() {
+  public String formatName() {
     return formatName;
   }
 
-  static Optional<ImageFormat> detect(byte[] bytes) {
+  public static Optional<ImageFormat> detect(byte[] bytes) {
     String head =
         new String(bytes, 0, Math.min(bytes.length, SIGNATURE_BYTES), StandardCharsets.ISO_8859_1);
     return Arrays.stream(values())

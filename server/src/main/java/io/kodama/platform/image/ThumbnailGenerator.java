@@ -75,13 +75,33 @@ public final class ThumbnailGenerator implements AutoCloseable {
    */
   public Optional<ImageSize> generate(Path image, SequencedMap<Integer, Path> targets)
       throws IOException {
+    return run(current -> current.generate(image, targets));
+  }
+
+  /**
+   * Writes a copy without metadata for display. Unlike a thumbnail, it keeps transparency,
+   * animation and sharp lines.
+   *
+   * @param target must exist and be empty
+   * @return false if the image is unreadable
+   * @throws IOException if the process is busy, times out or crashes
+   */
+  public boolean reencode(Path image, Path target) throws IOException {
+    return run(current -> current.reencode(image, target));
+  }
+
+  private interface Request<T> {
+    T sendTo(ThumbnailWorker worker) throws IOException;
+  }
+
+  private <T> T run(Request<T> request) throws IOException {
     try {
       if (!permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new IOException(
             "timed out after %d s of waiting for other files".formatted(timeout.toSeconds()));
       }
       try {
-        return generateInTime(ensureRunning(), image, targets);
+        return runInTime(ensureRunning(), request);
       } catch (IOException | InterruptedException e) {
         stop();
         throw e;
@@ -94,16 +114,15 @@ public final class ThumbnailGenerator implements AutoCloseable {
     }
   }
 
-  private Optional<ImageSize> generateInTime(
-      ThumbnailWorker current, Path image, SequencedMap<Integer, Path> targets)
+  private <T> T runInTime(ThumbnailWorker current, Request<T> request)
       throws IOException, InterruptedException {
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
     // On timeout the process is killed, which also ends the blocking calls below.
     Thread watchdog = Thread.ofVirtual().start(() -> killAfter(timeout, current));
     try {
-      Optional<ImageSize> size = current.generate(image, targets);
+      T result = request.sendTo(current);
       if (System.nanoTime() - deadlineNanos < 0) {
-        return size;
+        return result;
       }
     } catch (IOException e) {
       int status = current.process().waitFor();

@@ -20,12 +20,20 @@ import javax.imageio.ImageIO;
 /**
  * A separate process that generates thumbnails of uploaded images, so that an image that exhausts
  * memory kills only this process. {@link ThumbnailGenerator} starts it and writes requests to its
- * standard input: the source path, then pairs of width and target path, terminated by a width of 0.
- * The response is a warning for the log (usually empty), the width and height of the decoded image
- * (0 if decoding failed), and for each target whether it was written. The process exits at the end
- * of its input.
+ * standard input: {@link #THUMBNAILS}, the source path, then pairs of width and target path,
+ * terminated by a width of 0. The response is a warning for the log (usually empty), the width and
+ * height of the decoded image (0 if decoding failed), and for each target whether it was written.
+ * The process exits at the end of its input.
  */
 final class ThumbnailProcess {
+
+  static final int THUMBNAILS = 0;
+
+  /** Starts a request with a source and a target path. The response is whether it succeeded. */
+  static final int REENCODE = 1;
+
+  private static final int MAX_REENCODED_SIDE = 1600;
+  private static final int MAX_LOSSLESS_BYTES = 1024 * 1024;
 
   private final ExternalImageDecoder decoder;
 
@@ -45,7 +53,12 @@ final class ThumbnailProcess {
     warmUp();
     try {
       while (true) {
-        process.handleRequest(in, out);
+        if (in.readByte() == REENCODE) {
+          out.writeBoolean(process.reencode(Path.of(in.readUTF()), Path.of(in.readUTF())));
+          out.flush();
+        } else {
+          process.handleRequest(in, out);
+        }
       }
     } catch (EOFException e) {
       // The server has exited or closed the input.
@@ -84,10 +97,26 @@ final class ThumbnailProcess {
     out.flush();
   }
 
-  private static void write(ByteBuffer jpeg, Path target) throws IOException {
+  /** An image that has too many pixels, or that would grow to a large PNG, becomes a JPEG. */
+  private boolean reencode(Path source, Path target) throws IOException {
+    byte[] original = Files.readAllBytes(source);
+    var processor = new EmojiImageProcessor(MAX_REENCODED_SIDE, MAX_REENCODED_SIDE);
+    if (processor.process(original) instanceof EmojiImageProcessor.Outcome.Processed copy
+        && copy.bytes().remaining() <= Math.max(MAX_LOSSLESS_BYTES, original.length)) {
+      write(copy.bytes(), target);
+      return true;
+    }
+    Optional<RgbImage> pixels = read(source);
+    if (pixels.isPresent()) {
+      write(pixels.get().scaleToWidth(ThumbnailGenerator.MAX_WIDTH).toJpeg(), target);
+    }
+    return pixels.isPresent();
+  }
+
+  private static void write(ByteBuffer image, Path target) throws IOException {
     try (FileChannel file = FileChannel.open(target, StandardOpenOption.WRITE)) {
-      while (jpeg.hasRemaining()) {
-        file.write(jpeg);
+      while (image.hasRemaining()) {
+        file.write(image);
       }
     }
   }

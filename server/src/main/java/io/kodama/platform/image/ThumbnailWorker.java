@@ -81,6 +81,7 @@ record ThumbnailWorker(Process process, Path folder) {
   /** See {@link ThumbnailGenerator#generate}. */
   Optional<ImageSize> generate(Path image, SequencedMap<Integer, Path> targets) throws IOException {
     DataOutputStream out = new DataOutputStream(process.getOutputStream());
+    out.writeByte(ThumbnailProcess.THUMBNAILS);
     out.writeUTF(image.toString());
     for (var target : targets.entrySet()) {
       out.writeInt(target.getKey());
@@ -99,6 +100,16 @@ record ThumbnailWorker(Process process, Path folder) {
       allWritten &= in.readBoolean();
     }
     return allWritten ? Optional.of(size) : Optional.empty();
+  }
+
+  /** See {@link ThumbnailGenerator#reencode}. */
+  boolean reencode(Path image, Path target) throws IOException {
+    DataOutputStream out = new DataOutputStream(process.getOutputStream());
+    out.writeByte(ThumbnailProcess.REENCODE);
+    out.writeUTF(image.toString());
+    out.writeUTF(target.toString());
+    out.flush();
+    return new DataInputStream(process.getInputStream()).readBoolean();
   }
 
   /** Kills the process and its descendants immediately. */

@@ -293,6 +293,7 @@ final class AuthorizationTables {
       GET     /streams/{seq}             | 200 200 200 404 404 404
       POST    /streams/{seq}/append      | 403 403 403 404 404 404
       POST    /streams/{seq}/finish      | 403 403 403 404 404 404
+      GET     /agent-threads             | 200 200 200 404 404 404
       PUT     /bot-status                | 403 403 403 404 404 404
       """);
 
@@ -398,6 +399,7 @@ final class AuthorizationTables {
       GET     /streams/{seq}             | 404 404 200 404 404 404
       POST    /streams/{seq}/append      | 404 404 403 404 404 404
       POST    /streams/{seq}/finish      | 404 404 403 404 404 404
+      GET     /agent-threads             | 404 404 200 404 404 404
       PUT     /bot-status                | 404 404 403 404 404 404
       """);
 

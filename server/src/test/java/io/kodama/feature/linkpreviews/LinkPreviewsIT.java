@@ -217,6 +217,29 @@ class LinkPreviewsIT {
   }
 
   @Test
+  void shouldPreviewOEmbedTwitterTagsAndUntypedImages() throws Exception {
+    URI image = site.serve("/a.PNG", 200, Map.of("Content-Type", "binary/octet-stream"), png());
+    site.page(
+        "/oembed",
+        "{'title':'Video','author_name':'Ann','thumbnail_url':'/a.PNG','html':'<iframe>'}"
+            .replace('\'', '"'));
+    site.page("/broken", "{");
+    String link = "<title>Site</title><link rel=alternate type='application/json+oembed' href=";
+    String message =
+        send(
+            site.page("/video", link + "/oembed>"),
+            site.page("/card", link + "/broken><meta name=twitter:title content=Card>"),
+            image);
+
+    runJobs();
+
+    assertThat(links(message, "title")).containsExactly("Video", "Card");
+    assertThat(links(message, "description")).containsExactly("Ann");
+    assertThat(links(message, "image_url")).map(this::imageStatus).containsExactly(200, 200);
+    assertThat(read(message).toString()).doesNotContain("iframe");
+  }
+
+  @Test
   void shouldServeImageUntilItsPreviewOrMessageIsGone() throws Exception {
     URI page = pageWithImage("a", site.serve("/image", 200, Map.of(), png()));
     List<String> messages = List.of(send(page), send(page), send(page), send(page), send(page));

@@ -21,9 +21,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageMetadataTest {
   private static final URI URL = URI.create("https://example.com/news/today");
 
+  private static PageMetadata parse(byte[] html, String type, URI url) {
+    return PageMetadata.of(PageTags.parse(html, type, url), OEmbed.NONE);
+  }
+
   private static PageMetadata parse(String html) {
-    return PageMetadata.parse(
-        html.getBytes(StandardCharsets.UTF_8), "text/html; charset=unknown", URL);
+    return parse(html.getBytes(StandardCharsets.UTF_8), "text/html; charset=unknown", URL);
+  }
+
+  @Test
+  void shouldCompleteOpenGraphWithTwitterTags() {
+    assertThat(
+            parse(
+                "<meta name=twitter:title content=a><meta property=og:title content=b>"
+                    + "<meta name=twitter:description content=c><meta name=twitter:image:src content=/d>"))
+        .isEqualTo(new PageMetadata("b", "c", null, Optional.of(URL.resolve("/d"))));
+  }
+
+  @Test
+  void shouldKnowTheOEmbedEndpointOfYouTube() {
+    assertThat(
+            OEmbed.knownEndpoint(URI.create("https://m.youtube.com/watch?v=a&t=1")).orElseThrow())
+        .hasParameter("url", "https://m.youtube.com/watch?v=a&t=1");
+    assertThat(OEmbed.knownEndpoint(URI.create("https://youtube.com.example/watch"))).isEmpty();
   }
 
   @Test
@@ -64,7 +84,7 @@ class PageMetadataTest {
   void shouldDecodeJapanese(Charset encoding, String contentType, String head) {
     byte[] html = (head + "<title>㈱髙橋の予定表①</title>").getBytes(encoding);
 
-    assertThat(PageMetadata.parse(html, contentType, URL).title()).isEqualTo("㈱髙橋の予定表①");
+    assertThat(parse(html, contentType, URL).title()).isEqualTo("㈱髙橋の予定表①");
   }
 
   @Test

@@ -41,6 +41,7 @@ enum OmittedData {
       "legal_holds held_messages held_responses held_files held_members held_people"),
   VOTERS("The voters of anonymous polls", "message_responses"),
   LINK_IMAGES("The images of link previews", "link_images"),
+  AGENT_THREADS("The thread titles and suggested prompts of bots", "agent_threads"),
   DRAFTS("Drafts", "drafts"),
   UNSENT(
       "Unsent files, and the forwards, buttons and blocks of scheduled messages",

@@ -28,9 +28,16 @@ record BotEvent(
   /** Older events are not sent. */
   static final Duration MAX_AGE = Duration.ofDays(1);
 
+  /** Whether the message starts a thread with an assistant. */
+  boolean startsAssistantThread() {
+    return kind == Kind.MESSAGE && detail.equals("assistant");
+  }
+
   enum Kind {
     MESSAGE,
     MENTION,
+    /** A message in a direct room starts a thread with an assistant. */
+    THREAD_STARTED,
     EDITED,
     DELETED,
     REACTION_ADDED,

@@ -116,6 +116,12 @@ record BotEventStore(Database database) {
         .setLongs("seqs", messages, Message::seq)
         .setTimes("times", messages, Message::timestamp)
         .setFlags("mentioned", messages, mayMention::test)
+        .setFlags(
+            "roots",
+            messages,
+            message ->
+                message.placement().threadSeq() == null
+                    && !message.userId().equals(lease.receiver().bot()))
         .update();
   }
 

@@ -25,13 +25,16 @@ UPDATE bot_subscriptions SET due_at = :due_at WHERE subscription_id = :subscript
 UPDATE bot_subscriptions SET due_at = '-infinity' WHERE due_at > now()
 
 -- name: queue_messages
+-- An assistant ignores messages outside threads, so each such message in a direct room starts one.
 WITH s AS (UPDATE bot_subscriptions SET queued_seq = :queued_seq WHERE subscription_id = :subscription_id AND due_at = :lease
-  RETURNING subscription_id)
-INSERT INTO bot_events (subscription_id, after_seq, kind, seq, happened_at)
-SELECT s.subscription_id, m.seq, k.kind, m.seq, m.sent_at
-FROM s, unnest(:seqs::bigint[], :times::timestamptz[], :mentioned::boolean[]) AS m (seq, sent_at, mentioned),
-  (VALUES ('message'), ('mention')) AS k (kind)
-WHERE k.kind = 'message' OR m.mentioned
+  RETURNING subscription_id, EXISTS (SELECT FROM bots b, rooms r
+    WHERE b.user_id = bot_subscriptions.user_id AND b.features @> '{"agent": {"assistant": true}}'
+      AND r.room_id = bot_subscriptions.room_id AND r.room_type = 'direct') AS assists)
+INSERT INTO bot_events (subscription_id, after_seq, kind, seq, happened_at, detail)
+SELECT s.subscription_id, m.seq, k.kind, m.seq, m.sent_at, CASE WHEN s.assists AND m.is_root THEN 'assistant' END
+FROM s, unnest(:seqs::bigint[], :times::timestamptz[], :mentioned::boolean[], :roots::boolean[]) AS m (seq, sent_at, mentioned, is_root),
+  (VALUES ('message'), ('mention'), ('thread_started')) AS k (kind)
+WHERE k.kind = 'message' OR k.kind = 'mention' AND m.mentioned OR k.kind = 'thread_started' AND s.assists AND m.is_root
 
 -- name: queue_opened
 INSERT INTO bot_events (subscription_id, after_seq, kind, user_id)
@@ -48,7 +51,7 @@ ORDER BY s.room_id NULLS LAST LIMIT 1
 -- name: list_due_events
 SELECT event_id, upper(kind), seq, user_id, coalesce(detail, ''), happened_at, attempts, retry_reason FROM deliverable_bot_events
 WHERE subscription_id = :subscription_id AND due_at <= :now
-ORDER BY after_seq, kind <> 'message', kind <> 'mention', event_id LIMIT :limit
+ORDER BY after_seq, kind <> 'thread_started', kind <> 'message', kind <> 'mention', event_id LIMIT :limit
 
 -- name: record_failed_attempt
 UPDATE bot_events SET attempts = attempts + 1, retry_reason = :reason, due_at = :due_at WHERE event_id = :event_id

@@ -155,7 +155,11 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
 
   private ObjectNode messageEvent(BotEvent event, Message message, Room room) {
     return switch (event.kind()) {
-      case MESSAGE -> posted(message, room).put("channel_type", channelType(room));
+      case MESSAGE -> {
+        ObjectNode json = posted(message, room).put("channel_type", channelType(room));
+        yield event.startsAssistantThread() ? json.put("thread_ts", ts(message)) : json;
+      }
+      case THREAD_STARTED -> threadStarted(event, message, room);
       case MENTION -> posted(message, room).put("type", "app_mention").without("subtype");
       case EDITED ->
           change("message_changed", event, message, room)
@@ -168,6 +172,16 @@ record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, Slack
       case UNPINNED -> pin("pin_removed", event, message, room);
       default -> throw new IllegalArgumentException("Not an event of a message: " + event.kind());
     };
+  }
+
+  private ObjectNode threadStarted(BotEvent event, Message message, Room room) {
+    ObjectNode json = start("assistant_thread_started", event);
+    json.putObject("assistant_thread")
+        .put("user_id", SlackIds.user(message.userId()))
+        .put("channel_id", SlackIds.channel(room))
+        .put("thread_ts", ts(message))
+        .putObject("context");
+    return json;
   }
 
   private ObjectNode posted(Message message, Room room) {

@@ -28,6 +28,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.VisibleText;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ public record StreamMethods(
     ApiContext api,
     StreamService streams,
     SlackChannels channels,
-    SlackTimestamps timestamps)
+    SlackTimestamps timestamps,
+    AgentMethods agents)
     implements SlackMethods {
 
   private static final String NOT_STREAMING = "message_not_in_streaming_state";
@@ -87,6 +89,10 @@ public record StreamMethods(
   private ObjectNode stop(SlackRequest request) {
     Membership bot = channels.requireMember(request, request.requiredText("channel"));
     Message message = requireStream(request, bot);
+    String status =
+        Optional.ofNullable(request.text("session_status"))
+            .map(AgentMethods::checkStatus)
+            .orElse(null);
     ObjectNode fields = SlackJson.object();
     ArrayNode blocks = fields.putArray("blocks");
     StreamChunks chunks =
@@ -112,6 +118,7 @@ public record StreamMethods(
     SlackContent content = convert(bot, fields);
     Message finished =
         streams.finish(bot, message, content.markdown(), content.buttons(), content.extras());
+    agents.streamStopped(bot, message.placement().threadSeq(), status);
     SlackMessageJson json =
         new SlackMessageJson(core.stores(), api.urls().baseUrl(request.http()), request.viewer());
     return response(bot, finished).set("message", json.toJson(finished));

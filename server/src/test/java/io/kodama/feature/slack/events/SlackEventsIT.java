@@ -4,8 +4,10 @@ import static io.kodama.feature.slack.events.TestTeam.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.slack.api.app_backend.SlackSignature.Generator;
 import io.kodama.app.SharedServer;
+import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.platform.outbound.TestWebhookReceiver;
@@ -53,6 +55,36 @@ class SlackEventsIT {
 
   private ApiUser createBot(String path) {
     return team.createBot(Map.of("protocol", "slack", "url", receiver.url(path)));
+  }
+
+  @Test
+  void shouldStartAThreadWithEachDirectMessageOnlyForAnAssistant() {
+    String room =
+        "/rooms/"
+            + ok(ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bot.id()))))
+                .get("room_id")
+                .asText();
+    team.send(room, "before");
+    events.awaitText("before");
+    ok(
+        ann.patch(
+            "/admin/bots/" + bot.id(),
+            Map.of("features", Map.of("agent", Map.of("assistant", true)))));
+    team.send(team.createChannel(bot), "channel");
+    events.awaitText("channel");
+
+    ok(bot.post(room + "/messages", ApiFixture.newMessage("own")));
+    team.send(room, "hello");
+
+    events.awaitText("hello");
+    JsonNode hello = events.all().getLast();
+    assertThat(events.types())
+        .containsOnlyOnce("assistant_thread_started")
+        .endsWith("assistant_thread_started", "message");
+    assertThat(events.all()).filteredOn(event -> event.has("thread_ts")).containsExactly(hello);
+    assertThat(hello.get("thread_ts")).isEqualTo(hello.get("ts"));
+    assertField(
+        "assistant_thread_started", "/assistant_thread/thread_ts", hello.get("ts").asText());
   }
 
   @Test
