@@ -9,6 +9,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
+import io.kodama.platform.image.DefaultAvatar;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.ResultSet;
