@@ -25,6 +25,9 @@ const AFTER =
 export const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡]/u;
 export const LAST =
   /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'.!?…。！？:：%％+#]/u;
+/** Next to a space, bold text may also start with a symbol, a `/command` or an `:emoji:`. */
+const FIRST_IN_BOLD = /^(?:[\p{So}•→]|[/:][\p{L}\p{N}])/u;
+const LAST_IN_BOLD = /[\p{So}\p{Emoji_Modifier}→,;、]/u;
 /** The maximum number of unclosed delimiters that are tracked. */
 const MAX_OPEN = 32;
 /** These characters occur in emoticons: (*ﾟ∀ﾟ*). */
@@ -138,6 +141,9 @@ function runsOf(text: string): readonly Run[] {
 }
 
 function mayOpen(mark: string, length: number, before: string, after: string, next: string) {
+  if (mark === "*" && length > 1 && before.trim() === "" && FIRST_IN_BOLD.test(after + next)) {
+    return true;
+  }
   if (!FIRST.test(after) || EMOTICON.test(after)) {
     return false;
   }
@@ -154,6 +160,9 @@ function mayOpen(mark: string, length: number, before: string, after: string, ne
 }
 
 function mayClose(mark: string, length: number, before: string, after: string, next: string) {
+  if (mark === "*" && length > 1 && after.trim() === "" && LAST_IN_BOLD.test(before)) {
+    return true;
+  }
   if (!LAST.test(before) || EMOTICON.test(before)) {
     return false;
   }

@@ -22,13 +22,23 @@ export function parseMarkdown(typed: string): ParsedText {
 }
 
 const ESCAPES = /(?<!\\)(\\+)(?=[*_~`[\]()>+\-.])/g;
+/** The label of a link, if all brackets in it are escaped. */
+const LINK_LABEL = /(?<!\\)\[(?:[^[\]\n]|(?<=\\)[[\]])*(?<!\\)\]\([a-z]+:/gi;
 
-/** Finds the backslashes that escape syntax which would otherwise have applied. */
+/**
+ * Finds the backslashes that escape a bracket in a link label, or syntax which would otherwise have
+ * applied.
+ */
 function escapesIn(source: string): Set<number> {
   const found = new Set<number>();
   const candidates = [...source.matchAll(ESCAPES)];
   if (candidates.length === 0) {
     return found;
+  }
+  for (const label of source.matchAll(LINK_LABEL)) {
+    for (const { index } of label[0].matchAll(/\\[[\]]/g)) {
+      found.add(label.index + index);
+    }
   }
   const reader = new Parser(source.replace(ESCAPES, ""), new Set());
   const shown = reader.read().shown;

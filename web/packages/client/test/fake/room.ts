@@ -18,6 +18,7 @@ export interface FakeMessage {
   edited_at?: string;
   pinned_at?: string;
   reactions?: FakeReaction[];
+  blocks?: object[];
   buttons?: { id: string; label: string }[];
   quote_seq?: number;
   thread_seq?: number;
@@ -81,13 +82,15 @@ export class FakeRoom {
     delete message?.reactions;
     delete message?.edited_at;
     delete message?.buttons;
+    delete message?.blocks;
     this.#change(seq, undefined, { content: "—", message_type: "deleted" });
   }
 
-  /** Simulates a bot that replaces the text and buttons of its message. */
+  /** Simulates a bot that replaces the text, buttons and blocks of its message. */
   botUpdate(seq: number, content: string, ...labels: readonly string[]): void {
     const buttons = labels.map((label) => ({ id: label, label }));
-    this.#change(seq, undefined, { content, buttons });
+    const elements = labels.map((label) => ({ type: "button", accessibility_label: label }));
+    this.#change(seq, undefined, { content, buttons, blocks: [{ type: "actions", elements }] });
   }
 
   /** Toggles a user's reaction. */

@@ -56,7 +56,7 @@ describe("message changes in a timeline", () => {
     await until(() => expect(at(timeline, 2)?.messageType).toBe("deleted"));
   });
 
-  it("should apply a bot's button updates", async () => {
+  it("should apply a bot's updates of buttons and blocks", async () => {
     write(2);
     const timeline = await open(await new TestClient(server, "ann").online());
     const labels = () => at(timeline, 1)?.buttons?.map(({ label }) => label);
@@ -66,10 +66,12 @@ describe("message changes in a timeline", () => {
 
     server.change(ROOM, (room) => room.botUpdate(1, "Deploying", "Stop"));
     await until(() => expect(labels()).toEqual(["Stop"]));
+    expect(at(timeline, 1)?.blocks).toMatchObject([{ elements: [{ accessibilityLabel: "Stop" }] }]);
 
     server.change(ROOM, (room) => room.delete(1));
     await until(() => expect(at(timeline, 1)?.messageType).toBe("deleted"));
     expect(labels()).toBeUndefined();
+    expect(at(timeline, 1)?.blocks).toBeUndefined();
   });
 
   it("should preserve which reactions are the user's", async () => {

@@ -42,6 +42,12 @@ final class EmphasisScanner {
   private static final Predicate<String> LAST =
       anyOf(WORD_EDGES + "\\p{M}\\p{Pe}\\p{Pf}.!?…。！？:：%％");
 
+  /** Next to a space, bold text may also start with a symbol, a command or an emoji shortcode. */
+  private static final Predicate<String> FIRST_IN_BOLD =
+      Pattern.compile("^(?:[\\p{So}•→]|[/:][\\p{L}\\p{N}])").asPredicate();
+
+  private static final Predicate<String> LAST_IN_BOLD = anyOf("\\p{So}\\p{IsEmoji_Modifier}→,;、");
+
   /** The character before adjacent delimiters, and the two after them. */
   private record Neighbors(String before, String after, String next) {}
 
@@ -55,6 +61,9 @@ final class EmphasisScanner {
     boolean opens() {
       String before = around.before;
       String after = around.after;
+      if (isStrong() && SPACE.test(before) && FIRST_IN_BOLD.test(after + around.next)) {
+        return true;
+      }
       if (!FIRST.test(after) || EMOTICON.test(after)) {
         return false;
       }
@@ -76,6 +85,9 @@ final class EmphasisScanner {
 
     boolean closes() {
       String after = around.after;
+      if (isStrong() && SPACE.test(after) && LAST_IN_BOLD.test(around.before)) {
+        return true;
+      }
       if (!LAST.test(around.before) || EMOTICON.test(around.before)) {
         return false;
       }

@@ -14,14 +14,35 @@ import java.util.regex.Pattern;
  * Removes the Markdown syntax that the web app hides. A CommonMark parser would remove more: it
  * turns {@code 2*3*4} into "234". Takes linear time and does not recurse. Thread-safe.
  */
-final class PlainText {
+public final class PlainText {
 
   private static final Pattern SPACES = Pattern.compile("[" + CharClasses.SPACE + "]++");
   private static final Pattern BACKSLASHES =
       Pattern.compile("(?<!\\\\)\\\\++(?=[*_~`\\[\\]()>+\\-.])");
   private static final Pattern AFTER_DRIVE_LETTER = Pattern.compile("(?<=(?<![A-Za-z])[A-Za-z]:)");
 
+  /** The label of a link, if all brackets in it are escaped. */
+  private static final Pattern LINK_LABEL =
+      Pattern.compile("(?i)(?<!\\\\)\\[(?:[^\\[\\]\n]|(?<=\\\\)[\\[\\]])*+]\\([a-z]++:");
+
+  private static final Pattern ESCAPED_BRACKET = Pattern.compile("\\\\[\\[\\]]");
+  private static final Pattern MARK = Pattern.compile("(?<!\\\\)[*_~`]");
+
   private PlainText() {}
+
+  /**
+   * Escapes the marks in a literal text that would start or end emphasis or code. Other marks stay
+   * as they are, because the web app would display a backslash before them.
+   */
+  public static String escape(String text) {
+    Matcher marks = MARK.matcher(text);
+    if (!marks.find()) {
+      return text;
+    }
+    // Without brackets there is no link, whose whole URL would count as syntax.
+    var syntax = new SyntaxScanner(text.replace('\r', '\n').replace('[', '('), new BitSet());
+    return marks.replaceAll(mark -> syntax.isSyntax(mark.start()) ? "\\\\$0" : "$0");
+  }
 
   /** Returns the text on one line. A mention of a user without a display name stays as typed. */
   static String of(String markdown, List<Mention> mentions, Map<UserId, String> displayNames) {
@@ -50,12 +71,22 @@ final class PlainText {
     return SPACES.matcher(text).replaceAll(" ").strip();
   }
 
-  /** Finds the backslashes before syntax that would otherwise have applied. */
+  /**
+   * Finds the backslashes before a bracket in a link label, or before syntax that would otherwise
+   * have applied.
+   */
   private static BitSet findEscapes(String source) {
     BitSet escapes = new BitSet();
     Matcher run = BACKSLASHES.matcher(source);
     if (!run.find()) {
       return escapes;
+    }
+    for (Matcher label = LINK_LABEL.matcher(source); label.find(); ) {
+      int from = label.start();
+      ESCAPED_BRACKET
+          .matcher(label.group())
+          .results()
+          .forEach(found -> escapes.set(from + found.start()));
     }
     SyntaxScanner unescaped = new SyntaxScanner(run.replaceAll(""), new BitSet());
     Matcher path = AFTER_DRIVE_LETTER.matcher(source).useTransparentBounds(true);

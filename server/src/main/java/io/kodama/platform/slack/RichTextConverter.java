@@ -1,6 +1,7 @@
 package io.kodama.platform.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.model.summary.PlainText;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +101,7 @@ final class RichTextConverter {
   private static String convertElement(JsonNode element, SlackMentionResolver resolver) {
     String text = element.path("text").asText();
     return switch (element.path("type").asText()) {
-      case "text" -> element.path("style").path("code").asBoolean() ? text : escape(text);
+      case "text" -> element.path("style").path("code").asBoolean() ? text : PlainText.escape(text);
       case "user", "canvas_user_mention" -> resolver.user(element.path("user_id").asText(), null);
       case "channel" -> resolver.channel(element.path("channel_id").asText(), null);
       case "usergroup" -> resolver.group(element.path("usergroup_id").asText(), null);
@@ -124,7 +125,7 @@ final class RichTextConverter {
    * object. Its URL and its label are both optional; without them, its ID remains.
    */
   private static String reference(JsonNode element, SlackMentionResolver resolver) {
-    String label = escape(firstNonEmpty(element, "text", "label", "title", "name"));
+    String label = PlainText.escape(firstNonEmpty(element, "text", "label", "title", "name"));
     String link = MrkdwnConverter.linkOrLabel(element.path("url").asText(""), label);
     if (!link.isEmpty()) {
       return link;
@@ -146,17 +147,6 @@ final class RichTextConverter {
   private static String skinToneSuffix(JsonNode emoji) {
     int tone = emoji.path("skin_tone").asInt();
     return tone < 2 || tone > 6 ? "" : "::skin-tone-" + tone;
-  }
-
-  /** Escapes literal characters that Markdown would interpret as formatting. */
-  static String escape(String text) {
-    String safe = text;
-    for (String sign : new String[] {"*", "`"}) {
-      if (safe.indexOf(sign) != safe.lastIndexOf(sign)) {
-        safe = safe.replace(sign, "\\" + sign);
-      }
-    }
-    return safe;
   }
 
   private static String applyStyle(String text, @Nullable JsonNode style) {

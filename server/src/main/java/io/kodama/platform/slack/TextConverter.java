@@ -3,6 +3,7 @@ package io.kodama.platform.slack;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.model.Shortcodes;
+import io.kodama.model.summary.PlainText;
 import io.kodama.platform.runtime.Json;
 import java.util.stream.Stream;
 
@@ -65,9 +66,7 @@ record TextConverter(SlackMentionResolver names) {
   }
 
   private static Fragment literal(String text) {
-    return text.isBlank()
-        ? Fragment.EMPTY
-        : new Fragment(RichTextConverter.escape(text), node(text));
+    return text.isBlank() ? Fragment.EMPTY : new Fragment(PlainText.escape(text), node(text));
   }
 
   private static ObjectNode node(String text) {

@@ -31,7 +31,7 @@ class BlockKitConverterTest {
       textBlock =
           """
           {'type':'header','text':{'type':'plain_text','text':':rocket: Deployed','emoji':true}} → **🚀 Deployed**
-          {'type':'section','text':{'type':'plain_text','text':':rocket: 2*3*4','emoji':false}} → :rocket: 2\\*3\\*4
+          {'type':'section','text':{'type':'plain_text','text':':rocket: 2*3*4','emoji':false}} → :rocket: 2*3*4
           {'type':'markdown','text':'**:rocket:** `:rocket:`'} → **🚀** `:rocket:`
           {'type':'section','text':{'text':'a'},'accessory':{'type':'image','image_url':'https://i.example/c','alt_text':'CPU'}} → a⏎[CPU](https://i.example/c)
           {'type':'actions','elements':[{'type':'overflow','options':[{'text':{'text':'Logs'},'url':'https://l.example'}]}]} → [Logs](https://l.example)

@@ -85,7 +85,7 @@ class SlackTextTest {
                 """))
         .isEqualTo(
             """
-            **Bring** 2\\*3\\*4 cups
+            **Bring** 2*3*4 cups
             1. tea
             2. 🍃
             > a

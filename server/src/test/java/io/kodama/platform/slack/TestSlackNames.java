@@ -3,7 +3,7 @@ package io.kodama.platform.slack;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves mentions by their labels, and emoji as the server does. */
-final class TestSlackNames implements SlackMentionResolver {
+public final class TestSlackNames implements SlackMentionResolver {
 
   @Override
   public String user(String id, @Nullable String label) {
