@@ -79,7 +79,7 @@ public final class Api {
             settings.linger(),
             diskFull);
     this.parts = new PartRegistry(authentication);
-    this.crossOrigin = new CorsHandler(settings.origins());
+    this.crossOrigin = new CorsHandler(settings.origins(), settings.publicUrl());
   }
 
   /**
@@ -120,6 +120,11 @@ public final class Api {
   /** Runs a handler on the event loop before each request to a path below {@link #BASE}. */
   public void addFilter(String path, Handler<RoutingContext> filter) {
     filters.add(Map.entry(path, filter));
+  }
+
+  /** Returns the problem document for a failure in a route, and logs an unexpected failure. */
+  public ApiResponse toErrorResponse(Throwable failure, String method, String path) {
+    return front.toErrorResponse(failure, method, path);
   }
 
   /** Rejects requests to a path that come from a web page of an origin that is not allowed. */

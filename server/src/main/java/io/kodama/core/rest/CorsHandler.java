@@ -6,6 +6,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements CORS as defined by the Fetch standard, so that web pages that embed chat can call the
@@ -27,22 +30,41 @@ final class CorsHandler {
   /** How long a browser may cache a preflight response. No browser caches it longer than a day. */
   private static final Duration PREFLIGHT_MAX_AGE = Duration.ofDays(1);
 
-  private final AllowedOrigins origins;
+  private static final Pattern ORIGIN_WITHOUT_DNS =
+      Pattern.compile("http://(localhost|[0-9.]+|\\[[0-9a-f:]+])(:[0-9]+)?");
 
-  CorsHandler(AllowedOrigins origins) {
+  private final AllowedOrigins origins;
+  private final Optional<String> publicUrl;
+
+  CorsHandler(AllowedOrigins origins, Optional<String> publicUrl) {
     this.origins = origins;
+    this.publicUrl = publicUrl;
   }
 
   /** Rejects a request from an origin that is not allowed, as the MCP transport requires. */
   void requireAllowed(RoutingContext routing) {
     HttpServerRequest request = routing.request();
-    if (origins.allows(request.getHeader("Origin"), request.getHeader("Host"))) {
+    String origin = request.getHeader("Origin");
+    String host = request.getHeader("Host");
+    if (origins.allows(origin, host) && !mayBeDnsRebinding(origin, host)) {
       routing.next();
     } else {
       ApiException problem =
           ApiException.notAllowed("This Origin is not allowed. Add it to http.allowed-origins.");
       EncodedResponse.write(request, problem.toResponse());
     }
+  }
+
+  /**
+   * A page that has pointed its DNS name at this server looks like the server's own. That needs
+   * plain HTTP, so such an origin must be configured by name. {@code *} does not cover it.
+   */
+  private boolean mayBeDnsRebinding(@Nullable String origin, @Nullable String host) {
+    return origin != null
+        && origin.equalsIgnoreCase("http://" + host)
+        && !ORIGIN_WITHOUT_DNS.matcher(origin).matches()
+        && !origins.allowed().contains(origin)
+        && !(publicUrl.orElse("") + "/").startsWith(origin + "/");
   }
 
   /** Adds the CORS headers to every response and handles preflight requests. */

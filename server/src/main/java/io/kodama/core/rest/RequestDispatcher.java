@@ -261,8 +261,12 @@ final class RequestDispatcher {
     }
   }
 
-  /** Logs the route's template instead of the request's path, which can contain a secret. */
   private ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {
+    return toErrorResponse(failure, endpoint.method(), endpoint.path());
+  }
+
+  /** Logs the route's template instead of the request's path, which can contain a secret. */
+  ApiResponse toErrorResponse(Throwable failure, String method, String path) {
     return switch (failure) {
       case ApiException problem -> problem.toResponse();
       case StoreUnavailableException full when full.isDiskFull() || diskFull.getAsBoolean() ->
@@ -283,8 +287,8 @@ final class RequestDispatcher {
           ApiException.invalid("cursor must be the next_cursor of a previous page").toResponse();
       default -> {
         LOG.atError()
-            .addKeyValue("method", endpoint.method())
-            .addKeyValue("path", Api.BASE + endpoint.path())
+            .addKeyValue("method", method)
+            .addKeyValue("path", Api.BASE + path)
             .setCause(failure)
             .log("Request failed");
         yield ApiException.of(

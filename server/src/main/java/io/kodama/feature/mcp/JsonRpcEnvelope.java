@@ -20,6 +20,10 @@ record JsonRpcEnvelope(JsonNode body) {
 
   private static final int PARSE_ERROR = -32700;
   static final int INVALID_REQUEST = -32600;
+  private static final int INVALID_PARAMS = -32602;
+
+  static final String META_VERSION = "io.modelcontextprotocol/protocolVersion";
+  private static final String META_CAPABILITIES = "io.modelcontextprotocol/clientCapabilities";
 
   private static final JsonMapper JSON =
       Json.mapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
@@ -47,6 +51,20 @@ record JsonRpcEnvelope(JsonNode body) {
       return Optional.of(error(PARSE_ERROR, "The body is not valid JSON."));
     }
     return findProblem().map(problem -> error(INVALID_REQUEST, problem));
+  }
+
+  /** Returns the error response for a request without the metadata that a stateless one needs. */
+  Optional<McpResponse> validateMeta() {
+    JsonNode meta = body.at("/params/_meta");
+    boolean isRequest = body.has("id") && body.has("method");
+    if (!isRequest
+        || (meta.path(META_VERSION).isTextual() && meta.path(META_CAPABILITIES).isObject())) {
+      return Optional.empty();
+    }
+    String message =
+        "params._meta must contain the string %s and the object %s."
+            .formatted(META_VERSION, META_CAPABILITIES);
+    return Optional.of(error(INVALID_PARAMS, message));
   }
 
   private Optional<String> findProblem() {

@@ -57,16 +57,17 @@ final class McpEndpoint {
    */
   McpResponse handle(Object caller, String body, UnaryOperator<@Nullable String> headers) {
     JsonRpcEnvelope envelope = JsonRpcEnvelope.parse(body);
-    Optional<McpResponse> errorResponse = envelope.validate();
-    if (errorResponse.isPresent()) {
-      return errorResponse.get();
-    }
-    McpTransportContext context = McpTransportContext.create(Map.of(CALLER, caller));
     String version = headers.apply(VERSION_HEADER);
     boolean isStateless =
         version == null
             ? envelope.method().equals(DISCOVERY)
             : version.compareTo(FIRST_STATELESS_VERSION) >= 0;
+    Optional<McpResponse> errorResponse =
+        envelope.validate().or(() -> isStateless ? envelope.validateMeta() : Optional.empty());
+    if (errorResponse.isPresent()) {
+      return errorResponse.get();
+    }
+    McpTransportContext context = McpTransportContext.create(Map.of(CALLER, caller));
     try {
       return isStateless
           ? statelessHandler.handle(context, body, headers)

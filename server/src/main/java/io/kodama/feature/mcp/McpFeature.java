@@ -9,6 +9,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
+import java.util.List;
 
 /**
  * The Model Context Protocol endpoint for AI assistants, and its OAuth authorization server. Its
@@ -32,13 +33,7 @@ public record McpFeature(CoreServices core) implements Feature {
             new OAuthGrantStore(core.database()), tokens, api.settings().accessTtl(), core.clock());
     OAuthClients clients = createClients();
     api.api().requireAllowedOrigin(McpRoutes.PATH);
-    api.add(
-        new McpRoutes(
-            tokens,
-            grants,
-            core.permissions(),
-            new McpTools(api.api().endpoints()).all(),
-            api.urls()));
+    api.add(new McpRoutes(tokens, grants, core.permissions(), createTools(api).all(), api.urls()));
     api.add(new ConsentRoutes(clients, grants, core.permissions(), api.limits(), api.urls()));
     Routes oauth = new OAuthRoutes(clients, grants, api.limits(), api.urls());
     Routes discovery =
@@ -57,6 +52,13 @@ public record McpFeature(CoreServices core) implements Feature {
             .list(user).stream()
                 .map(token -> McpRoutes.McpClientView.of(token, null, null))
                 .toList());
+  }
+
+  private McpTools createTools(ApiContext api) {
+    return new McpTools(
+        new McpApiCaller(api.api(), List.copyOf(api.api().endpoints())),
+        new McpResultEnricher(
+            core.stores().visibility(), new RoomNameStore(core.database()), api.urls()));
   }
 
   private OAuthClients createClients() {

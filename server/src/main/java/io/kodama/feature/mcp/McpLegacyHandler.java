@@ -50,7 +50,13 @@ final class McpLegacyHandler {
           McpSchema.Tool.builder(tool.name(), tool.input())
               .title(tool.title())
               .description(tool.description())
-              .annotations(ToolAnnotations.builder().readOnlyHint(tool.readOnly()).build())
+              .annotations(
+                  ToolAnnotations.builder()
+                      .readOnlyHint(tool.readOnly())
+                      .destructiveHint(false)
+                      .idempotentHint(tool.readOnly())
+                      .openWorldHint(false)
+                      .build())
               .build(),
           (context, request) -> {
             McpTool.Result result = tool.run(context.get(McpEndpoint.CALLER), request.arguments());

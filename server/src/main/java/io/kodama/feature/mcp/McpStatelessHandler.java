@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 /** Handles the July 2026 protocol revision, in which requests are stateless. */
 final class McpStatelessHandler {
 
-  private static final String META_VERSION = "io.modelcontextprotocol/protocolVersion";
   private static final int HEADER_MISMATCH = -32020;
   private static final int KEY_BYTES = 32;
 
@@ -87,7 +86,13 @@ final class McpStatelessHandler {
             McpSchema.Tool.builder(tool.name(), tool.input())
                 .title(tool.title())
                 .description(tool.description())
-                .annotations(ToolAnnotations.builder().readOnlyHint(tool.readOnly()).build())
+                .annotations(
+                    ToolAnnotations.builder()
+                        .readOnlyHint(tool.readOnly())
+                        .destructiveHint(false)
+                        .idempotentHint(tool.readOnly())
+                        .openWorldHint(false)
+                        .build())
                 .build();
         tools.put(
             tool.name(),
@@ -168,7 +173,8 @@ final class McpStatelessHandler {
     if (!request.method().equals(headers.apply("Mcp-Method"))) {
       return "Mcp-Method does not match the method in the request body";
     }
-    if (!String.valueOf(meta.get(META_VERSION)).equals(headers.apply(McpEndpoint.VERSION_HEADER))) {
+    if (!String.valueOf(meta.get(JsonRpcEnvelope.META_VERSION))
+        .equals(headers.apply(McpEndpoint.VERSION_HEADER))) {
       return McpEndpoint.VERSION_HEADER + " does not match the version in _meta";
     }
     String name = headers.apply("Mcp-Name");

@@ -1,5 +1,6 @@
 package io.kodama.feature.mcp;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,17 @@ public record McpTool(
     boolean readOnly,
     Handler handler) {
 
+  /**
+   * Treats a null or empty argument as omitted, because language models often fill in every one.
+   */
   Result run(Object caller, @Nullable Map<String, Object> arguments) {
-    return handler.run(caller, arguments == null ? Map.of() : arguments);
+    Map<String, Object> given = new HashMap<>(arguments == null ? Map.of() : arguments);
+    given.values().removeIf(value -> value == null || value.equals(""));
+    // In JSON Schema, 5.0 is an integer.
+    given.replaceAll(
+        (_, value) ->
+            value instanceof Double number && number % 1 == 0 ? number.longValue() : value);
+    return handler.run(caller, given);
   }
 
   /** The implementation of a tool. May block. */

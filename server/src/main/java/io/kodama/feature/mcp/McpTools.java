@@ -1,37 +1,23 @@
 package io.kodama.feature.mcp;
 
-import io.kodama.core.rest.ApiException;
-import io.kodama.core.rest.ApiJson;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiRequest;
-import io.kodama.core.rest.ApiResponse;
-import io.kodama.core.rest.Caller;
-import io.kodama.core.rest.Endpoint;
-import io.vertx.core.buffer.Buffer;
-import java.nio.charset.StandardCharsets;
+import io.kodama.core.rest.RequestFields;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/**
- * The MCP tools. Each calls the HTTP API on behalf of the user, so an MCP client has no permissions
- * beyond the user's.
- */
-final class McpTools {
+/** The definitions of the MCP tools. */
+record McpTools(McpApiCaller api, McpResultEnricher enricher) {
 
   private static final String ROOM = "room_id";
   private static final String CURSOR = "cursor";
   private static final Map<String, Object> CURSOR_PROPERTY =
       stringProperty("The next_cursor of the previous page. Omit it for the first page.");
 
-  private final List<Endpoint> endpoints;
-
-  McpTools(List<Endpoint> endpoints) {
-    this.endpoints = List.copyOf(endpoints);
-  }
-
   List<McpTool> all() {
+    McpDocuments documents = new McpDocuments(api, enricher);
     return List.of(
         readOnlyTool(
             "find_messages",
@@ -123,11 +109,7 @@ final class McpTools {
                 ROOM,
                 "content"),
             false,
-            (caller, arguments) -> {
-              Map<String, Object> message = new HashMap<>(arguments);
-              message.put("client_id", UUID.randomUUID().toString());
-              return invoke(caller, "POST", "/rooms/:room_id/messages", message);
-            }),
+            api.handler(this::sendMessage)),
         new McpTool(
             "open_direct_conversation",
             "Open a direct conversation",
@@ -135,16 +117,39 @@ final class McpTools {
                 + " Pass its room_id to send_message.",
             schema(Map.of("user_id", stringProperty("The ID of the other user.")), "user_id"),
             false,
-            (caller, arguments) ->
-                invoke(
-                    caller,
-                    "POST",
-                    "/rooms",
-                    Map.of(
-                        "room_type",
-                        "direct",
-                        "member_ids",
-                        List.of(String.valueOf(arguments.get("user_id")))))));
+            api.handler(this::openDirectRoom)),
+        new McpTool(
+            "search",
+            "Search for sources",
+            "Returns the messages that best match keywords, each with a URL to cite. Every keyword must"
+                + " occur in the message, so use few. Pass a result's id to fetch to read its context.",
+            schema(
+                Map.of("query", stringProperty("Keywords, and the filters of find_messages.")),
+                "query"),
+            true,
+            api.handler(documents::search)),
+        new McpTool(
+            "fetch",
+            "Fetch a source",
+            "Returns a message as text, together with its thread or the messages around it.",
+            schema(
+                Map.of(
+                    "id", stringProperty("The id of a search result, or a message's permalink.")),
+                "id"),
+            true,
+            api.handler(documents::fetch)));
+  }
+
+  private ObjectNode sendMessage(ApiRequest user, Map<String, Object> arguments) {
+    Map<String, Object> message = new HashMap<>(arguments);
+    message.put("client_id", UUID.randomUUID().toString());
+    return api.call(user, "POST", "/rooms/:room_id/messages", message);
+  }
+
+  private ObjectNode openDirectRoom(ApiRequest user, Map<String, Object> arguments) {
+    String peer = RequestFields.required(arguments.get("user_id"), "user_id").toString();
+    Map<String, Object> room = Map.of("room_type", "direct", "member_ids", List.of(peer));
+    return enricher.enrich(user, api.call(user, "POST", "/rooms", room));
   }
 
   private McpTool readOnlyTool(
@@ -160,7 +165,8 @@ final class McpTools {
         description,
         schema(properties, required),
         true,
-        (caller, arguments) -> invoke(caller, "GET", path, arguments));
+        api.handler(
+            (user, arguments) -> enricher.enrich(user, api.call(user, "GET", path, arguments))));
   }
 
   private static Map<String, Object> schema(Map<String, Object> properties, String... required) {
@@ -173,46 +179,5 @@ final class McpTools {
 
   private static Map<String, Object> integerProperty(String description) {
     return Map.of("type", "integer", "description", description);
-  }
-
-  /** Invokes an endpoint on behalf of the user. The endpoint's audit declaration applies. */
-  private McpTool.Result invoke(
-      Object caller, String method, String path, Map<String, Object> arguments) {
-    ApiRequest original = (ApiRequest) caller;
-    Map<String, String> parameters = new LinkedHashMap<>();
-    arguments.forEach((name, value) -> parameters.put(name, String.valueOf(value)));
-    boolean isGet = method.equals("GET");
-    ApiRequest request =
-        new ApiRequest(
-            original.caller(),
-            original.address(),
-            original.client(),
-            original.server(),
-            parameters,
-            isGet ? parameters : Map.of(),
-            isGet ? Buffer.buffer() : Buffer.buffer(ApiJson.write(arguments)),
-            // The body becomes part of the tool's result, so it must not be compressed.
-            name -> name.equalsIgnoreCase("Accept-Encoding") ? null : original.headers().get(name),
-            null);
-    try {
-      return new McpTool.Result(
-          toJson(findEndpoint(method, path).handle(request), request.caller()), false);
-    } catch (ApiException problem) {
-      return new McpTool.Result(toJson(problem.toResponse(), request.caller()), true);
-    }
-  }
-
-  private Endpoint findEndpoint(String method, String path) {
-    return endpoints.stream()
-        .filter(one -> one.method().equals(method) && one.path().equals(path))
-        .findFirst()
-        .orElseThrow();
-  }
-
-  private static String toJson(ApiResponse response, Caller caller) {
-    Object body = response.body();
-    return body == null
-        ? "{}"
-        : new String(ApiJson.writeResponse(body, caller), StandardCharsets.UTF_8);
   }
 }

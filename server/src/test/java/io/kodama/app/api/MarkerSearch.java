@@ -189,6 +189,10 @@ final class MarkerSearch {
             room.id.toString(),
             "user_id",
             room.owner.id(),
+            "id",
+            room.id + "/1",
+            "query",
+            MarkedRoom.MARKER + "text",
             "q",
             MarkedRoom.MARKER + "text");
     for (JsonNode tool : rpc(token, "tools/list", Map.of()).required("tools")) {

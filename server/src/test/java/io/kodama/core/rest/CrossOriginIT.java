@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.TestResponse;
+import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests CORS: pages of an application that embeds the chat can call the API, and other origins
@@ -84,6 +87,24 @@ class CrossOriginIT {
             .isEqualTo(403);
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "http://rebound.example:8080, 403",
+    "http://localhost.example, 403",
+    "http://127.0.0.1.example, 403",
+    "http://localhost:8080, 401",
+    "http://127.0.0.1, 401",
+    "http://[::1]:8080, 401",
+    "https://chat.example, 401"
+  })
+  void shouldProtectMcpFromDnsRebinding(URI origin, int status) {
+    String request =
+        "POST /api/v1/mcp HTTP/1.1\r\nHost: %s\r\nOrigin: %s\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+            .formatted(origin.getAuthority(), origin);
+
+    assertThat(RawRequest.to(api.client.base(), request).readResponse().status()).isEqualTo(status);
   }
 
   @Test

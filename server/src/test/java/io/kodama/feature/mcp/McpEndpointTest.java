@@ -107,6 +107,39 @@ class McpEndpointTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"_meta", "protocolVersion", "clientCapabilities"})
+  void shouldRejectStatelessRequestWithoutMetadata(String field) {
+    String body = request("tools/list", "").replace(field, "other");
+
+    McpResponse reply = post(McpEndpoint.FIRST_STATELESS_VERSION, "tools/list", body);
+
+    assertThat(reply.status()).isEqualTo(400);
+    assertThat(json(reply).at("/error/code").intValue()).isEqualTo(-32602);
+    assertThat(json(reply).get("id").intValue()).isEqualTo(7);
+  }
+
+  @Test
+  void shouldOmitNullAndEmptyArguments() {
+    String params =
+        """
+    "name": "echo", "arguments": {"query": null, "cursor": "", "limit": 5.0},""";
+    for (String version : VERSIONS) {
+      JsonNode reply = json(post(version, "tools/call", request("tools/call", params)));
+      assertThat(reply.at("/result/content/0/text").asText())
+          .as("%s", reply)
+          .isEqualTo("{limit=5}");
+    }
+  }
+
+  @Test
+  void shouldDeclareThatToolsAreNotDestructive() {
+    for (String version : VERSIONS) {
+      JsonNode reply = json(post(version, "tools/list", request("tools/list", "")));
+      assertThat(reply.at("/result/tools/0/annotations/destructiveHint")).hasToString("false");
+    }
+  }
+
   @Test
   void shouldRejectDeepNesting() {
     String deep = "\"arguments\": " + "{\"a\":".repeat(20_000) + "1" + "}".repeat(20_000) + ",";

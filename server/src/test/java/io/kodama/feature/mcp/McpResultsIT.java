@@ -1,0 +1,131 @@
+package io.kodama.feature.mcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.model.RoomId;
+import io.kodama.platform.runtime.Json;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The names, permalinks and documents that the MCP tools return. */
+class McpResultsIT {
+  private final ApiFixture api = ApiFixture.shared();
+  private final ApiUser ann = createUser("Ann");
+  private final ApiUser ben = createUser("Ben");
+  private final String roomName = api.newUsername();
+  private final RoomId room = api.createChannel(roomName, ann, ben);
+  private final Map<ApiUser, String> tokens = new HashMap<>();
+
+  private ApiUser createUser(String name) {
+    ApiUser user = api.createUser();
+    user.patch("/users/me", Map.of("display_name", name));
+    return user;
+  }
+
+  private JsonNode call(ApiUser user, String tool, Map<String, Object> arguments)
+      throws IOException {
+    String token =
+        tokens.computeIfAbsent(
+            user, _ -> user.post("/auth/assistants", Map.of("name", "Desk")).text("token"));
+    Map<String, Object> params = Map.of("name", tool, "arguments", arguments);
+    Map<String, Object> body =
+        Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", params);
+    JsonNode result = api.client.call(token, "POST", "/mcp", body).json().required("result");
+    JsonNode value = Json.JSON.readTree(result.at("/content/0/text").asText());
+    assertThat(result.path("isError").asBoolean()).isEqualTo(value.has("code"));
+    return value;
+  }
+
+  private void send(ApiUser user, long seq, Map<String, Object> fields) {
+    Map<String, Object> message = new HashMap<>(ApiFixture.newMessage("text"));
+    message.putAll(fields);
+    assertThat(user.post("/rooms/" + room + "/messages", message).status()).isEqualTo(202);
+    await().until(() -> user.get("/rooms/" + room + "/messages/" + seq).status() == 200);
+  }
+
+  @Test
+  void shouldNameAndLinkMessages() throws IOException {
+    send(ben, 1, Map.of("content", "@" + ann.username()));
+    send(ben, 2, Map.of("thread_seq", 1));
+
+    JsonNode page = call(ann, "read_messages", Map.of("room_id", room.toString()));
+
+    assertThat(page.at("/messages/0/author/display_name").asText()).isEqualTo("Ben");
+    assertThat(page.at("/messages/0/room_name").asText()).isEqualTo(roomName);
+    assertThat(page.at("/messages/0/permalink").asText())
+        .startsWith("http")
+        .endsWith("/r/" + room + "/1");
+    assertThat(page.at("/messages/1/permalink").asText()).endsWith("/r/" + room + "/thread/1/2");
+    assertThat(page.at("/users/" + ann.id() + "/username").asText()).isEqualTo(ann.username());
+  }
+
+  @Test
+  void shouldNameAndLinkRooms() throws IOException {
+    send(ben, 1, Map.of());
+
+    JsonNode direct = call(ann, "open_direct_conversation", Map.of("user_id", ben.id()));
+    JsonNode page = call(ann, "list_conversations", Map.of("query", roomName, "cursor", ""));
+
+    assertThat(direct.path("room_name").asText()).isEqualTo("Ben");
+    assertThat(page.at("/rooms/0/permalink").asText()).endsWith("/r/" + room);
+    assertThat(page.at("/rooms/0/last_message/author/display_name").asText()).isEqualTo("Ben");
+  }
+
+  @Test
+  void shouldNameOnlyUsersThatAGuestMaySee() throws IOException {
+    ApiUser guest = api.createGuest();
+    RoomId group = api.createGroup(ann, ben, guest);
+    ApiFixture.sendMessages(ann, group, 1);
+    ben.put("/rooms/" + group + "/messages/1/reactions/%F0%9F%91%8D", Map.of());
+    ben.delete("/rooms/" + group + "/members/" + ben.id());
+    Map<String, Object> arguments = Map.of("room_id", group.toString());
+
+    assertThat(call(ann, "read_messages", arguments).toString()).contains(ben.username());
+    assertThat(call(guest, "read_messages", arguments).toString())
+        .contains(ann.username())
+        .doesNotContain(ben.username(), "Ben");
+  }
+
+  @Test
+  void shouldSearchAndFetchDocuments() throws IOException {
+    send(ann, 1, Map.of("content", "Lunch?"));
+    send(ben, 2, Map.of("content", "Udon\nor soba", "thread_seq", 1));
+    send(ben, 3, Map.of("content", "Unrelated"));
+
+    JsonNode found =
+        await()
+            .until(
+                () -> call(ann, "search", Map.of("query", "udon")).at("/results/0"),
+                JsonNode::isObject);
+
+    assertThat(found.path("title").asText()).startsWith(roomName + ": Ben, ");
+    for (String id : List.of(found.path("id").asText(), found.path("url").asText(), room + "/1")) {
+      assertThat(call(ann, "fetch", Map.of("id", id)).path("text").asText())
+          .matches("Ann, \\S+: Lunch\\?\nBen, \\S+: Udon\n  or soba");
+    }
+    assertThat(call(ann, "fetch", Map.of("id", room + "/3")).path("text").asText())
+        .contains("Lunch?", "Unrelated")
+        .doesNotContain("Udon");
+    assertThat(call(ann, "find_messages", Map.of("q", "udon")).at("/messages/0/permalink"))
+        .isEqualTo(found.get("url"));
+    assertThat(call(api.createGuest(), "fetch", Map.of("id", room + "/1")).path("code").asText())
+        .isEqualTo("not_found");
+  }
+
+  @Test
+  void shouldReportInvalidArgumentsAsToolErrors() throws IOException {
+    for (String tool :
+        List.of("list_conversations", "open_direct_conversation", "search", "fetch")) {
+      assertThat(call(ann, tool, Map.of("cursor", "x", "id", "x")).path("code").asText())
+          .as(tool)
+          .isEqualTo("invalid");
+    }
+  }
+}
