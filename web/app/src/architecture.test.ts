@@ -57,7 +57,7 @@ const FEATURES: Dependencies = {
   invitations: [],
   mcp: ["integrations", "signin"],
 
-  messages: ["drafts", "emoji", "moderation", "notifications", "users"],
+  messages: ["drafts", "emoji", "integrations", "moderation", "notifications", "users"],
   moderation: ["users"],
   notifications: ["users"],
   offline: ["inbox"],
@@ -75,7 +75,7 @@ const FEATURES: Dependencies = {
   ],
   saved: ["messages"],
   scheduled: ["drafts", "messages"],
-  search: ["messages", "users"],
+  search: ["integrations", "messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
   threads: ["agents", "composer", "integrations", "messages", "timeline"],

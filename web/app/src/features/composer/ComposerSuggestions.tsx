@@ -5,6 +5,8 @@ import { type Translate, useLanguage, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { shortcutKey } from "../integrations/bots/botShortcuts";
+import { ShortcutLabel } from "../integrations/bots/ShortcutLabel";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { UserBadge } from "../users/UserBadges";
 import type { Token } from "./token";
@@ -57,6 +59,13 @@ function SuggestionList({
   const t = useT();
   const list = useRef<HTMLUListElement>(null);
   useLayoutEffect(() => fitIntoLog(list.current));
+  useLayoutEffect(() => {
+    const [box, option] = [list.current, list.current?.children[active]];
+    // Unlike scrollIntoView, this leaves the message list around an editor in place.
+    if (box && option instanceof HTMLElement) {
+      box.scrollTop = option.offsetTop - box.clientHeight / 2;
+    }
+  }, [active]);
   return (
     <ul
       ref={list}
@@ -117,6 +126,7 @@ const LABELS = {
   person: "composer.people",
   group: "composer.people",
   command: "commands.title",
+  shortcut: "commands.title",
   channel: "composer.channels",
 } as const;
 
@@ -128,6 +138,8 @@ function keyOf(item: Suggestion): string {
       return item.channel.roomId;
     case "command":
       return item.command.name;
+    case "shortcut":
+      return shortcutKey(item.shortcut);
     case "group":
       return `@${item.handle}`;
     case "person":
@@ -159,6 +171,14 @@ function Option({
   }
   if (item.kind === "command") {
     return <CommandOption command={item.command} />;
+  }
+  if (item.kind === "shortcut") {
+    return (
+      <span className="min-w-0 py-1">
+        <ShortcutLabel shortcut={item.shortcut} />
+        <span className="block truncate text-fine text-ink-faint">{item.shortcut.description}</span>
+      </span>
+    );
   }
   if (item.kind === "channel") {
     return <bdi translate="no" className="truncate font-semibold">{`#${item.channel.name}`}</bdi>;

@@ -3,6 +3,7 @@ import { render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
 import { room, SELF } from "../../../test/values";
+import { tabId } from "../../browser/tabId";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
@@ -18,17 +19,44 @@ const DEPLOY: RoomCommand = {
 
 function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DEPLOY]) {
   const run = vi.fn<(roomId: string, name: string, text: string) => Promise<BotResponse>>();
+  const runShortcut = vi.fn();
+  const shortcuts = vi.fn(async () => [
+    {
+      userId: "u-bot",
+      botName: "Ops",
+      type: "global",
+      callbackId: "plan",
+      name: "Plan Deployment",
+    },
+    { userId: "u-bot", botName: "Ops", type: "message", callbackId: "file", name: "Plan this" },
+  ]);
   const send = vi.fn();
-  const client = { send, typing: vi.fn(), api: { bots: { commands, run }, files: {} } };
+  const client = {
+    send,
+    typing: vi.fn(),
+    api: { bots: { commands, run, shortcuts, runShortcut }, files: {} },
+  };
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   store.setState({ rooms: new Map([["r1", room({ lastSeq: 7 })]]) });
-  const chat = { client, store, notify: vi.fn() } as unknown as Chat;
+  const chat = {
+    client,
+    store,
+    notify: vi.fn(),
+    attempt: (call: () => unknown) => call(),
+  } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
       <Composer room={room()} />
     </ChatProvider>,
   );
-  return { run, send, store, box: screen.getByRole("textbox", { name: "Message to #general" }) };
+  return {
+    shortcuts,
+    runShortcut,
+    run,
+    send,
+    store,
+    box: screen.getByRole("textbox", { name: "Message to #general" }),
+  };
 }
 
 beforeEach(() => useLanguage.getState().choose("en"));
@@ -44,12 +72,40 @@ test("suggests and runs a command and shows its ephemeral response", async () =>
   expect(screen.getByText("Runs /deploy [where]")).toBeVisible();
 
   await userEvent.type(box, "staging{Enter}");
-  expect(run).toHaveBeenCalledExactlyOnceWith("r1", "deploy", "staging");
+  expect(run).toHaveBeenCalledExactlyOnceWith("r1", "deploy", "staging", { tabId: tabId() });
   await waitFor(() => expect(box).toHaveValue(""));
   expect(send).not.toHaveBeenCalled();
   expect(store.getState().commandResponses.get("r1")).toMatchObject([
     { userId: "u-bot", afterSeq: 7, command: "/deploy staging", text: "Under way" },
   ]);
+});
+
+test("loads global shortcuts after a slash, and runs one", async () => {
+  const { shortcuts, runShortcut, send, box } = setUp();
+  expect(shortcuts).not.toHaveBeenCalled();
+  await userEvent.type(box, "/plan");
+  expect(await screen.findByRole("option")).toHaveTextContent("Plan DeploymentOps");
+  await userEvent.keyboard("{Enter}");
+
+  expect(runShortcut).toHaveBeenCalledExactlyOnceWith("u-bot", {
+    callbackId: "plan",
+    roomId: "r1",
+    tabId: tabId(),
+  });
+  expect(shortcuts).toHaveBeenCalledOnce();
+  expect(box).toHaveValue("");
+  expect(send).not.toHaveBeenCalled();
+});
+
+test("runs a fully typed command although a shortcut contains its name", async () => {
+  const { run, runShortcut, box } = setUp();
+  run.mockResolvedValueOnce({});
+  await userEvent.type(box, "/dep");
+  await screen.findByRole("option", { name: /Plan Deployment/ });
+  await userEvent.keyboard("loy{Enter}");
+
+  expect(run).toHaveBeenCalledOnce();
+  expect(runShortcut).not.toHaveBeenCalled();
 });
 
 test("keeps the draft when the bot fails to respond", async () => {

@@ -1,4 +1,4 @@
-import type { Room, RoomCommand, User } from "@kodama/client";
+import type { Room, RoomCommand, Shortcut, User } from "@kodama/client";
 import { type KeyboardEvent, type RefObject, useCallback, useMemo, useState } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { NO_MEMBERS } from "../../chat/store/members";
@@ -8,6 +8,7 @@ import { useSearch } from "../../requests/useSearch";
 import { channelLink, type NamedChannel, useChannelCandidates } from "../channels/channelLinks";
 import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
+import { runBotShortcut, useBotShortcuts } from "../integrations/bots/botShortcuts";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
 import { insertText } from "./insertText";
 import {
@@ -24,7 +25,8 @@ export type Suggestion =
   | { readonly kind: "group"; readonly handle: string; readonly name?: string }
   | { readonly kind: "channel"; readonly channel: NamedChannel }
   | { readonly kind: "emoji"; readonly emoji: Emoji }
-  | { readonly kind: "command"; readonly command: RoomCommand };
+  | { readonly kind: "command"; readonly command: RoomCommand }
+  | { readonly kind: "shortcut"; readonly shortcut: Shortcut };
 
 export interface Suggestions {
   readonly items: readonly Suggestion[];
@@ -44,7 +46,7 @@ const NO_USERS: readonly User[] = [];
 
 /**
  * Autocomplete at the caret: users after `@`, channels after `#`, emoji after `:`, and slash
- * commands after a leading `/`.
+ * commands and global shortcuts after a leading `/`.
  */
 export function useSuggestions(
   room: Room,
@@ -52,11 +54,13 @@ export function useSuggestions(
   token: Token,
   commands: SlashCommands | undefined,
 ): Suggestions {
+  const chat = useChat();
   const key = `${token.from}${token.kind}${token.query}`;
   const users = useMentionCandidates(room, token.kind === "person" ? token.query : null);
   const channels = useChannelCandidates(token.kind === "channel" ? token.query : null)
     .slice(0, MAX_SUGGESTIONS)
     .map((channel) => ({ kind: "channel" as const, channel }));
+  const botItems = useCommands(commands, token.kind === "command" ? token.query : null);
   const emoji = useEmoji(token.kind === "emoji" ? token.query : null);
   /**
    * The highlighted option and its token. The highlight resets to the first option on each
@@ -67,10 +71,7 @@ export function useSuggestions(
 
   const found =
     token.kind === "command"
-      ? (commands?.startingWith(token.query) ?? []).map((command) => ({
-          kind: "command" as const,
-          command,
-        }))
+      ? botItems
       : token.kind === "person"
         ? users
         : token.kind === "channel"
@@ -83,6 +84,9 @@ export function useSuggestions(
     const item = items[index];
     if (item && area.current) {
       insertText(area.current, textOf(item), token.from, token.to);
+    }
+    if (item?.kind === "shortcut") {
+      runBotShortcut(chat, item.shortcut, { roomId: room.roomId });
     }
   };
   const press = (event: KeyboardEvent) => {
@@ -112,6 +116,8 @@ function textOf(item: Suggestion): string {
       return `${channelLink(item.channel)} `;
     case "command":
       return `/${item.command.name} `;
+    case "shortcut":
+      return "";
     case "group":
       return `@${item.handle} `;
     case "person":
@@ -128,6 +134,20 @@ function isComplete(items: readonly Suggestion[], { query }: Token): boolean {
     first.kind !== "emoji" &&
     textOf(first).slice(1) === `${query} `
   );
+}
+
+/** Suggests commands, and then shortcuts unless the query is the whole name of a command. */
+function useCommands(
+  commands: SlashCommands | undefined,
+  query: string | null,
+): readonly Suggestion[] {
+  const shortcuts = useBotShortcuts("global", commands ? query : null);
+  const found = commands && query !== null ? commands.startingWith(query) : [];
+  const isTyped = found.some(({ name }) => name.length === query?.length);
+  return [
+    ...found.map((command) => ({ kind: "command" as const, command })),
+    ...(isTyped ? [] : shortcuts).map((shortcut) => ({ kind: "shortcut" as const, shortcut })),
+  ];
 }
 
 /** Suggests room members first, then groups, then other users. Returns nothing if the query is null. */

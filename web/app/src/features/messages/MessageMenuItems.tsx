@@ -1,13 +1,17 @@
-import { Ellipsis } from "lucide-react";
+import { Ellipsis, Zap } from "lucide-react";
 import { Fragment } from "react";
 import { useT } from "../../i18n/i18n";
 import { MenuItem, MenuSeparator, Submenu } from "../../ui/Menu";
 import { messageShortcutKey } from "../../ui/shortcuts";
 import { type ActionGroups, groupActions, MENU } from "./actionGroups";
 import type { MessageAction } from "./messageActions";
+import { type MessageInRoom, useMessageShortcuts } from "./useMessageShortcuts";
 
 /** The content of a message's menu. */
-export function MessageMenuItems({ actions }: { readonly actions: readonly MessageAction[] }) {
+export function MessageMenuItems({
+  actions,
+  ...target
+}: MessageInRoom & { readonly actions: readonly MessageAction[] }) {
   const t = useT();
   const { common, more, last } = groupActions(actions, MENU);
   return (
@@ -16,10 +20,22 @@ export function MessageMenuItems({ actions }: { readonly actions: readonly Messa
       <MenuSeparator />
       <Submenu label={t("message.moreActions")} icon={<Ellipsis size={17} aria-hidden="true" />}>
         <Groups groups={more} />
+        <BotShortcuts {...target} />
       </Submenu>
       <Groups groups={last} />
     </>
   );
+}
+
+function BotShortcuts(target: MessageInRoom) {
+  return useMessageShortcuts(target).map(({ key, label, run }, index) => (
+    <Fragment key={key}>
+      {index === 0 && <MenuSeparator />}
+      <MenuItem icon={<Zap size={17} aria-hidden="true" />} onSelect={run}>
+        {label}
+      </MenuItem>
+    </Fragment>
+  ));
 }
 
 function Groups({ groups }: { readonly groups: ActionGroups }) {

@@ -1,5 +1,5 @@
 import type { Message, Room } from "@kodama/client";
-import { ChevronLeft, ChevronRight, Ellipsis, SmilePlus } from "lucide-react";
+import { ChevronLeft, ChevronRight, Ellipsis, SmilePlus, Zap } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
@@ -13,6 +13,7 @@ import { type EmojiSlot, messageActions } from "./messageActions";
 import { toggleReaction } from "./messageChanges";
 import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
+import { type MessageInRoom, useMessageShortcuts } from "./useMessageShortcuts";
 
 const ROW = "flex min-h-11 w-full items-center gap-4 rounded-lg px-2 text-left";
 
@@ -93,10 +94,36 @@ export default function MessageSheet({
               </button>
             </div>
             <Groups groups={showsMore ? more : last} onClose={onClose} />
+            {showsMore && <BotShortcuts message={message} room={room} onClose={onClose} />}
           </>
         )}
       </DialogBody>
     </Dialog>
+  );
+}
+
+function BotShortcuts({ onClose, ...target }: MessageInRoom & { readonly onClose: () => void }) {
+  const shortcuts = useMessageShortcuts(target);
+  return (
+    shortcuts.length > 0 && (
+      <ul className="border-t border-line py-1">
+        {shortcuts.map(({ key, label, run }) => (
+          <li key={key}>
+            <button
+              type="button"
+              onClick={() => {
+                onClose();
+                run();
+              }}
+              className={ROW}
+            >
+              <Zap size={17} aria-hidden="true" className="shrink-0" />
+              {label}
+            </button>
+          </li>
+        ))}
+      </ul>
+    )
   );
 }
 

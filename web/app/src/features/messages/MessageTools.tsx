@@ -175,7 +175,11 @@ function Toolbar({
           </IconButton>
         }
       >
-        <MessageMenuItems actions={actions.filter(({ isInToolbar }) => !isInToolbar)} />
+        <MessageMenuItems
+          message={message}
+          room={room}
+          actions={actions.filter(({ isInToolbar }) => !isInToolbar)}
+        />
       </Menu>
     </div>
   );

@@ -96,7 +96,7 @@ export function QuickSwitcher({
           </>
         )}
         <Suspense fallback={query !== "" && <Loading />}>
-          <SwitcherResults query={query} Room={Room} />
+          <SwitcherResults query={query} Room={Room} onClose={close} />
         </Suspense>
       </div>
       <button

@@ -23,7 +23,7 @@ export type RoomSlot = ComponentType<{
   readonly how: "push" | "replace";
 }>;
 
-const ROW_CLASSES =
+export const ROW_CLASSES =
   "flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base text-ink-soft outline-offset-[-2px] hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /** The number of rows shown initially, so that message results are visible too. */
@@ -37,10 +37,13 @@ export function RoomResults({
   query,
   Room,
   how = "replace",
+  children,
 }: {
   readonly query: string;
   readonly Room: RoomSlot;
   readonly how?: "push" | "replace";
+  /** More groups of results. */
+  readonly children?: ReactNode;
 }) {
   const t = useT();
   const chat = useChat();
@@ -119,6 +122,7 @@ export function RoomResults({
           </li>
         )}
       </ResultGroup>
+      {children}
       {failed[0] && (
         <LoadStatus
           quiet
@@ -152,7 +156,7 @@ function useMatchingRooms(requested: string, t: Translate): readonly Room[] {
 }
 
 /** A titled list that shows a few items until it is expanded. */
-function ResultGroup<T>({
+export function ResultGroup<T>({
   title,
   items,
   children,

@@ -1,4 +1,5 @@
 import type { RoomCommand } from "@kodama/client";
+import { tabId } from "../../../browser/tabId";
 import type { Chat } from "../../../chat/chat";
 import { currentTranslator } from "../../../i18n/i18n";
 import { describeError } from "../../../requests/errors";
@@ -10,7 +11,7 @@ import { putCommandResponse } from "./commandResponses";
  */
 export type Outcome = "done" | "message" | { readonly failure: string };
 
-/** The slash commands that a room's bots offer. */
+/** The slash commands that are available in a room. */
 export class SlashCommands {
   readonly #chat: Chat;
   readonly #roomId: string;
@@ -45,7 +46,9 @@ export class SlashCommands {
     }
     const { client, store } = this.#chat;
     try {
-      const answer = await client.api.bots.run(this.#roomId, command.name, text);
+      const answer = await client.api.bots.run(this.#roomId, command.name, text, {
+        tabId: tabId(),
+      });
       if (answer.text && !answer.ephemeralId) {
         putCommandResponse(store, this.#roomId, {
           userId: command.userId,

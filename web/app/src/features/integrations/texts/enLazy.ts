@@ -2,6 +2,7 @@ export const texts = {
   "mcp.remove": "Remove",
   "mcp.token": "Token",
   "bots.title": "Bots",
+  "bots.shortcutResults": "Bot shortcuts",
   "bots.secret.hint":
     "Use this secret to verify request signatures (Standard Webhooks). It is shown only once.",
   "bots.working": "is working…",

@@ -5,6 +5,7 @@ export const texts: Translated<typeof english> = {
   "mcp.remove": "削除",
   "mcp.token": "トークン",
   "bots.title": "ボット",
+  "bots.shortcutResults": "ボットのショートカット",
   "bots.secret.hint":
     "リクエストの署名検証に使います（Standard Webhooks）。一度しか表示されません。",
   "bots.working": "が処理しています…",

@@ -1,0 +1,41 @@
+import type { Shortcut, ShortcutRun } from "@kodama/client";
+import { tabId } from "../../../browser/tabId";
+import type { Chat } from "../../../chat/chat";
+import { useChat } from "../../../chat/context";
+import { perChat } from "../../../chat/perChat";
+import { useLoad } from "../../../requests/useLoad";
+import { matchRank } from "../../../text/fold";
+
+/** The last response, which is shown while the next one loads. */
+const lastOf = perChat((): { shortcuts: readonly Shortcut[] } => ({ shortcuts: [] }));
+
+/** Returns the shortcuts whose name or bot matches a query. Requests nothing while it is null. */
+export function useBotShortcuts(type: Shortcut["type"], query: string | null): readonly Shortcut[] {
+  const chat = useChat();
+  const { value = lastOf(chat).shortcuts } = useLoad(
+    async (signal) => {
+      lastOf(chat).shortcuts = await chat.client.api.bots.shortcuts({ signal });
+      return lastOf(chat).shortcuts;
+    },
+    [chat],
+    { enabled: query !== null },
+  );
+  const matches = (name: string) =>
+    query === "" || (query !== null && matchRank(name, query) != null);
+  return value.filter((one) => one.type === type && [one.name, one.botName].some(matches));
+}
+
+export function shortcutKey({ userId, callbackId }: Shortcut): string {
+  return `${userId}/${callbackId}`;
+}
+
+/** Runs a shortcut, and shows a notice if the bot fails. */
+export function runBotShortcut(
+  chat: Chat,
+  { userId, callbackId }: Shortcut,
+  { roomId, seq }: Pick<ShortcutRun, "roomId" | "seq">,
+): void {
+  void chat.attempt(() =>
+    chat.client.api.bots.runShortcut(userId, { callbackId, roomId, seq, tabId: tabId() }),
+  );
+}
