@@ -7825,7 +7825,7 @@ paths:
       x-permission: admin_read
       tags: [administration]
       summary: List the unsupported Slack methods that bots called
-      description: Counts the calls below `/slack/api/` that returned `unknown_method`, for up to 100 methods per bot, until the bot is deleted.
+      description: Counts the calls below `/slack/api/` that returned `unknown_method`, for up to 100 methods per bot, until the bot is deleted. An unsupported block or element is counted as `blocks.TYPE`.
       security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
@@ -7835,6 +7835,38 @@ paths:
               schema: {$ref: "#/components/schemas/UnsupportedSlackMethods"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/slack/manifest-preview:
+    post:
+      operationId: previewManifest
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Preview a Slack app manifest
+      description: |
+        Returns the settings that the manifest would give a bot, and what is unsupported. Stores nothing. To apply it, pass the same
+        `manifest` when you create or update a bot.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ManifestRequest"}
+            examples:
+              yaml:
+                value: {manifest: "display_information: {name: Deploy}"}
+      responses:
+        "200":
+          description: The settings.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ManifestPreview"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -11769,7 +11801,7 @@ components:
       type: object
       required: [name]
       properties:
-        name: {type: string, minLength: 1, maxLength: 32, description: "The command name that users type after a slash: letters and digits of any script, `_` and `-`."}
+        name: {type: string, minLength: 1, maxLength: 32, description: "The command name that users type after a slash. It has no spaces or slashes."}
         hint: {type: [string, "null"], maxLength: 100, description: A hint that describes the command's arguments.}
         description: {type: [string, "null"], maxLength: 200}
     BotRights:
@@ -11780,6 +11812,96 @@ components:
         The bot's rights, as for API keys. `read` allows read-only operations, and `write` allows the other actions of a member.
         At least one of the two is required. In the Slack-compatible API, `users` allows listing users and reading their email addresses,
         and `rooms` allows discovering, joining, creating and managing rooms.
+    BotExtraRights:
+      type: array
+      items: {type: string}
+      description: |
+        Narrower rights in the Slack-compatible API: `list_users`, `list_channels`, `join_channels`, `start_direct`, `pin` and `post_public`.
+        A later release can add values. A bot without any omits the field.
+    BotFeatures:
+      type: object
+      description: The settings of a Slack app. An update replaces the whole object. A bot with the defaults omits it.
+      properties:
+        events: {type: array, maxItems: 100, items: {type: string}, description: "The subscribed events, such as `message.im`. Absent for all events."}
+        shortcuts:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [type, callback_id, name]
+            properties:
+              type: {type: string, enum: [global, message]}
+              callback_id: {type: string, maxLength: 255}
+              name: {type: string, maxLength: 255}
+              description: {type: string, maxLength: 200}
+        escaped_commands: {type: array, maxItems: 50, items: {type: string}, description: The commands whose text has IDs in place of user and channel names.}
+        global_commands: {type: boolean, description: Whether the commands are also offered in rooms that the bot has not joined.}
+        home_tab: {type: boolean}
+        messages_tab_hidden: {type: boolean}
+        messages_tab_read_only: {type: boolean}
+        agent:
+          type: object
+          description: Present for an assistant or agent.
+          properties:
+            assistant: {type: boolean, description: "True for `assistant_view`, false for `agent_view`."}
+            description: {type: string, maxLength: 3000}
+            suggested_prompts:
+              type: array
+              maxItems: 4
+              items:
+                type: object
+                required: [title, message]
+                properties:
+                  title: {type: string, maxLength: 255}
+                  message: {type: string, maxLength: 3000}
+        request_urls:
+          type: array
+          maxItems: 51
+          description: The exceptions to the bot's `url`. Unused in Socket Mode.
+          items:
+            type: object
+            required: [url]
+            properties:
+              command: {type: string, description: "A command's name. Absent for the URL of actions, shortcuts and views."}
+              url: {type: string, description: "An absolute URL, or a path on the host of the bot's `url`."}
+    ManifestText:
+      type: string
+      maxLength: 100000
+      description: A Slack app manifest in JSON or YAML. It supplies each field that the request omits, but never changes a username.
+    ManifestRequest:
+      type: object
+      required: [manifest]
+      properties:
+        manifest: {$ref: "#/components/schemas/ManifestText"}
+    ManifestPreview:
+      type: object
+      required: [username, display_name, rights, extra_rights, commands, features, reasons, unsupported]
+      properties:
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: string, description: Empty for Socket Mode. Absent if the manifest has no usable URL; an update then keeps the current one.}
+        placeholder_url: {type: string, description: The first request URL that was ignored as a placeholder.}
+        rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        reasons:
+          type: array
+          description: The scopes, events and features that need each right.
+          items:
+            type: object
+            required: [right, needed_by]
+            properties:
+              right: {type: string}
+              needed_by: {type: array, items: {type: string}}
+        unsupported:
+          type: array
+          items:
+            type: object
+            required: [type, name]
+            properties:
+              type: {type: string, enum: [scope, user_scope, event, user_event, feature]}
+              name: {type: string, description: "The scope, the event, or the path of a key in the manifest."}
     BotProtocol:
       enum: [kodama, slack]
       description: |
@@ -11794,6 +11916,8 @@ components:
         display_name: {$ref: "#/components/schemas/DisplayName"}
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
@@ -11828,6 +11952,8 @@ components:
         display_name: {$ref: "#/components/schemas/DisplayName"}
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
@@ -11842,6 +11968,8 @@ components:
         display_name: {$ref: "#/components/schemas/DisplayName"}
         url: {type: string, description: The callback URL for slash commands and button presses.}
         rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
         commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
         protocol: {$ref: "#/components/schemas/BotProtocol"}
         created_at: {$ref: "#/components/schemas/Timestamp"}
@@ -11857,7 +11985,7 @@ components:
         secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
     WantedBot:
       type: object
-      required: [username, display_name]
+      description: "`username` and `display_name` are required unless `manifest` is set."
       properties:
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
@@ -11865,6 +11993,9 @@ components:
         rights:
           description: The bot's rights. Defaults to both `read` and `write`.
           oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        manifest: {$ref: "#/components/schemas/ManifestText"}
         commands:
           oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
         protocol:
@@ -11877,6 +12008,9 @@ components:
         url: {type: [string, "null"], maxLength: 2000}
         rights:
           oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        manifest: {$ref: "#/components/schemas/ManifestText"}
         commands:
           oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
         protocol:

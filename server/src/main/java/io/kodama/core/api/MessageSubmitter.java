@@ -14,6 +14,7 @@ import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
@@ -61,7 +62,7 @@ public final class MessageSubmitter {
    * @throws ApiException if it was not accepted
    */
   public Instant send(MessageSubmission submission, UserId author) {
-    return submit(submission, new HttpAuthor(author, false));
+    return submit(submission, new HttpAuthor(author, false, false));
   }
 
   /**
@@ -69,7 +70,7 @@ public final class MessageSubmitter {
    * posts_from}.
    */
   public Instant sendAsWebhook(MessageSubmission submission, UserId author) {
-    return submit(submission, new HttpAuthor(author, true));
+    return submit(submission, new HttpAuthor(author, true, false));
   }
 
   /**
@@ -78,9 +79,9 @@ public final class MessageSubmitter {
    * @return empty if the message is or may be accepted, but was not seen in the store in time
    * @throws ApiException only if this call certainly stores no message
    */
-  public Optional<Message> sendAndAwaitCommit(MessageSubmission submission, UserId sender) {
+  public Optional<Message> sendAndAwaitCommit(MessageSubmission submission, Membership sender) {
     long deadline = System.nanoTime() + receiptDeadline.toNanos();
-    HttpAuthor author = new HttpAuthor(sender, false);
+    HttpAuthor author = new HttpAuthor(sender.userId(), false, sender.outsider());
     try {
       SubmissionOutcome outcome =
           intake
@@ -91,7 +92,7 @@ public final class MessageSubmitter {
         requireAccepted(outcome);
       }
       RoomId room = Objects.requireNonNull(submission.roomId());
-      return commits.await(new MessageKey(room, sender, submission.clientId()), deadline);
+      return commits.await(new MessageKey(room, sender.userId(), submission.clientId()), deadline);
     } catch (ExecutionException | TimeoutException e) {
       LOG.warn("The outcome of a message submission is unknown: {}", e.toString());
       return Optional.empty();
@@ -151,14 +152,16 @@ public final class MessageSubmitter {
 
     private final UserId userId;
     private final boolean webhook;
+    private final boolean outsider;
     private final SubmissionQueue line = new SubmissionQueue(Runnable::run);
     private long newestSeq;
     private boolean archived;
     private volatile boolean mayBeStored;
 
-    HttpAuthor(UserId userId, boolean webhook) {
+    HttpAuthor(UserId userId, boolean webhook, boolean outsider) {
       this.userId = userId;
       this.webhook = webhook;
+      this.outsider = outsider;
     }
 
     @Override
@@ -183,7 +186,7 @@ public final class MessageSubmitter {
 
     @Override
     public boolean isMemberOf(RoomId room) {
-      SendingRuleStore.Sender sender = rules.loadSender(room, userId).orElse(null);
+      SendingRuleStore.Sender sender = rules.loadSender(room, userId, outsider).orElse(null);
       if (sender == null) {
         return false;
       }

@@ -45,6 +45,17 @@ public record RoomAccess(
   }
 
   /**
+   * Like {@link #requireMember}, but also admits a bot that may post without joining. Use it only
+   * for the bot's own messages.
+   */
+  public Membership requireAuthor(RoomId room, UserId bot) {
+    return rooms
+        .findMembership(room, bot)
+        .or(() -> rooms.findOutsider(room, bot))
+        .orElseThrow(RoomAccess::notFound);
+  }
+
+  /**
    * Authorizes a read of the room in the path. With {@code preview=true}, the caller need not be a
    * member of a public channel.
    */

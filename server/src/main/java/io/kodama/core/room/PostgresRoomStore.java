@@ -39,6 +39,8 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql FIND_ROOM = Sql.of("find_room");
   private static final Sql FIND_MEMBERSHIP = Sql.of("find_membership");
   private static final Sql FIND_PREVIEW = Sql.of("find_preview");
+  private static final Sql FIND_OUTSIDER = Sql.of("find_outsider");
+  private static final Sql ADMIT_OUTSIDER = Sql.of("admit_outsider");
   private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_CHANNELS = Sql.of("list_channels");
   private static final Sql SEARCH_CHANNELS = Sql.of("search_channels");
@@ -114,6 +116,25 @@ public final class PostgresRoomStore implements RoomStore {
         .set("room_id", room)
         .set("user_id", user)
         .one(row -> readMembership(row, user));
+  }
+
+  @Override
+  public Optional<Membership> findOutsider(RoomId room, UserId bot) {
+    return database
+        .query(FIND_OUTSIDER)
+        .set("room_id", room)
+        .set("user_id", bot)
+        .one(row -> readMembership(row, bot).asOutsider());
+  }
+
+  @Override
+  public void admitOutsider(RoomId room, UserId bot, Instant now) {
+    database
+        .write(ADMIT_OUTSIDER)
+        .set("room_id", room)
+        .set("user_id", bot)
+        .set("now", now)
+        .update();
   }
 
   private static Membership readMembership(ResultSet row, UserId user) throws SQLException {

@@ -16,6 +16,25 @@ SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, 
        r.expired_seq, r.state_rev, pg_postmaster_start_time() AS primary_start
 FROM rooms r WHERE r.room_id = :room_id AND {may_preview}
 
+-- name: find_outsider
+-- The columns of find_membership.
+SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,
+       'member', r.last_seq, r.slow_mode_s, r.topic, r.admins_only,
+       r.expired_seq, r.state_rev, pg_postmaster_start_time() AS primary_start
+FROM rooms r, bots b JOIN users u USING (user_id)
+WHERE r.room_id = :room_id AND r.room_type = 'channel' AND b.user_id = :user_id AND 'post_public' = ANY (b.grants)
+  AND NOT u.is_guest AND NOT u.deactivated AND NOT is_banned(r.room_id, b.user_id)
+
+-- name: admit_outsider
+-- Records a former membership that ends in two minutes, so it writes at most once a minute. Locks the user before the room.
+INSERT INTO room_members (room_id, user_id, role, joined_at, left_at, read_seq)
+SELECT room_id, :user_id::bigint, 'member', :now::timestamptz, :now::timestamptz + interval '2 minutes', last_seq FROM rooms
+WHERE room_id = :room_id
+  AND NOT EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND user_id = :user_id AND left_at > :now::timestamptz + interval '1 minute')
+  AND EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT former FOR KEY SHARE)
+FOR NO KEY UPDATE
+ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = excluded.left_at WHERE room_members.left_at < excluded.left_at
+
 -- name: count_unread
 -- The columns of find_membership, followed by the number of unread messages.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL,

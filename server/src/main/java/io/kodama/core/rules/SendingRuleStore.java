@@ -92,10 +92,11 @@ public record SendingRuleStore(Database database) {
         SqlValues.instant(row, 4));
   }
 
-  /** Returns empty unless the user is a member of the room. */
-  Optional<Sender> findSender(RoomId room, UserId user) {
+  /** Returns empty unless the user is a member of the room or an admitted outsider. */
+  Optional<Sender> findSender(RoomId room, UserId user, boolean outsider) {
     return database
         .query(FIND_SENDER)
+        .set("outsider", outsider)
         .set("room_id", room)
         .set("user_id", user)
         .one(

@@ -18,7 +18,7 @@ SELECT room_id, user_id, client_id, accepted_at FROM slow_mode_posts WHERE store
 SELECT m.room_id, m.user_id, p.client_id, p.accepted_at, r.last_seq, r.archived_at IS NOT NULL
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN LATERAL (SELECT * FROM slow_mode_posts WHERE r.slow_mode_s > 0 AND room_id = m.room_id AND user_id = m.user_id LIMIT 1) p ON true
-WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
+WHERE m.room_id = :room_id AND m.user_id = :user_id AND (m.left_at IS NULL OR :outsider)
 
 -- name: find_user_facts
 SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest),

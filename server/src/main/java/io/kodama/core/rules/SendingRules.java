@@ -104,7 +104,15 @@ public final class SendingRules {
 
   /** Reads a membership, and counts the member's last stored message for slow mode. */
   public Optional<SendingRuleStore.Sender> loadSender(RoomId room, UserId user) {
-    Optional<SendingRuleStore.Sender> sender = store.findSender(room, user);
+    return loadSender(room, user, false);
+  }
+
+  /**
+   * With {@code outsider}, the caller has authorized a non-member and called {@code
+   * RoomStore.admitOutsider}.
+   */
+  public Optional<SendingRuleStore.Sender> loadSender(RoomId room, UserId user, boolean outsider) {
+    Optional<SendingRuleStore.Sender> sender = store.findSender(room, user, outsider);
     sender.map(SendingRuleStore.Sender::lastPost).ifPresent(slowMode::record);
     return sender;
   }

@@ -54,6 +54,18 @@ public interface RoomStore {
    */
   Optional<Membership> findPreview(RoomId room, UserId user);
 
+  /**
+   * Returns a stand-in membership if the user is a bot that may post in this channel without
+   * joining it.
+   */
+  Optional<Membership> findOutsider(RoomId room, UserId bot);
+
+  /**
+   * Makes the message store accept what a non-member sends in the next minute, as it does for a
+   * former member's earlier messages. Grants no access.
+   */
+  void admitOutsider(RoomId room, UserId bot, Instant now);
+
   /** Adds the user to a channel. Returns empty if the room is no longer a channel. */
   Optional<PutMemberResult> joinChannel(RoomId room, UserId user, Instant now);
 
@@ -280,8 +292,19 @@ public interface RoomStore {
    * A user's membership in a room.
    *
    * @param readSeq the member's read position, including any later mark as unread
+   * @param outsider whether this stands in for a bot that may post without joining; it must not
+   *     authorize reads
    */
-  record Membership(Room room, UserId userId, Role role, long readSeq, RoomVersion version) {
+  record Membership(
+      Room room, UserId userId, Role role, long readSeq, RoomVersion version, boolean outsider) {
+
+    public Membership(Room room, UserId userId, Role role, long readSeq, RoomVersion version) {
+      this(room, userId, role, readSeq, version, false);
+    }
+
+    public Membership asOutsider() {
+      return new Membership(room, userId, role, readSeq, version, true);
+    }
 
     /** Returns the room's latest position. */
     public RoomHead head() {

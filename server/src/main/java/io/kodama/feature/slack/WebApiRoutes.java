@@ -18,6 +18,7 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.TokenOwner;
+import io.kodama.feature.integrations.bots.SlackScopes;
 import io.kodama.feature.slack.api.SlackArguments;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
@@ -96,15 +97,24 @@ final class WebApiRoutes implements Routes {
         return ApiResponse.ok(echo(arguments));
       }
       TokenOwner bot = authenticate(token);
-      try (var _ = callsPerBot.acquire(bot.userId())) {
-        SlackRequest request = new SlackRequest(withCaller(http, bot), bot, arguments);
-        observer.accept(request);
-        ObjectNode body = methods.call(method, request);
-        return body.get("items") instanceof POJONode node
-                && node.getPojo() instanceof BatchedList<?> items
-            ? items.respond(body)
-            : ApiResponse.ok(body);
-      }
+      ApiResponse response = call(method, new SlackRequest(withCaller(http, bot), bot, arguments));
+      return new ApiResponse(
+          response.status(),
+          response.body(),
+          Map.of("X-OAuth-Scopes", SlackScopes.header(bot.rights(), bot.grants())));
+    } catch (SlackException e) {
+      return ApiResponse.ok(e.toJson());
+    }
+  }
+
+  private ApiResponse call(String method, SlackRequest request) {
+    try (var _ = callsPerBot.acquire(request.userId())) {
+      observer.accept(request);
+      ObjectNode body = methods.call(method, request);
+      return body.get("items") instanceof POJONode node
+              && node.getPojo() instanceof BatchedList<?> items
+          ? items.respond(body)
+          : ApiResponse.ok(body);
     } catch (SlackException e) {
       return ApiResponse.ok(e.toJson());
     }

@@ -92,7 +92,7 @@ public final class StreamService {
             SendOptions.STREAMING);
     Message message =
         api.messageSubmitter()
-            .sendAndAwaitCommit(placeholder, bot.userId())
+            .sendAndAwaitCommit(placeholder, bot)
             .orElseThrow(
                 () ->
                     ApiException.busy(

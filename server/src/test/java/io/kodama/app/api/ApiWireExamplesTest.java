@@ -34,6 +34,7 @@ import io.kodama.feature.email.EmailTestRoutes;
 import io.kodama.feature.groups.AdminGroupRoutes;
 import io.kodama.feature.inbox.ReadPositionList;
 import io.kodama.feature.integrations.BotInteractionRoutes;
+import io.kodama.feature.integrations.bots.BotRequest;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.incoming.IncomingWebhookRoutes;
 import io.kodama.feature.integrations.interactions.ControlAction;
@@ -220,8 +221,9 @@ class ApiWireExamplesTest {
           entry("appendStream", StreamRoutes.AppendRequest.class),
           entry("finishStream", StreamRoutes.FinishRequest.class),
           entry("setBotStatus", StreamRoutes.StatusRequest.class),
-          entry("addBot", BotRoutes.CreateBotRequest.class),
-          entry("changeBot", BotRoutes.UpdateBotRequest.class),
+          entry("addBot", BotRequest.class),
+          entry("changeBot", BotRequest.class),
+          entry("previewManifest", BotRoutes.ManifestRequest.class),
           entry("sendEphemeralMessage", EphemeralMessageRoutes.SendRequest.class),
           entry("sendAction", ControlAction.class),
           entry("sendEphemeralAction", EphemeralAction.class),

@@ -159,6 +159,7 @@ final class AuthorizationTables {
       GET     /admin/slack/unsupported-methods | 403 403 200 200
       GET     /admin/bots                    | 403 403 200 200
       POST    /admin/bots                    | 403 403 201 409
+      POST    /admin/slack/manifest-preview  | 403 403 200 200
       PATCH   /admin/bots/{user_id}          | 403 403 404 404
       POST    /admin/bots/{user_id}/token    | 403 403 404 404
       DELETE  /admin/bots/{user_id}          | 403 403 404 404

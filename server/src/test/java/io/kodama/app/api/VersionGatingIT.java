@@ -38,6 +38,7 @@ class VersionGatingIT {
           "POST /admin/uploads/test", // stores nothing
           "PATCH /admin/config", // gated by key
           "POST /admin/email/test",
+          "POST /admin/slack/manifest-preview", // stores nothing
           "POST /admin/sso/test",
           "POST /rooms/:room_id/messages/:seq/thread/unread",
           "POST /auth/enrollment/two-factor/new",

@@ -265,7 +265,14 @@ final class TestTeam implements AutoCloseable {
         .list()
         .forEach(
             bot ->
-                lines.add(line(bot.username(), bot.rightNames(), bot.protocol(), bot.commands())));
+                lines.add(
+                    line(
+                        bot.username(),
+                        bot.rights().stream().sorted().toList(),
+                        bot.grants(),
+                        bot.features(),
+                        bot.protocol(),
+                        bot.commands())));
     new CustomEmojiStore(stores.database())
         .list()
         .forEach(one -> lines.add(line(one.name(), one.pictureId(), name(one.addedBy()))));

@@ -4,6 +4,7 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.model.UserId;
@@ -68,6 +69,10 @@ final class KodamaUserWriter {
           line.put("protocol", "slack");
         }
         line.put("commands", bot.commands());
+        if (!bot.features().equals(BotFeatures.DEFAULT)) {
+          // Like the bot's own URL, the others can contain secrets.
+          line.put("features", bot.features().toJson().without("request_urls"));
+        }
       }
       lines.write("person", line);
     }

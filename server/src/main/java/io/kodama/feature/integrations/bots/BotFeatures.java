@@ -5,9 +5,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.platform.runtime.Json;
+import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,20 +18,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param events the subscribed events, such as {@code message.im}; null for all
  * @param escapedCommands the commands with {@code should_escape}
+ * @param globalCommands whether the commands are also offered in rooms that the bot has not joined
  * @param agent null unless the bot is an assistant or agent
+ * @param requestUrls the exceptions to the bot's URL; unused in Socket Mode
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record BotFeatures(
     @Nullable List<String> events,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Shortcut> shortcuts,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> escapedCommands,
+    boolean globalCommands,
     boolean homeTab,
     boolean messagesTabHidden,
     boolean messagesTabReadOnly,
-    @Nullable Agent agent) {
+    @Nullable Agent agent,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestUrl> requestUrls) {
   /** The features of a bot without a manifest. */
   public static final BotFeatures DEFAULT =
-      new BotFeatures(null, List.of(), List.of(), false, false, false, null);
+      new BotFeatures(null, List.of(), List.of(), false, false, false, false, null, List.of());
 
   private static final ObjectMapper JSON = Json.wireMapper().build();
 
@@ -57,6 +62,27 @@ public record BotFeatures(
 
   public record Prompt(String title, String message) {}
 
+  /**
+   * @param command null for the URL of actions, shortcuts and views
+   * @param url absolute, or a path on the host of the bot's URL
+   */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record RequestUrl(@Nullable String command, String url) {}
+
+  /** Returns the endpoint for a command, or for other interactions if the command is null. */
+  public CallbackEndpoint endpointFor(@Nullable String command, CallbackEndpoint main) {
+    return requestUrls.stream()
+        .filter(
+            one ->
+                command == null ? one.command() == null : command.equalsIgnoreCase(one.command()))
+        .findFirst()
+        .map(
+            one ->
+                new CallbackEndpoint(
+                    URI.create(main.url()).resolve(one.url()).toString(), main.secret()))
+        .orElse(main);
+  }
+
   public boolean subscribesTo(String event) {
     return events == null || events.contains(event);
   }
@@ -77,7 +103,7 @@ public record BotFeatures(
     }
   }
 
-  public JsonNode toJson() {
+  public ObjectNode toJson() {
     return JSON.valueToTree(this);
   }
 }

@@ -1,7 +1,6 @@
 package io.kodama.feature.integrations.bots;
 
 import io.kodama.core.audit.Action;
-import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
@@ -19,7 +18,6 @@ import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.version.GatedFeature;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,9 +53,7 @@ public record BotStore(ChatDatabase database) {
 
   /** Creates a bot with the names of the given account. Returns false if the username is taken. */
   public boolean create(NewUser account, Update bot, NewToken token, Actor by) {
-    if (bot.protocol() == BotProtocol.SLACK) {
-      database.versions().require(GatedFeature.SLACK_BOTS);
-    }
+    requireSupported(bot);
     UserId user = account.userId();
     return database.transact(
         "add a bot",
@@ -71,15 +66,8 @@ public record BotStore(ChatDatabase database) {
           statement.set("now", account.now());
           statement.update();
           insertToken(connection, user, token);
-          String detail =
-              account.username() + (bot.grants().isEmpty() ? "" : "; " + bot.auditDetail());
           new AuditLogWriter(connection, by, account.now())
-              .add(
-                  Action.BOT_ADDED
-                      .on(user)
-                      .withDetail(detail)
-                      .with("rights", names(bot.rights(), bot.grants()))
-                      .with("host", hostOf(bot.callback())));
+              .add(BotAudit.added(user, account.username(), bot));
           return true;
         });
   }
@@ -99,9 +87,14 @@ public record BotStore(ChatDatabase database) {
     statement.set("secret", endpoint == null ? null : endpoint.secret());
   }
 
-  /** The rest of a URL can contain a secret. */
-  private static @Nullable String hostOf(@Nullable CallbackEndpoint endpoint) {
-    return endpoint == null ? null : URI.create(endpoint.url()).getHost();
+  private void requireSupported(Update bot) {
+    if (bot.protocol() == BotProtocol.SLACK) {
+      database.versions().require(GatedFeature.SLACK_BOTS);
+    }
+    if (!bot.features().equals(BotFeatures.DEFAULT)
+        || bot.grants().stream().anyMatch(BotGrant::isExtra)) {
+      database.versions().require(GatedFeature.SLACK_APPS);
+    }
   }
 
   private static void insertToken(Connection connection, UserId user, NewToken token)
@@ -162,17 +155,9 @@ public record BotStore(ChatDatabase database) {
     return grants;
   }
 
-  private static List<String> names(Set<Right> rights, Set<BotGrant> grants) {
-    return Stream.<Enum<?>>concat(rights.stream().sorted(), grants.stream().sorted())
-        .map(SqlValues::toColumnValue)
-        .toList();
-  }
-
   /** Updates a bot. Returns false if it does not exist. */
   public boolean update(UserId user, Update change, Actor by, Instant now) {
-    if (change.protocol() == BotProtocol.SLACK) {
-      database.versions().require(GatedFeature.SLACK_BOTS);
-    }
+    requireSupported(change);
     return database.transact(
         "change a bot",
         connection -> {
@@ -185,7 +170,7 @@ public record BotStore(ChatDatabase database) {
           if (change.displayName() != null) {
             UserStore.rename(connection, user, change.displayName());
           }
-          new AuditLogWriter(connection, by, now).add(change.toEvent(before));
+          new AuditLogWriter(connection, by, now).add(BotAudit.changed(before, change));
           return true;
         });
   }
@@ -296,9 +281,9 @@ public record BotStore(ChatDatabase database) {
       BotProtocol protocol,
       BotFeatures features) {
 
-    /** Returns the rights and the grants, as the API names them. */
-    public List<String> rightNames() {
-      return names(rights, grants);
+    /** Returns an update that changes nothing. */
+    Update settings() {
+      return new Update(null, callback, rights, commands, grants, protocol, features);
     }
 
     /** Returns the bot as the recipient of a callback. */
@@ -359,28 +344,6 @@ public record BotStore(ChatDatabase database) {
           Set.of(),
           BotProtocol.KODAMA,
           BotFeatures.DEFAULT);
-    }
-
-    private String auditDetail() {
-      return "rights: %s; protocol: %s"
-          .formatted(String.join(", ", names(rights, grants)), SqlValues.toColumnValue(protocol));
-    }
-
-    private AuditEvent toEvent(Bot before) {
-      return Action.BOT_CHANGED
-          .on(before.userId())
-          .withDetail(auditDetail())
-          .changed("rights", before.rightNames(), names(rights, grants))
-          .changed("protocol", before.protocol(), protocol)
-          .changed(
-              "display_name",
-              before.displayName(),
-              displayName == null ? before.displayName() : displayName)
-          .changed("host", hostOf(before.callback()), hostOf(callback))
-          .changed(
-              "commands",
-              before.commands().stream().map(Command::name).toList(),
-              commands.stream().map(Command::name).toList());
     }
   }
 }

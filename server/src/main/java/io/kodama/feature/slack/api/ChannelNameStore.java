@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Finds rooms by name, ignoring case and treating spaces as hyphens. Names are not unique. */
 public record ChannelNameStore(Database database) {
   private static final Sql LIST_JOINED = Sql.of("list_joined_by_name");
-  private static final Sql FIND_CHANNEL = Sql.of("find_channel_by_name");
+  private static final Sql LIST_CHANNELS = Sql.of("list_channels_by_name");
 
   private static final Sql LIST_REFERENCED = Sql.of("list_referenced_channels");
 
@@ -32,10 +32,15 @@ public record ChannelNameStore(Database database) {
 
   /** Returns any public channel with this name. */
   public Optional<RoomId> findChannel(String name) {
+    return listChannels(name).stream().findFirst();
+  }
+
+  /** Returns up to two public channels with this name. Archived ones come last. */
+  List<RoomId> listChannels(String name) {
     return database
-        .query(FIND_CHANNEL)
+        .query(LIST_CHANNELS)
         .set("name", normalize(name))
-        .one(row -> new RoomId(row.getLong(1)));
+        .all(row -> new RoomId(row.getLong(1)));
   }
 
   /**

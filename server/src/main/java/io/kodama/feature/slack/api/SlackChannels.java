@@ -15,6 +15,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resolves the {@code channel} argument: an ID, a name with or without "#", or a user ID for a
@@ -35,12 +36,29 @@ public record SlackChannels(
    * Returns the bot's membership, or throws {@code channel_not_found} or {@code not_in_channel}.
    */
   public Membership requireMember(SlackRequest request, String channel) {
-    Optional<Membership> membership = findMembership(request, channel);
-    if (membership.isPresent()) {
-      return membership.get();
-    }
+    return findMembership(request, channel).orElseThrow(() -> notInChannel(request, channel));
+  }
+
+  /**
+   * Like {@link #requireMember}, but also admits a bot with {@link BotGrant#POST_PUBLIC}. Use it
+   * only for the bot's own messages.
+   */
+  public Membership requireAuthor(SlackRequest request, String channel) {
+    return findMembership(request, channel)
+        .or(() -> rooms.findOutsider(requirePublic(request, channel).roomId(), request.userId()))
+        .orElseThrow(() -> notInChannel(request, channel));
+  }
+
+  /** Like {@link #requireAuthor}, but opens the direct room for a user ID. */
+  public Membership requirePostable(SlackRequest request, String channel) {
+    return SlackIds.parseUser(channel).isPresent()
+        ? requireDestination(request, channel)
+        : requireAuthor(request, channel);
+  }
+
+  private SlackException notInChannel(SlackRequest request, String channel) {
     requirePublic(request, channel);
-    throw new SlackException("not_in_channel", "Add the bot to the channel first.");
+    return new SlackException("not_in_channel", "Add the bot to the channel first.");
   }
 
   /** Like {@link #requireMember}, but opens the direct room for a user ID. */
@@ -75,9 +93,9 @@ public record SlackChannels(
     return room;
   }
 
-  /** Opens a direct room, which needs the {@code rooms} right. */
+  /** Opens a direct room, which needs the {@code start_direct} right. */
   public Membership openDirect(SlackRequest request, UserId user) {
-    request.requireGrant(BotGrant.ROOMS);
+    request.requireGrant(BotGrant.START_DIRECT);
     if (user.equals(request.userId())) {
       throw new SlackException("cannot_dm_bot");
     }
@@ -116,8 +134,22 @@ public record SlackChannels(
 
   private Room requirePublic(SlackRequest request, String channel) {
     Optional<RoomId> id = SlackIds.parseChannel(channel);
-    if (id.isEmpty() && request.hasGrant(BotGrant.ROOMS)) {
-      id = names.findChannel(withoutHash(channel));
+    if (id.isEmpty()
+        && SlackIds.parseUser(channel).isEmpty()
+        && Stream.of(BotGrant.LIST_CHANNELS, BotGrant.JOIN_CHANNELS, BotGrant.POST_PUBLIC)
+            .anyMatch(request::hasGrant)) {
+      List<Room> matches =
+          names.listChannels(withoutHash(channel)).stream()
+              .flatMap(room -> rooms.find(room).stream())
+              .toList();
+      // Otherwise a user could divert a bot's messages by creating a second channel of the name.
+      if (request.hasGrant(BotGrant.POST_PUBLIC)
+          && matches.size() > 1
+          && !matches.getLast().archived()) {
+        throw new SlackException(
+            "channel_not_found", "Several channels have this name. Use the channel ID.");
+      }
+      id = matches.stream().findFirst().map(Room::roomId);
     }
     return access.requireChannel(id.orElseThrow(RoomAccess::notFound), request.userId());
   }

@@ -31,11 +31,10 @@ public final class SlackException extends RuntimeException {
     return new SlackException("invalid_arguments", detail);
   }
 
-  static SlackException missingScope(String needed, String provided) {
+  static SlackException missingScope(String least, String needed, String provided) {
     var missing =
         new SlackException(
-            "missing_scope",
-            "An administrator must grant this bot the %s right.".formatted(needed));
+            "missing_scope", "An administrator must grant this bot the %s right.".formatted(least));
     missing.body.put("needed", needed).put("provided", provided);
     return missing;
   }

@@ -51,6 +51,19 @@ public record SlackMethod(String name, Handler handler, @Nullable AuditDeclarati
         });
   }
 
+  /** A method that reads no messages, and so accepts a narrower right in place of {@code read}. */
+  public static SlackMethod listing(String name, BotGrant grant, Handler handler) {
+    return of(
+            name,
+            request -> {
+              if (!request.bot().grants().contains(grant)) {
+                request.requireRight(Right.READ);
+              }
+              return handler.handle(request);
+            })
+        .notAudited(Exemption.READ_ONLY);
+  }
+
   /**
    * Returns a copy that declares its audit actions. Only a method with the read right needs no
    * declaration.

@@ -67,7 +67,7 @@ public record SlackRequest(
   }
 
   public boolean hasGrant(BotGrant grant) {
-    return bot.grants().contains(grant);
+    return grant.isCoveredBy(bot.grants());
   }
 
   public void requireRight(Right right) {
@@ -88,7 +88,10 @@ public record SlackRequest(
             .map(ApiJson::wireName)
             .sorted()
             .collect(Collectors.joining(","));
-    return SlackException.missingScope(ApiJson.wireName(needed), provided);
+    // Released programs pass the field "needed" to the field "rights" of the HTTP API.
+    Enum<?> widest = needed instanceof BotGrant grant ? grant.widest() : needed;
+    return SlackException.missingScope(
+        ApiJson.wireName(needed), ApiJson.wireName(widest), provided);
   }
 
   /** Returns whether an argument is present, even if it is empty. */

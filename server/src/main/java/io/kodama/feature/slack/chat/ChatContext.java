@@ -4,6 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.slack.api.SlackChannels;
+import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.api.SlackTimestamps;
@@ -39,6 +40,20 @@ public record ChatContext(CoreServices core, ApiContext api, SlackChannels chann
 
   Membership requireMember(SlackRequest request) {
     return channels.requireMember(request, request.requiredText("channel"));
+  }
+
+  /**
+   * Like {@link #requireTarget}, but also finds the bot's own messages in a channel that it has not
+   * joined.
+   */
+  Target requireTargetAsAuthor(SlackRequest request, String tsArgument) {
+    String ts = request.requiredText(tsArgument);
+    Membership member = channels.requireAuthor(request, request.requiredText("channel"));
+    Message message = timestamps().require(member.room(), ts, "message_not_found");
+    if (member.outsider() && !message.userId().equals(member.userId())) {
+      throw new SlackException("message_not_found");
+    }
+    return new Target(member, message);
   }
 
   Target requireTarget(SlackRequest request, String tsArgument) {

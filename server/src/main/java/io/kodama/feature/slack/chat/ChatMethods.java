@@ -17,6 +17,11 @@ import java.util.List;
 /** Posts, updates, deletes and links to messages. */
 public record ChatMethods(ChatContext context) implements SlackMethods {
 
+  private static final List<String> OWN_FIELDS =
+      List.of(
+          "type subtype ts thread_ts team user app_id bot_id bot_profile text blocks attachments files metadata edited"
+              .split(" "));
+
   @Override
   public List<SlackMethod> methods() {
     return List.of(
@@ -30,31 +35,38 @@ public record ChatMethods(ChatContext context) implements SlackMethods {
   private ObjectNode post(SlackRequest request) {
     JsonNode fields = SlackContentParser.messageOf(request);
     Membership member =
-        context.channels().requireDestination(request, request.requiredText("channel"));
+        context.channels().requirePostable(request, request.requiredText("channel"));
     Message root = context.messages().findThreadRoot(member.room(), request.text("thread_ts"));
     Message posted = context.messages().post(member, root, fields);
     return identify(new Target(member, posted))
-        .set("message", context.json(request).toPostedJson(posted, root));
+        .set("message", visibleTo(member, context.json(request).toPostedJson(posted, root)));
   }
 
   private ObjectNode update(SlackRequest request) {
     JsonNode fields = SlackContentParser.messageOf(request);
-    Target target = context.requireTarget(request, "ts");
+    Target target = context.requireTargetAsAuthor(request, "ts");
     // The update keeps omitted fields, so it must not see more than the bot may read.
     Message current = request.viewer().restrict(target.message());
     ObjectNode updated =
         context.json(request).toJson(context.messages().update(target.member(), current, fields));
-    return identify(target).put("text", updated.path("text").asText()).set("message", updated);
+    return identify(target)
+        .put("text", updated.path("text").asText())
+        .set("message", visibleTo(target.member(), updated));
+  }
+
+  /** A bot outside the channel learns nothing of reactions, replies or the thread's root. */
+  private static ObjectNode visibleTo(Membership bot, ObjectNode message) {
+    return bot.outsider() ? message.retain(OWN_FIELDS) : message;
   }
 
   private ObjectNode delete(SlackRequest request) {
-    Target target = context.requireTarget(request, "ts");
+    Target target = context.requireTargetAsAuthor(request, "ts");
     context.messages().delete(target.member(), target.message());
     return identify(target);
   }
 
   private ObjectNode getPermalink(SlackRequest request) {
-    Target target = context.requireTarget(request, "message_ts");
+    Target target = context.requireTargetAsAuthor(request, "message_ts");
     return SlackJson.ok()
         .put("channel", target.channel())
         .put("permalink", context.json(request).permalink(target.message()));

@@ -52,7 +52,7 @@ public record PinMethods(ChatContext context) implements SlackMethods {
         .authorize(request, room, add ? new RoomAction.Pin(false) : new RoomAction.Unpin());
     if (room.type() == RoomType.CHANNEL) {
       // Pinning in a channel needs a room admin, which a bot never is.
-      request.requireGrant(BotGrant.ROOMS);
+      request.requireGrant(BotGrant.PIN);
     }
     try {
       context

@@ -2,7 +2,6 @@ package io.kodama.feature.slack.directory;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.slack.api.SlackChannels;
@@ -18,7 +17,7 @@ import io.kodama.platform.db.Slice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads conversations. Without the {@code rooms} right, a bot lists only its own. */
+/** Reads conversations. Without the {@code list_channels} right, a bot lists only its own. */
 record ConversationMethods(SlackChannels channels, ConversationStore store, RoomStore rooms)
     implements SlackMethods {
   private static final int MAX_LIMIT = 1_000;
@@ -27,10 +26,10 @@ record ConversationMethods(SlackChannels channels, ConversationStore store, Room
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("conversations.info", Right.READ, this::info),
-        SlackMethod.of("conversations.list", Right.READ, this::list),
-        SlackMethod.of("conversations.members", Right.READ, this::members),
-        SlackMethod.of("users.conversations", Right.READ, this::listOfUser));
+        SlackMethod.listing("conversations.info", BotGrant.LIST_CHANNELS, this::info),
+        SlackMethod.listing("conversations.list", BotGrant.LIST_CHANNELS, this::list),
+        SlackMethod.listing("conversations.members", BotGrant.LIST_CHANNELS, this::members),
+        SlackMethod.listing("users.conversations", BotGrant.LIST_CHANNELS, this::listOfUser));
   }
 
   private ObjectNode info(SlackRequest request) {
@@ -39,7 +38,7 @@ record ConversationMethods(SlackChannels channels, ConversationStore store, Room
   }
 
   private ObjectNode list(SlackRequest request) {
-    return page(request, request.hasGrant(BotGrant.ROOMS), null);
+    return page(request, request.hasGrant(BotGrant.LIST_CHANNELS), null);
   }
 
   /** Lists only rooms that the user shares with the bot, because only members see members. */

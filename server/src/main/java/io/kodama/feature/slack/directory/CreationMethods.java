@@ -54,7 +54,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
     return store.require(request.userId(), room).toResponse(request);
   }
 
-  /** Needs the {@code rooms} right only if the conversation does not exist yet. */
+  /** Needs the {@code start_direct} right only if the conversation does not exist yet. */
   private ObjectNode open(SlackRequest request) {
     UserId bot = request.userId();
     String channel = request.text("channel");
@@ -83,7 +83,7 @@ record CreationMethods(SlackChannels channels, ConversationStore store, BotRooms
           .require(bot, channels.openDirect(request, others.getFirst()).room().roomId())
           .toResponse(request);
     }
-    request.requireGrant(BotGrant.ROOMS);
+    request.requireGrant(BotGrant.START_DIRECT);
     RoomId room = createRoom(request, RoomType.GROUP, null, others);
     users.forEach(user -> botRooms.offerOwnership(request, room, user));
     return store.require(bot, room).toResponse(request);

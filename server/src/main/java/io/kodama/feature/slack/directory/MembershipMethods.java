@@ -35,7 +35,7 @@ record MembershipMethods(
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("conversations.join", BotGrant.ROOMS, this::join)
+        SlackMethod.of("conversations.join", BotGrant.JOIN_CHANNELS, this::join)
             .audited(Action.MEMBER_ADDED, Action.MEMBER_SOURCE_CHANGED),
         SlackMethod.of("conversations.leave", Right.WRITE, this::leave)
             .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),

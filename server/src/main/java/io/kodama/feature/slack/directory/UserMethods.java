@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.PublicUrls;
-import io.kodama.core.store.Right;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.groups.Group;
 import io.kodama.feature.groups.GroupStore;
@@ -37,14 +36,15 @@ record UserMethods(
   @Override
   public List<SlackMethod> methods() {
     return List.of(
-        SlackMethod.of("users.info", Right.READ, this::info),
-        SlackMethod.of("users.profile.get", Right.READ, this::profile),
-        SlackMethod.of("users.list", BotGrant.USERS, this::list).notAudited(Exemption.READ_ONLY),
+        SlackMethod.listing("users.info", BotGrant.LIST_USERS, this::info),
+        SlackMethod.listing("users.profile.get", BotGrant.LIST_USERS, this::profile),
+        SlackMethod.of("users.list", BotGrant.LIST_USERS, this::list)
+            .notAudited(Exemption.READ_ONLY),
         SlackMethod.of("users.lookupByEmail", BotGrant.USERS, this::lookUpByEmail)
             .notAudited(Exemption.READ_ONLY),
-        SlackMethod.of("usergroups.list", BotGrant.USERS, this::listGroups)
+        SlackMethod.of("usergroups.list", BotGrant.LIST_USERS, this::listGroups)
             .notAudited(Exemption.READ_ONLY),
-        SlackMethod.of("usergroups.users.list", BotGrant.USERS, this::listGroupMembers)
+        SlackMethod.of("usergroups.users.list", BotGrant.LIST_USERS, this::listGroupMembers)
             .notAudited(Exemption.READ_ONLY));
   }
 

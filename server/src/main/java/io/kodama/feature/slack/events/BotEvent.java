@@ -1,8 +1,12 @@
 package io.kodama.feature.slack.events;
 
+import io.kodama.feature.integrations.bots.BotFeatures;
+import io.kodama.model.Room;
+import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,5 +59,37 @@ record BotEvent(
     PREPARED,
     /** The detail is {@code joined} for a new user. */
     USER_CHANGED
+  }
+
+  boolean isSubscribed(BotFeatures bot, Optional<Room> room) {
+    return switch (kind) {
+      case MESSAGE, EDITED, DELETED ->
+          room.map(BotEvent::messageEvent).filter(bot::subscribesTo).isPresent();
+      case MENTION -> bot.subscribesTo("app_mention");
+      case REACTION_ADDED -> bot.subscribesTo("reaction_added");
+      case REACTION_REMOVED -> bot.subscribesTo("reaction_removed");
+      case PINNED -> bot.subscribesTo("pin_added");
+      case UNPINNED -> bot.subscribesTo("pin_removed");
+      case JOINED -> bot.subscribesTo("member_joined_channel");
+      case LEFT -> bot.subscribesTo("member_left_channel");
+      case RENAMED ->
+          room.map(in -> in.type() == RoomType.CHANNEL ? "channel_rename" : "group_rename")
+              .filter(bot::subscribesTo)
+              .isPresent();
+      case CHANNEL_CREATED -> bot.subscribesTo("channel_created");
+      case OPENED -> bot.subscribesTo("app_home_opened");
+      case USER_CHANGED -> bot.subscribesTo(detail.equals("joined") ? "team_join" : "user_change");
+      case THREAD_STARTED -> bot.subscribesTo("assistant_thread_started");
+      case PREPARED -> true; // checked when it was queued
+    };
+  }
+
+  /** Returns the subscription that covers the messages of a room. */
+  static String messageEvent(Room room) {
+    return switch (room.type()) {
+      case CHANNEL -> "message.channels";
+      case GROUP -> room.name() == null ? "message.mpim" : "message.groups";
+      case DIRECT -> "message.im";
+    };
   }
 }

@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.events;
 
 import io.kodama.core.feature.CoreServices;
+import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.slack.events.BotEventStore.Lease;
 import io.kodama.feature.slack.events.BotEventStore.Receiver;
 import io.kodama.feature.slack.events.EventTransport.Attempt;
@@ -104,7 +105,7 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
     if (due.isEmpty()) { // the next messages cannot be read
       findRoom(lease)
           .map(room -> Math.min(room.lastSeq(), lease.queuedSeq() + BATCH_SIZE))
-          .ifPresent(seq -> store.queueMessages(lease, List.of(), _ -> false, seq));
+          .ifPresent(seq -> store.queueMessages(lease, List.of(), false, _ -> false, seq));
     }
     store.release(lease, now());
   }
@@ -138,7 +139,10 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
     Optional<Room> room = findRoom(lease);
     SlackEventJson json = formats.apply(lease.receiver().bot());
     for (BotEvent event : nextBatch(lease, room)) {
-      Optional<String> payload = json.toPayload(event, lease.receiver().bot(), room);
+      Optional<String> payload =
+          event.isSubscribed(lease.receiver().features(), room)
+              ? json.toPayload(event, lease.receiver().bot(), room)
+              : Optional.empty();
       // Checked after reading, so nothing that was written after a loss of access is sent.
       if (!store.isValid(lease)) {
         break;
@@ -179,14 +183,19 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
       return due;
     }
     long lastSeq = room.get().lastSeq();
+    BotFeatures features = lease.receiver().features();
+    boolean allMessages = features.subscribesTo(BotEvent.messageEvent(room.get()));
     List<Message> messages =
-        core.stores()
-            .messages()
-            .readRange(room.get().roomId(), lease.queuedSeq() + 1, lastSeq, BATCH_SIZE);
+        !allMessages && !features.subscribesTo("app_mention") && features.agent() == null
+            ? List.of()
+            : core.stores()
+                .messages()
+                .readRange(room.get().roomId(), lease.queuedSeq() + 1, lastSeq, BATCH_SIZE);
     Instant oldest = now().minus(BotEvent.MAX_AGE);
     store.queueMessages(
         lease,
         messages.stream().filter(message -> message.timestamp().isAfter(oldest)).toList(),
+        allMessages,
         message ->
             message.extras().streaming()
                 || SlackEventJson.mentions(message, lease.receiver().bot()),

@@ -1,6 +1,7 @@
 package io.kodama.feature.slack.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.model.Message;
@@ -48,7 +49,8 @@ record BotEventStore(Database database) {
    *
    * @param endpoint null for Socket Mode
    */
-  record Receiver(UserId bot, long tokenId, @Nullable CallbackEndpoint endpoint) {}
+  record Receiver(
+      UserId bot, long tokenId, @Nullable CallbackEndpoint endpoint, BotFeatures features) {}
 
   /**
    * A leased subscription.
@@ -69,7 +71,11 @@ record BotEventStore(Database database) {
   }
 
   private static Receiver readReceiver(ResultSet row) throws SQLException {
-    return new Receiver(new UserId(row.getLong(1)), row.getLong(2), BotStore.readEndpoint(row, 3));
+    return new Receiver(
+        new UserId(row.getLong(1)),
+        row.getLong(2),
+        BotStore.readEndpoint(row, 3),
+        BotFeatures.fromJson(row.getString(5)));
   }
 
   /**
@@ -88,9 +94,9 @@ record BotEventStore(Database database) {
             row ->
                 new Lease(
                     readReceiver(row),
-                    row.getLong(5),
-                    row.getObject(6) == null ? null : new RoomId(row.getLong(6)),
-                    row.getLong(7),
+                    row.getLong(6),
+                    row.getObject(7) == null ? null : new RoomId(row.getLong(7)),
+                    row.getLong(8),
                     until));
   }
 
@@ -110,9 +116,14 @@ record BotEventStore(Database database) {
 
   /** Queues the events of new messages and advances the checkpoint, if the lease holds. */
   void queueMessages(
-      Lease lease, List<Message> messages, Predicate<Message> mayMention, long queuedSeq) {
+      Lease lease,
+      List<Message> messages,
+      boolean allMessages,
+      Predicate<Message> mayMention,
+      long queuedSeq) {
     withLease(QUEUE_MESSAGES, lease)
         .set("queued_seq", queuedSeq)
+        .set("all_messages", allMessages)
         .setLongs("seqs", messages, Message::seq)
         .setTimes("times", messages, Message::timestamp)
         .setFlags("mentioned", messages, mayMention::test)

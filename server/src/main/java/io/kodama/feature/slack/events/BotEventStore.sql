@@ -1,10 +1,10 @@
 -- name: find_receiver
-SELECT user_id, t.token_id, b.url, b.secret FROM bots b JOIN bot_tokens t USING (user_id) WHERE user_id = :user_id AND t.ended_at IS NULL
+SELECT user_id, t.token_id, b.url, b.secret, b.features FROM bots b JOIN bot_tokens t USING (user_id) WHERE user_id = :user_id AND t.ended_at IS NULL
 
 -- name: lease_next_subscription
 -- A bot without a URL is served only by a node that has a socket of its current token.
 UPDATE bot_subscriptions l SET due_at = :until FROM (
-  SELECT s.subscription_id, t.token_id, b.url, b.secret
+  SELECT s.subscription_id, t.token_id, b.url, b.secret, b.features
   FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN bot_tokens t USING (user_id)
   WHERE s.due_at <= :now AND s.user_id <> ALL (:excluded::bigint[])
     AND t.ended_at IS NULL AND (b.url IS NOT NULL OR t.token_id = ANY (:connected::bigint[]))
@@ -12,7 +12,7 @@ UPDATE bot_subscriptions l SET due_at = :until FROM (
       OR EXISTS (SELECT FROM deliverable_bot_events e WHERE e.subscription_id = s.subscription_id AND e.due_at <= :now OFFSET 0))
   ORDER BY s.due_at LIMIT 1 FOR UPDATE OF s SKIP LOCKED) d
 WHERE l.subscription_id = d.subscription_id
-RETURNING l.user_id, d.token_id, d.url, d.secret, l.subscription_id, l.room_id, l.queued_seq
+RETURNING l.user_id, d.token_id, d.url, d.secret, d.features, l.subscription_id, l.room_id, l.queued_seq
 
 -- name: check_lease
 SELECT FROM bot_subscriptions s JOIN bot_tokens t USING (user_id)
@@ -34,7 +34,7 @@ INSERT INTO bot_events (subscription_id, after_seq, kind, seq, happened_at, deta
 SELECT s.subscription_id, m.seq, k.kind, m.seq, m.sent_at, CASE WHEN s.assists AND m.is_root THEN 'assistant' END
 FROM s, unnest(:seqs::bigint[], :times::timestamptz[], :mentioned::boolean[], :roots::boolean[]) AS m (seq, sent_at, mentioned, is_root),
   (VALUES ('message'), ('mention'), ('thread_started')) AS k (kind)
-WHERE k.kind = 'message' OR k.kind = 'mention' AND m.mentioned OR k.kind = 'thread_started' AND s.assists AND m.is_root
+WHERE k.kind = 'message' AND :all_messages OR k.kind = 'mention' AND m.mentioned OR k.kind = 'thread_started' AND s.assists AND m.is_root
 
 -- name: queue_opened
 INSERT INTO bot_events (subscription_id, after_seq, kind, user_id)

@@ -62,7 +62,10 @@ public final class SlackBotCaller {
     if (receiver.isEmpty()) {
       return new CallResult.Failed("The bot has no valid token.");
     }
-    CallbackEndpoint endpoint = receiver.get().endpoint();
+    CallbackEndpoint main = receiver.get().endpoint();
+    String command = payload.has("command") ? payload.path("command").asText().substring(1) : null;
+    CallbackEndpoint endpoint =
+        main == null ? null : receiver.get().features().endpointFor(command, main);
     try {
       return endpoint == null
           ? sockets.call(receiver.get().tokenId(), type, payload.toString(), TIMEOUT)

@@ -42,7 +42,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
 
   /** Posts a message and returns it after its commit. */
   public Message post(UserId bot, RoomId room, JsonNode message) {
-    Membership member = api.access().requireMember(room, bot);
+    Membership member = api.access().requireAuthor(room, bot);
     return post(
         member, findThreadRoot(member.room(), message.path("thread_ts").asText("")), message);
   }
@@ -131,7 +131,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
   /** Replaces the whole content of a message. */
   public Message replace(UserId bot, RoomId room, long seq, JsonNode message) {
     SlackContentParser.validate(message);
-    return replace(api.access().requireMember(room, bot), read(room, seq), message);
+    return replace(api.access().requireAuthor(room, bot), read(room, seq), message);
   }
 
   private Message replace(Membership member, Message current, JsonNode message) {
@@ -148,7 +148,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
   }
 
   public void delete(UserId bot, RoomId room, long seq) {
-    delete(api.access().requireMember(room, bot), read(room, seq));
+    delete(api.access().requireAuthor(room, bot), read(room, seq));
   }
 
   /** Deletes a message. As in Slack, a bot can delete only its own. */
@@ -171,9 +171,14 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
    * only a message that was certainly not accepted results in 429.
    */
   public Message submit(Membership member, MessageSubmission submission) {
+    if (member.outsider()) {
+      core.stores()
+          .rooms()
+          .admitOutsider(member.room().roomId(), member.userId(), core.clock().instant());
+    }
     try {
       return api.messageSubmitter()
-          .sendAndAwaitCommit(submission, member.userId())
+          .sendAndAwaitCommit(submission, member)
           .orElseThrow(
               () ->
                   new SlackException(

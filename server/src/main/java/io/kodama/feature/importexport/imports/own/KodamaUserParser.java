@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports.own;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
 import io.kodama.core.store.Right;
@@ -11,6 +12,7 @@ import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
 import io.kodama.feature.integrations.bots.BotFeatures;
+import io.kodama.feature.integrations.bots.BotFields;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
@@ -144,6 +146,17 @@ final class KodamaUserParser {
     BotProtocol protocol =
         KodamaExportFields.enumValue(person.path("protocol"), BotProtocol.class)
             .orElse(BotProtocol.KODAMA);
-    return new BotStore.Update(null, null, rights, commands, grants, protocol, BotFeatures.DEFAULT);
+    return new BotStore.Update(null, null, rights, commands, grants, protocol, features(person));
+  }
+
+  private static BotFeatures features(JsonNode person) {
+    if (!person.hasNonNull("features")) {
+      return BotFeatures.DEFAULT;
+    }
+    try {
+      return BotFields.features(BotFeatures.fromJson(person.path("features").toString()));
+    } catch (ApiException e) {
+      throw new IllegalArgumentException(e.detail(), e);
+    }
   }
 }
