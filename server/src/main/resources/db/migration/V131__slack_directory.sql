@@ -21,7 +21,7 @@ BEGIN
   SELECT s.subscription_id, 'channel_created',
     (SELECT m.user_id FROM room_members m WHERE m.room_id = NEW.room_id AND m.role = 'owner' LIMIT 1), NEW.room_id::text
   FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN users u USING (user_id)
-  WHERE s.room_id IS NULL AND b.features -> 'events' @> '"channel_created"' AND 'rooms' = ANY (b.grants) AND NOT u.is_guest;
+  WHERE s.room_id IS NULL AND b.features -> 'events' @> '"channel_created"' AND b.grants && '{rooms,list_channels}' AND NOT u.is_guest;
   RETURN NULL;
 END
 $$;
