@@ -1,5 +1,6 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.Block;
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
@@ -126,8 +127,8 @@ final class InboundHandler implements FrameHandler {
   }
 
   @Override
-  public void onEphemeral(EphemeralMessage message) {
-    dispatcher.dispatch(listener -> listener.onEphemeral(message));
+  public void onEphemeral(EphemeralMessage message, List<Block> blocks) {
+    dispatcher.dispatch(listener -> listener.onEphemeral(message, blocks));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.Block;
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
@@ -82,6 +83,14 @@ public interface KodamaListener {
    * Messages sent while disconnected are lost.
    */
   default void onEphemeral(EphemeralMessage message) {}
+
+  /**
+   * Override this instead of {@link #onEphemeral(EphemeralMessage)} to receive the message's
+   * {@linkplain Post#blocks blocks}.
+   */
+  default void onEphemeral(EphemeralMessage message, List<Block> blocks) {
+    onEphemeral(message);
+  }
 
   /**
    * Called when a call starts, changes or ends. Requires {@link KodamaClient.Builder#calls}. Calls

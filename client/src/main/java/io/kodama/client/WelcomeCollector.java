@@ -1,5 +1,6 @@
 package io.kodama.client;
 
+import io.kodama.client.frame.Block;
 import io.kodama.client.frame.CallSignal;
 import io.kodama.client.frame.Changes;
 import io.kodama.client.frame.EphemeralMessage;
@@ -109,8 +110,8 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
-  public void onEphemeral(EphemeralMessage message) {
-    buffered.add(handler -> handler.onEphemeral(message));
+  public void onEphemeral(EphemeralMessage message, List<Block> blocks) {
+    buffered.add(handler -> handler.onEphemeral(message, blocks));
   }
 
   @Override

@@ -32,7 +32,9 @@ public final class WireExamples {
   public static Set<String> fields(JsonNode value) {
     Set<String> names = new TreeSet<>();
     value.fieldNames().forEachRemaining(names::add);
-    value.forEach(child -> names.addAll(fields(child)));
+    // BlockWireExampleTest covers the fields of blocks.
+ JsonNode rest = value.path("blocks").isArray() ? value.<ObjectNode>deepCopy().without("blocks") : value;
+ rest.forEach(child -> names.addAll(fields(child)));
     return names;
   }
 }

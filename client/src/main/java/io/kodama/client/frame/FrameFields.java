@@ -19,7 +19,10 @@ final class FrameFields {
   enum ParseMode {
     /** The fields of release 1. */
     PLAIN,
-    /** Also message changes, calls and live events. The field {@code data} is kept as JSON text. */
+    /**
+     * Also message changes, calls and live events. The fields {@code data} and {@code blocks} are
+     * kept as JSON text.
+     */
     POSTS
   }
 
@@ -65,7 +68,7 @@ final class FrameFields {
       if (value == null) {
         throw new FrameException("unterminated object");
       }
-      if (mode == ParseMode.POSTS && name.equals("data")) {
+      if (mode == ParseMode.POSTS && (name.equals("data") || name.equals("blocks"))) {
         fields.values.put(name, JsonText.read(in));
         continue;
       }
@@ -144,6 +147,11 @@ final class FrameFields {
       list.add(in.getIntValue());
     }
     return list;
+  }
+
+  List<Block> blocks() {
+    String json = textOrNull("blocks");
+    return json == null ? List.of() : BlockJson.read(json);
   }
 
   List<Integer> numbers(String name) {

@@ -46,6 +46,14 @@ public interface FrameHandler {
 
   default void onEphemeral(EphemeralMessage message) {}
 
+  /**
+   * Override this instead of {@link #onEphemeral(EphemeralMessage)} to receive the message's
+   * {@linkplain Post#blocks blocks}.
+   */
+  default void onEphemeral(EphemeralMessage message, List<Block> blocks) {
+    onEphemeral(message);
+  }
+
   default void onEvent(LiveEvent event) {}
 
   default void onCall(RoomCall call) {}

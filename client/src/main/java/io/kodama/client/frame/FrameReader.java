@@ -50,7 +50,7 @@ final class FrameReader {
               new MarkedUnread(in.text("room_id"), in.number("read_seq"), in.number("unread")));
       case "head" -> handler.onHead(head(in));
       case "sidebar" -> handler.onSidebar(in.number("rev"));
-      case "ephemeral" -> handler.onEphemeral(ephemeral(in));
+      case "ephemeral" -> handler.onEphemeral(ephemeral(in), in.blocks());
       case "event" -> handler.onEvent(event(in));
       case "call" -> {
         RoomCall call = call(in);
@@ -238,6 +238,7 @@ final class FrameReader {
         .call(callSummary(in.objectOrNull("call")))
         .streaming(in.flag("streaming"))
         .interrupted(in.flag("interrupted"))
+        .blocks(in.blocks())
         .build();
   }
 

@@ -54,6 +54,7 @@ public final class Post {
     builder.groupMentions = state.groupMentions();
     builder.files = state.files();
     builder.buttons = state.buttons();
+    builder.blocks = state.blocks();
     builder.poll = state.poll();
     builder.confirmations = state.confirmations();
     builder.forwarded = state.forwarded();
@@ -144,6 +145,11 @@ public final class Post {
   /** Returns the buttons shown below the message. */
   public List<Button> buttons() {
     return state.buttons();
+  }
+
+  /** Returns the layout to show in place of the content and buttons. Empty for most messages. */
+  public List<Block> blocks() {
+    return state.blocks();
   }
 
   /** Returns the poll, or null. */
@@ -242,6 +248,7 @@ public final class Post {
     private List<GroupMention> groupMentions = List.of();
     private List<Attachment> files = List.of();
     private List<Button> buttons = List.of();
+    private List<Block> blocks = List.of();
     private @Nullable Poll poll;
     private @Nullable Confirmations confirmations;
     private @Nullable Forwarded forwarded;
@@ -325,6 +332,11 @@ public final class Post {
       return this;
     }
 
+    public Builder blocks(List<Block> all) {
+      this.blocks = List.copyOf(all);
+      return this;
+    }
+
     public Builder poll(@Nullable Poll current) {
       this.poll = current;
       return this;
@@ -377,6 +389,7 @@ public final class Post {
               groupMentions,
               files,
               buttons,
+              blocks,
               poll,
               confirmations,
               forwarded,

@@ -76,6 +76,9 @@ final class PostJson {
       writeForwarded(post.forwarded(), out);
       writeLinks(post.links(), out);
       writeCall(post.call(), out);
+      if (!post.blocks().isEmpty()) {
+        provider.defaultSerializeField("blocks", post.blocks(), out);
+      }
       writeFlag("streaming", post.streaming(), out);
       writeFlag("interrupted", post.interrupted(), out);
       out.writeEndObject();

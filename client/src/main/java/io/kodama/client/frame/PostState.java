@@ -20,6 +20,7 @@ record PostState(
     List<GroupMention> groupMentions,
     List<Attachment> files,
     List<Button> buttons,
+    List<Block> blocks,
     @Nullable Poll poll,
     @Nullable Confirmations confirmations,
     @Nullable Forwarded forwarded,

@@ -42,7 +42,7 @@ class WireExamplesTest {
   /** Fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =
       Set.of(
-          "buttons",
+          "buttons", "blocks",
           "rev",
           "last_rev",
           "edited_at",
@@ -227,8 +227,9 @@ class WireExamplesTest {
           }
 
           @Override
-          public void onEphemeral(EphemeralMessage message) {
-            read.add(WireJson.typed("ephemeral", message));
+          public void onEphemeral(EphemeralMessage message, List<Block> blocks) {
+            ObjectNode frame = WireJson.typed("ephemeral", message);
+ read.add(blocks.isEmpty() ? frame : frame.set("blocks", JSON.valueToTree(blocks)));
           }
 
           @Override

@@ -38,7 +38,7 @@ public final class ReadOnlyFields {
               "PATCH /rooms/:room_id/messages/:seq",
               "seq message_id user_id timestamp "
                   + MESSAGE_OPTIONS
-                  + " | poll mentions group_mentions files confirmations forwarded links call streaming interrupted edited_at pinned_at reactions replies"),
+                  + " | poll mentions group_mentions files confirmations forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies"),
           rule(
               "PATCH /scheduled/:scheduled_id",
               "scheduled_id poll " + MESSAGE_OPTIONS + " | state reason"),

@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Incoming webhooks, outgoing webhooks, bots, slash commands and buttons. */
+@DependsOn(LinkPreviewsFeature.class)
 public final class IntegrationsFeature implements Feature {
 
   private final CoreServices core;

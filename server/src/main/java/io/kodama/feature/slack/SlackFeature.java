@@ -46,7 +46,7 @@ import java.util.function.UnaryOperator;
 @DependsOn({
   AttachmentsFeature.class,
   EmojiFeature.class,
-  GroupsFeature.class,
+  GroupsFeature.class, LinkPreviewsFeature.class,
   RoomsFeature.class,
   ScheduledMessagesFeature.class,
   StreamsFeature.class,

@@ -9,19 +9,19 @@ import java.util.function.Function;
  * Resolves what blocks refer to, other than mentions. Each function returns empty for an unknown
  * reference.
  *
- * @param imagePath maps the URL of an image to a path on this server
+ * @param imagePath maps an object with {@code image_url} or {@code slack_file} to a path on this server
  * @param userId maps a Slack ID to Kodama's
  * @param roomId maps a Slack ID to Kodama's
  */
 public record BlockReferences(
-    Function<String, Optional<String>> imagePath,
+    Function<JsonNode, Optional<String>> imagePath,
     Function<String, Optional<UserId>> userId,
     Function<String, Optional<RoomId>> roomId) {
 
   public static final BlockReferences NONE =
       new BlockReferences(_ -> Optional.empty(), _ -> Optional.empty(), _ -> Optional.empty());
 
-  public BlockReferences withImages(Function<String, Optional<String>> paths) {
+  public BlockReferences withImages(Function<JsonNode, Optional<String>> paths) {
     return new BlockReferences(paths, userId, roomId);
   }
 }

@@ -94,12 +94,12 @@ final class ElementConverter {
     return converted;
   }
 
-  /** A {@code slack_file} gets no URL, because it is attached to the message. */
+  
   Fragment image(JsonNode image) {
     String url = image.path("image_url").asText("");
     String alt = image.path("alt_text").asText("");
     String title = texts.markdown(image.path("title"));
-    return image(url, alt)
+    return resolveImage(image, alt)
         .withMarkdown(
             MrkdwnConverter.linkOrLabel(
                 url.isEmpty() ? image.at("/slack_file/url").asText("") : url,
@@ -108,9 +108,13 @@ final class ElementConverter {
 
   /** Returns an image without a fallback, or nothing if it has neither a path nor a text. */
   Fragment image(String url, String alt) {
+ return resolveImage(Fragment.node("image").put("image_url", url), alt);
+ }
+
+ private Fragment resolveImage(JsonNode source, String alt) {
     ObjectNode image = Fragment.node("image").put("alt", alt);
-    if (!url.isEmpty()) {
-      references.imagePath().apply(url).ifPresent(path -> image.put("url", path));
+    if (source.has("slack_file") || !source.path("image_url").asText("").isEmpty()) {
+      references.imagePath().apply(source).ifPresent(path -> image.put("url", path));
     }
     return image.has("url") || !alt.isEmpty() ? new Fragment("", image) : Fragment.EMPTY;
   }

@@ -180,9 +180,10 @@ final class ExampleFrames {
     if (json.get("call") instanceof ObjectNode call) {
       call.set("duration_seconds", call.remove("duration_s"));
     }
-    json.remove(List.of("group_mentions", "forwarded"));
+    json.remove(List.of("group_mentions", "forwarded", "blocks"));
     MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
-    if (message.has("streaming")) {
+    if (message.has("blocks")) { extras = extras.withBlocks(message.get("blocks").toString()); }
+if (message.has("streaming")) {
       extras = extras.withStream(new MessageExtras.StreamState.Open());
     } else if (message.has("interrupted")) {
       extras = extras.withStream(new MessageExtras.StreamState.Ended(number(message, "rev"), true));

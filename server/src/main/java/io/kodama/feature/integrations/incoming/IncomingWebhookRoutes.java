@@ -58,7 +58,8 @@ public final class IncomingWebhookRoutes implements Routes {
           "outcome",
           Outcome.class);
 
-  private final IncomingWebhookService webhooks;
+  private final Database database;
+private final IncomingWebhookService webhooks;
 
   private final WebhookSenderResolver senders;
   private final SplitMessageIds splitIds;
@@ -77,7 +78,8 @@ public final class IncomingWebhookRoutes implements Routes {
       PublicUrls links,
       Metrics metrics,
       InstantSource clock) {
-    this.webhooks = webhooks;
+    this.database = stores.database();
+this.webhooks = webhooks;
 
     this.senders = senders;
     this.splitIds = new SplitMessageIds(stores.messages(), clock);
@@ -199,17 +201,13 @@ public final class IncomingWebhookRoutes implements Routes {
             .orElseThrow(IncomingWebhookRoutes::notFound);
     byte[] body = request.body().getBytes();
     JsonNode payload = WebhookPayloadParser.parse(body);
-    List<String> texts =
-        WebhookTextSplitter.split(
-            SlackMessageConverter.toMarkdown(payload, new UsernameMentions()));
-    if (texts.isEmpty()) {
-      throw ApiException.invalid("no_text");
-    }
-    List<Button> buttons = webhook.callback() == null ? List.of() : SlackButton.toButtons(payload);
+    WebhookContent content = WebhookContent.of(payload, webhook.callback() != null, database);
+ List<String> texts = content.texts();
+ List<Button> buttons = content.buttons();
     // Before any part is posted or an account is created.
     RoomGuard guard = access.guard();
     texts.forEach(
-        text -> guard.requireTexts(new RoomAction.Post(text, true, buttons, MessageExtras.NONE)));
+        text -> guard.requireTexts(new RoomAction.Post(text, true, buttons, content.extras())));
     guard.requireTexts(new RoomAction.OverrideSender(senderName("", payload)));
     int count = texts.size();
     UserId sender = senders.resolve(webhook, senderName(webhook.name(), payload), texts);
@@ -224,7 +222,7 @@ public final class IncomingWebhookRoutes implements Routes {
               texts.get(part),
               Placement.PLAIN,
               List.of(),
-              isLast ? buttons : List.of()),
+              isLast ? buttons : List.of(), SendOptions.of(content.extras())),
           sender);
     }
     // Some integrations check for exactly this body.
@@ -245,27 +243,5 @@ public final class IncomingWebhookRoutes implements Routes {
     return ApiException.notFound("webhook");
   }
 
-  /** Renders Slack mentions, in which integrations refer to users by username. */
-  private static final class UsernameMentions implements SlackMentionResolver {
-
-    @Override
-    public String user(String id, @Nullable String label) {
-      return "@" + (label == null ? id : label);
-    }
-
-    @Override
-    public String channel(String id, @Nullable String label) {
-      return "#" + (label == null ? id : label);
-    }
-
-    @Override
-    public String broadcast(String which) {
-      return "@all";
-    }
-
-    @Override
-    public String emoji(String name) {
-      return EmojiNames.toText(name);
-    }
-  }
+  
 }

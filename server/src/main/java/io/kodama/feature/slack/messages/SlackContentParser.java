@@ -111,7 +111,7 @@ public record SlackContentParser(CoreStores stores) {
     view.forEachEntry(fields::set);
     fields.remove(List.of("text", "attachments"));
     validate(surface, fields);
-    return toLayout(fields, new IdMentionResolver(stores, bot));
+    return toLayout(bot, fields, new IdMentionResolver(stores, bot));
   }
 
   /**
@@ -130,7 +130,7 @@ public record SlackContentParser(CoreStores stores) {
     requireFits(sent.toString());
     IdMentionResolver names = new IdMentionResolver(stores, bot);
     boolean isLiteral = !message.path("mrkdwn").asBoolean(true) && !sent.has("blocks");
-    Layout layout = toLayout(isLiteral ? withLiteralText(sent, names) : sent, names);
+    Layout layout = toLayout(bot, isLiteral ? withLiteralText(sent, names) : sent, names);
     if (isLiteral) {
       layout.source().remove("blocks");
     }
@@ -187,8 +187,9 @@ public record SlackContentParser(CoreStores stores) {
     return names.finish(names.markdown(markdown));
   }
 
-  private Layout toLayout(ObjectNode source, IdMentionResolver names) {
-    return SlackMessageConverter.toLayout(source, names, IDS);
+  private Layout toLayout(UserId bot, ObjectNode source, IdMentionResolver names) {
+    SlackImages images = new SlackImages(new BlockImages(stores.database()), bot);
+ return SlackMessageConverter.toLayout(source, names, IDS.withImages(images::pathOf));
   }
 
   /** Applies {@code mrkdwn: false}. */

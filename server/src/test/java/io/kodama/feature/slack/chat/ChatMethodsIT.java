@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChatMethodsIT extends ChatFixture {
   private static final String BLOCKS =
       """
-    [{"type":"section","text":{"type":"mrkdwn","text":"*Deploy?*"},\
+    [{"type":"section","block_id":"ask","text":{"type":"mrkdwn","text":"*Deploy?*"},\
     "accessory":{"type":"button","action_id":"go","text":{"type":"plain_text","text":"Go"}}}]""";
 
   @Test

@@ -1,0 +1,71 @@
+package io.kodama.feature.integrations.incoming;
+
+/**
+ * The messages that one request to an incoming webhook posts.
+ *
+ * @param texts one for each message
+ * @param buttons of the last message
+ * @param extras the source and the blocks; empty unless there is exactly one message
+ */
+record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras extras) {
+
+  /**
+   * Converts a payload. One that is too large for a single message loses its layout.
+   *
+   * @param hasCallback whether the webhook receives button presses
+   * @throws ApiException if the payload has invalid blocks or no text
+   */
+  static WebhookContent of(JsonNode payload, boolean hasCallback, Database database) {
+    Optional<BlockKitValidator.Rejection> rejection = BlockKitValidator.check(Surface.MESSAGE, payload);
+    if (rejection.isPresent()) {
+      throw ApiException.invalid(rejection.get().error() + ": " + String.join("; ", rejection.get().problems()));
+    }
+    ObjectNode sent = keptFields(payload);
+    BlockImages images = new BlockImages(database);
+    Layout layout = SlackMessageConverter.toLayout(sent, new UsernameMentionResolver(),
+        BlockReferences.NONE.withImages(image -> images.ofUrl(image.path("image_url").asText(""))));
+    List<String> texts = WebhookTextSplitter.split(layout.markdown());
+    if (texts.isEmpty()) { throw ApiException.invalid("no_text"); }
+    List<Button> buttons = hasCallback ? SlackButton.toButtons(sent) : List.of();
+    if ((sent.has("blocks") || sent.has("attachments")) && database.versions().allows(GatedFeature.SLACK_APPS)) {
+      restrictControls(layout, sent, buttons);
+      String source = layout.source().toString();
+      String blocks = layout.messageBlocks();
+      if (Layout.fits(source) && ApiJson.isText(source) && (blocks == null || Layout.fits(blocks))
+          && MessageText.checkLong(layout.markdown()) == MessageText.Check.OK) {
+        return new WebhookContent(List.of(layout.markdown()), buttons, MessageExtras.NONE.withSource(source).withBlocks(blocks));
+      }
+    }
+    return new WebhookContent(texts, buttons, MessageExtras.NONE);
+  }
+
+  /** Bots read these fields back, so the lists must be arrays of objects. */
+  private static ObjectNode keptFields(JsonNode payload) {
+    ObjectNode kept = Json.JSON.createObjectNode().put("text", payload.path("text").asText(""));
+    for (String name : List.of("blocks", "attachments")) {
+      payload.path(name).valueStream().filter(JsonNode::isObject).forEach(item -> kept.withArrayProperty(name).add(item));
+    }
+    return kept;
+  }
+
+  /** No bot receives actions, so only links and the buttons of the callback stay usable. */
+  private static void restrictControls(Layout layout, JsonNode sent, List<Button> buttons) {
+    // A generated action_id must not replace the value by which the callback knows a button.
+    List<SlackButton> original = SlackButton.findAll(sent);
+    List<SlackButton> stored = SlackButton.findAll(layout.source());
+    Set<String> pressable = buttons.stream().map(Button::id).collect(Collectors.toSet());
+    IdentityHashMap<JsonNode, String> buttonIds = new IdentityHashMap<>();
+    for (int i = 0; i < Math.min(original.size(), stored.size()); i++) {
+      buttonIds.put(stored.get(i).element(), original.get(i).id());
+    }
+    for (SlackControl control : layout.controls().values()) {
+      ObjectNode wire = control.wire().remove(List.of("dispatch", "dispatch_on"));
+      String buttonId = buttonIds.getOrDefault(control.element(), "");
+      if (pressable.contains(buttonId)) {
+        wire.put("button_id", buttonId);
+      } else if (wire.findValue("url") == null) {
+        wire.put("disabled", true);
+      }
+    }
+  }
+}
