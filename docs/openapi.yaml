@@ -6328,8 +6328,8 @@ paths:
         Accepts the payload of a Slack incoming webhook. No token is required. The body is JSON, or a form with JSON in `payload`, with
         any `Content-Type`. Strings can contain raw line breaks and tabs. The server responds when the messages are durable.
 
-        - `text`, `blocks` and `attachments` are converted from Slack formatting to Markdown. `username` and `icon_emoji` set the
-          sender's name. Other fields, such as `channel`, are ignored.
+        - `text`, `blocks` and `attachments` are converted to the message's `content` and `blocks`. `username` and `icon_emoji` set the
+          sender's name. Other fields, such as `channel`, are ignored. Blocks that exceed Slack's limits result in 422.
         - `@name` mentions a user by username, and `<!channel>` mentions all members.
         - Text that is too long for one message is split into several. If one is rejected, resend the whole request within a minute, and
           no message is duplicated.
@@ -12188,6 +12188,7 @@ components:
         text: {$ref: "#/components/schemas/BlockText"}
         url: {type: string, description: "For an `image`, a path on this server; absent if it cannot be shown. For a `button`, the link to open."}
         alt: {type: string, description: The alternative text of an `image`.}
+        file_id: {$ref: "#/components/schemas/Id", description: "The upload that an `image` shows. It can also be in the message's `files`."}
         name: {type: string, description: Slack's type of an `unsupported` element.}
         id: {type: string, description: The opaque ID of a control. It survives updates that keep the control.}
         initial: {type: array, description: The initial value., items: {type: string}}

@@ -50,6 +50,8 @@ export interface BlockElement {
   readonly url?: string;
   /** The alternative text of an `image`. */
   readonly alt?: string;
+  /** The upload that an `image` shows. It can also be in the message's `files`. */
+  readonly fileId?: string;
   /** The Block Kit type of an `unsupported` element. */
   readonly name?: string;
   /** Identifies a control in its message or view, also across updates. */

@@ -130,7 +130,7 @@ public final class ApiSpecification {
     }
     resolved.path("oneOf").forEach(one -> names.addAll(fields(one)));
     // Blocks are recursive, and one example covers their fields: see BlockWireExampleTest.
- if (resolved.has("items") && !resolved.at("/items/$ref").asText().endsWith("/Block")) {
+    if (resolved.has("items") && !resolved.at("/items/$ref").asText().endsWith("/Block")) {
       names.addAll(fields(resolved.get("items")));
     }
     return names;

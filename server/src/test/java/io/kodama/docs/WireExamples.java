@@ -2,6 +2,7 @@ package io.kodama.docs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -33,8 +34,9 @@ public final class WireExamples {
     Set<String> names = new TreeSet<>();
     value.fieldNames().forEachRemaining(names::add);
     // BlockWireExampleTest covers the fields of blocks.
- JsonNode rest = value.path("blocks").isArray() ? value.<ObjectNode>deepCopy().without("blocks") : value;
- rest.forEach(child -> names.addAll(fields(child)));
+    JsonNode rest =
+        value.path("blocks").isArray() ? value.<ObjectNode>deepCopy().without("blocks") : value;
+    rest.forEach(child -> names.addAll(fields(child)));
     return names;
   }
 }

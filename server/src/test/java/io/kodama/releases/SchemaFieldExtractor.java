@@ -18,8 +18,8 @@ final class SchemaFieldExtractor {
   /** Whether to include bounds and defaults, which matter for what a client sends. */
   private final boolean isRequest;
 
- /** The item schemas that are being expanded. A recursive one is expanded once. */
- private final Set<JsonNode> openArrays = new HashSet<>();
+  /** The item schemas that are being expanded. A recursive one is expanded once. */
+  private final Set<JsonNode> openArrays = new HashSet<>();
 
   SchemaFieldExtractor(ApiSpecification description, boolean isRequest) {
     this.description = description;
@@ -94,7 +94,10 @@ final class SchemaFieldExtractor {
     for (JsonNode part : alternatives(schema)) {
       if (part.has("items")) {
         fields.put(name + "[]", named(name + "[]", false, part.get("items")));
-        if (openArrays.add(part.get("items"))) { fields.putAll(below(name + "[]", part.get("items"))); openArrays.remove(part.get("items")); }
+        if (openArrays.add(part.get("items"))) {
+          fields.putAll(below(name + "[]", part.get("items")));
+          openArrays.remove(part.get("items"));
+        }
       }
     }
     return fields;

@@ -27,6 +27,7 @@ public record BlockElement(
     Block.@Nullable Text text,
     @Nullable String url,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String alt,
+    @Nullable String fileId,
     @Nullable String name,
     @Nullable String id,
     List<String> initial,

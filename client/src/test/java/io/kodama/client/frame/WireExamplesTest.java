@@ -42,7 +42,8 @@ class WireExamplesTest {
   /** Fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =
       Set.of(
-          "buttons", "blocks",
+          "buttons",
+          "blocks",
           "rev",
           "last_rev",
           "edited_at",
@@ -229,7 +230,7 @@ class WireExamplesTest {
           @Override
           public void onEphemeral(EphemeralMessage message, List<Block> blocks) {
             ObjectNode frame = WireJson.typed("ephemeral", message);
- read.add(blocks.isEmpty() ? frame : frame.set("blocks", JSON.valueToTree(blocks)));
+            read.add(blocks.isEmpty() ? frame : frame.set("blocks", JSON.valueToTree(blocks)));
           }
 
           @Override

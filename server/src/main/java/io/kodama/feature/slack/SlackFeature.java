@@ -9,6 +9,7 @@ import io.kodama.feature.attachments.StagedUploads;
 import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.slack.api.ChannelNameStore;
@@ -46,7 +47,8 @@ import java.util.function.UnaryOperator;
 @DependsOn({
   AttachmentsFeature.class,
   EmojiFeature.class,
-  GroupsFeature.class, LinkPreviewsFeature.class,
+  GroupsFeature.class,
+  LinkPreviewsFeature.class,
   RoomsFeature.class,
   ScheduledMessagesFeature.class,
   StreamsFeature.class,

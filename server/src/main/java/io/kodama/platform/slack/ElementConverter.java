@@ -94,7 +94,6 @@ final class ElementConverter {
     return converted;
   }
 
-  
   Fragment image(JsonNode image) {
     String url = image.path("image_url").asText("");
     String alt = image.path("alt_text").asText("");
@@ -108,13 +107,14 @@ final class ElementConverter {
 
   /** Returns an image without a fallback, or nothing if it has neither a path nor a text. */
   Fragment image(String url, String alt) {
- return resolveImage(Fragment.node("image").put("image_url", url), alt);
- }
+    return resolveImage(Fragment.node("image").put("image_url", url), alt);
+  }
 
- private Fragment resolveImage(JsonNode source, String alt) {
+  private Fragment resolveImage(JsonNode source, String alt) {
     ObjectNode image = Fragment.node("image").put("alt", alt);
     if (source.has("slack_file") || !source.path("image_url").asText("").isEmpty()) {
       references.imagePath().apply(source).ifPresent(path -> image.put("url", path));
+      references.fileId().apply(source).ifPresent(file -> image.put("file_id", file.toString()));
     }
     return image.has("url") || !alt.isEmpty() ? new Fragment("", image) : Fragment.EMPTY;
   }

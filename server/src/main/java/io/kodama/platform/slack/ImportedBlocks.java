@@ -98,6 +98,7 @@ public final class ImportedBlocks {
       container.removeAll();
     } else if (node instanceof ObjectNode object) {
       object.properties().removeIf(field -> field.getValue().isNull());
+      object.remove("file_id");
       if (node.path("type").asText().equals("image")) {
         object.remove("url");
       }

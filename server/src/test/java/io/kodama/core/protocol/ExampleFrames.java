@@ -182,8 +182,10 @@ final class ExampleFrames {
     }
     json.remove(List.of("group_mentions", "forwarded", "blocks"));
     MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
-    if (message.has("blocks")) { extras = extras.withBlocks(message.get("blocks").toString()); }
-if (message.has("streaming")) {
+    if (message.has("blocks")) {
+      extras = extras.withBlocks(message.get("blocks").toString());
+    }
+    if (message.has("streaming")) {
       extras = extras.withStream(new MessageExtras.StreamState.Open());
     } else if (message.has("interrupted")) {
       extras = extras.withStream(new MessageExtras.StreamState.Ended(number(message, "rev"), true));

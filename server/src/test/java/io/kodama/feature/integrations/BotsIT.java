@@ -437,7 +437,7 @@ class BotsIT {
     assertThat(message.get("content").textValue())
         .isEqualTo("Disk full\n\ndb1\n[Look](https://grafana.example/)");
     assertThat(message.get("buttons")).hasSize(1);
- assertThat(message.get("blocks").findValuesAsText("button_id")).containsExactly("db1");
+    assertThat(message.get("blocks").findValuesAsText("button_id")).containsExactly("db1");
     responseBody = "{\"message\":{\"content\":\"Taken\"}}";
     assertThat(ann.post(path + "/messages/1/buttons/db1").body()).isEqualTo("{}");
     assertThat(awaitMessage(1).get("content").textValue()).isEqualTo("Taken");

@@ -1,16 +1,28 @@
 package io.kodama.platform.slack;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.kodama.platform.slack.TestJson.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockKitValidatorTest {
 
   private static List<String> problems(String blocks) {
-    return BlockKitValidator.check(Surface.MESSAGE, json("{blocks:[" + blocks + "]}")).map(BlockKitValidator.Rejection::problems).orElse(List.of());
+    return BlockKitValidator.check(Surface.MESSAGE, json("{blocks:[" + blocks + "]}"))
+        .map(BlockKitValidator.Rejection::problems)
+        .orElse(List.of());
   }
 
-@ParameterizedTest
-@CsvSource(delimiter = '→', quoteCharacter = '"', textBlock =
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '→',
+      quoteCharacter = '"',
+      textBlock =
           """
           … → {type:'divider'} → 50 → /blocks
           {type:'header',text:{text:'…'}} → 🌲 → 150 → /blocks/0/text/text
@@ -23,14 +35,24 @@ class BlockKitValidatorTest {
           {type:'container',child_blocks:[{type:'context',elements:[…]}]} → {type:'mrkdwn',text:'a'} → 10 → /blocks/0/child_blocks/0/elements
           """)
   void shouldAcceptEachLimitAndRejectMore(String template, String item, int limit, String pointer) {
-    IntFunction<String> blocks = count -> template.replace("…", String.join(item.startsWith("{") ? "," : "", Collections.nCopies(count, item)));
+    IntFunction<String> blocks =
+        count ->
+            template.replace(
+                "…",
+                String.join(item.startsWith("{") ? "," : "", Collections.nCopies(count, item)));
 
     assertThat(problems(blocks.apply(limit))).isEmpty();
-    assertThat(problems(blocks.apply(limit + 1))).singleElement().asString().endsWith("[json-pointer:" + pointer + "]");
+    assertThat(problems(blocks.apply(limit + 1)))
+        .singleElement()
+        .asString()
+        .endsWith("[json-pointer:" + pointer + "]");
   }
 
-@ParameterizedTest
-@CsvSource(delimiter = '→', quoteCharacter = '"', textBlock =
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '→',
+      quoteCharacter = '"',
+      textBlock =
           """
           1 → must provide an object [json-pointer:/blocks/0]
           {} → missing required field: type [json-pointer:/blocks/0]
@@ -39,10 +61,14 @@ class BlockKitValidatorTest {
           {type:'header',text:{type:'mrkdwn',text:'a'}} → must be a valid enum value [json-pointer:/blocks/0/text/type]
           {type:'divider',block_id:'a'},{type:'divider',block_id:'a'} → `block_id` already exists [json-pointer:/blocks/1/block_id]
           """)
-  void shouldNameTheProblem(String blocks, String problem) { assertThat(problems(blocks)).containsExactly(problem); }
+  void shouldNameTheProblem(String blocks, String problem) {
+    assertThat(problems(blocks)).containsExactly(problem);
+  }
 
   @Test
   void shouldAcceptNullsAndUnknownTypesAndFields() {
-    assertThat(problems("{type:'hologram'},{type:'section',text:{text:'a'},accessory:null,depth:3}")).isEmpty();
+    assertThat(
+            problems("{type:'hologram'},{type:'section',text:{text:'a'},accessory:null,depth:3}"))
+        .isEmpty();
   }
 }

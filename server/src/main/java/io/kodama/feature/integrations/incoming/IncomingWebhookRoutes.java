@@ -23,14 +23,12 @@ import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
 import io.kodama.model.Button;
-import io.kodama.model.MessageExtras;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import io.kodama.platform.slack.EmojiNames;
-import io.kodama.platform.slack.SlackButton;
-import io.kodama.platform.slack.SlackMentionResolver;
-import io.kodama.platform.slack.SlackMessageConverter;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.buffer.Buffer;
@@ -59,7 +57,7 @@ public final class IncomingWebhookRoutes implements Routes {
           Outcome.class);
 
   private final Database database;
-private final IncomingWebhookService webhooks;
+  private final IncomingWebhookService webhooks;
 
   private final WebhookSenderResolver senders;
   private final SplitMessageIds splitIds;
@@ -79,7 +77,7 @@ private final IncomingWebhookService webhooks;
       Metrics metrics,
       InstantSource clock) {
     this.database = stores.database();
-this.webhooks = webhooks;
+    this.webhooks = webhooks;
 
     this.senders = senders;
     this.splitIds = new SplitMessageIds(stores.messages(), clock);
@@ -202,8 +200,8 @@ this.webhooks = webhooks;
     byte[] body = request.body().getBytes();
     JsonNode payload = WebhookPayloadParser.parse(body);
     WebhookContent content = WebhookContent.of(payload, webhook.callback() != null, database);
- List<String> texts = content.texts();
- List<Button> buttons = content.buttons();
+    List<String> texts = content.texts();
+    List<Button> buttons = content.buttons();
     // Before any part is posted or an account is created.
     RoomGuard guard = access.guard();
     texts.forEach(
@@ -222,7 +220,8 @@ this.webhooks = webhooks;
               texts.get(part),
               Placement.PLAIN,
               List.of(),
-              isLast ? buttons : List.of(), SendOptions.of(content.extras())),
+              isLast ? buttons : List.of(),
+              SendOptions.of(content.extras())),
           sender);
     }
     // Some integrations check for exactly this body.
@@ -242,6 +241,4 @@ this.webhooks = webhooks;
   private static ApiException notFound() {
     return ApiException.notFound("webhook");
   }
-
-  
 }

@@ -1,5 +1,30 @@
 package io.kodama.feature.integrations.incoming;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
+import io.kodama.feature.linkpreviews.BlockImages;
+import io.kodama.model.Button;
+import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageText;
+import io.kodama.platform.db.Database;
+import io.kodama.platform.runtime.Json;
+import io.kodama.platform.slack.BlockKitValidator;
+import io.kodama.platform.slack.BlockReferences;
+import io.kodama.platform.slack.Layout;
+import io.kodama.platform.slack.SlackButton;
+import io.kodama.platform.slack.SlackControl;
+import io.kodama.platform.slack.SlackMessageConverter;
+import io.kodama.platform.slack.Surface;
+import io.kodama.platform.slack.UsernameMentionResolver;
+import io.kodama.platform.version.GatedFeature;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * The messages that one request to an incoming webhook posts.
  *
@@ -16,24 +41,38 @@ record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras ex
    * @throws ApiException if the payload has invalid blocks or no text
    */
   static WebhookContent of(JsonNode payload, boolean hasCallback, Database database) {
-    Optional<BlockKitValidator.Rejection> rejection = BlockKitValidator.check(Surface.MESSAGE, payload);
+    Optional<BlockKitValidator.Rejection> rejection =
+        BlockKitValidator.check(Surface.MESSAGE, payload);
     if (rejection.isPresent()) {
-      throw ApiException.invalid(rejection.get().error() + ": " + String.join("; ", rejection.get().problems()));
+      throw ApiException.invalid(
+          rejection.get().error() + ": " + String.join("; ", rejection.get().problems()));
     }
     ObjectNode sent = keptFields(payload);
     BlockImages images = new BlockImages(database);
-    Layout layout = SlackMessageConverter.toLayout(sent, new UsernameMentionResolver(),
-        BlockReferences.NONE.withImages(image -> images.ofUrl(image.path("image_url").asText(""))));
+    Layout layout =
+        SlackMessageConverter.toLayout(
+            sent,
+            new UsernameMentionResolver(),
+            BlockReferences.NONE.withImages(
+                image -> images.ofUrl(image.path("image_url").asText(""))));
     List<String> texts = WebhookTextSplitter.split(layout.markdown());
-    if (texts.isEmpty()) { throw ApiException.invalid("no_text"); }
+    if (texts.isEmpty()) {
+      throw ApiException.invalid("no_text");
+    }
     List<Button> buttons = hasCallback ? SlackButton.toButtons(sent) : List.of();
-    if ((sent.has("blocks") || sent.has("attachments")) && database.versions().allows(GatedFeature.SLACK_APPS)) {
+    if ((sent.has("blocks") || sent.has("attachments"))
+        && database.versions().allows(GatedFeature.SLACK_APPS)) {
       restrictControls(layout, sent, buttons);
       String source = layout.source().toString();
       String blocks = layout.messageBlocks();
-      if (Layout.fits(source) && ApiJson.isText(source) && (blocks == null || Layout.fits(blocks))
+      if (Layout.fits(source)
+          && ApiJson.isText(source)
+          && (blocks == null || Layout.fits(blocks))
           && MessageText.checkLong(layout.markdown()) == MessageText.Check.OK) {
-        return new WebhookContent(List.of(layout.markdown()), buttons, MessageExtras.NONE.withSource(source).withBlocks(blocks));
+        return new WebhookContent(
+            List.of(layout.markdown()),
+            buttons,
+            MessageExtras.NONE.withSource(source).withBlocks(blocks));
       }
     }
     return new WebhookContent(texts, buttons, MessageExtras.NONE);
@@ -43,7 +82,11 @@ record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras ex
   private static ObjectNode keptFields(JsonNode payload) {
     ObjectNode kept = Json.JSON.createObjectNode().put("text", payload.path("text").asText(""));
     for (String name : List.of("blocks", "attachments")) {
-      payload.path(name).valueStream().filter(JsonNode::isObject).forEach(item -> kept.withArrayProperty(name).add(item));
+      payload
+          .path(name)
+          .valueStream()
+          .filter(JsonNode::isObject)
+          .forEach(item -> kept.withArrayProperty(name).add(item));
     }
     return kept;
   }

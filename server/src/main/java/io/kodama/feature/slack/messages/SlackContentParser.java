@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.feature.linkpreviews.BlockImages;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public record SlackContentParser(CoreStores stores) {
 
   private static final BlockReferences IDS =
-      new BlockReferences(_ -> Optional.empty(), SlackIds::parseUser, SlackIds::parseChannel);
+      new BlockReferences(
+          _ -> Optional.empty(), SlackImages::fileOf, SlackIds::parseUser, SlackIds::parseChannel);
   private static final Pattern FORMATTING = Pattern.compile("[*~`]|(?<!\\w)_");
 
   /**
@@ -189,7 +191,7 @@ public record SlackContentParser(CoreStores stores) {
 
   private Layout toLayout(UserId bot, ObjectNode source, IdMentionResolver names) {
     SlackImages images = new SlackImages(new BlockImages(stores.database()), bot);
- return SlackMessageConverter.toLayout(source, names, IDS.withImages(images::pathOf));
+    return SlackMessageConverter.toLayout(source, names, IDS.withImages(images::pathOf));
   }
 
   /** Applies {@code mrkdwn: false}. */

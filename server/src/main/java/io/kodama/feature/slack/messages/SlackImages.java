@@ -3,6 +3,7 @@ package io.kodama.feature.slack.messages;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.linkpreviews.BlockImages;
 import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,11 +19,15 @@ record SlackImages(BlockImages images, UserId bot) {
    * @param image an object with {@code image_url} or {@code slack_file}
    */
   Optional<String> pathOf(JsonNode image) {
+    return fileOf(image)
+        .map(file -> images.ofFile(bot, file))
+        .or(() -> images.ofUrl(image.path("image_url").asText("")));
+  }
+
+  static Optional<FileId> fileOf(JsonNode image) {
     JsonNode file = image.path("slack_file");
     String url = image.path("image_url").asText("");
     Matcher fileUrl = FILE_URL.matcher(file.path("url").asText(url));
-    return SlackIds.parseFile(fileUrl.find() ? fileUrl.group(1) : file.path("id").asText(""))
-        .map(id -> images.ofFile(bot, id))
-        .or(() -> images.ofUrl(url));
+    return SlackIds.parseFile(fileUrl.find() ? fileUrl.group(1) : file.path("id").asText(""));
   }
 }

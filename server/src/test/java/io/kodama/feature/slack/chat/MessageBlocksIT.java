@@ -1,26 +1,48 @@
 package io.kodama.feature.slack.chat;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.kodama.platform.slack.TestJson.json;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.TestResponse;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.messages.SlackContentParser;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Follows the {@code blocks} of a message through each way to write it. */
 class MessageBlocksIT extends ChatFixture {
-  private static final JsonNode HEADER = json("[{type:'header',text:{type:'plain_text',text:'Poll'}}]");
+  private static final JsonNode HEADER =
+      json("[{type:'header',text:{type:'plain_text',text:'Poll'}}]");
   private static final JsonNode SHOWN_HEADER = json("[{type:'header',text:{text:'Poll'}}]");
 
   private final String messages = "/rooms/" + room + "/messages";
 
   @Test
   void shouldShowEveryButtonAtItsSection() {
-    post("blocks", IntStream.range(0, 7).mapToObj(i -> json("""
+    post(
+        "blocks",
+        IntStream.range(0, 7)
+            .mapToObj(
+                i ->
+                    json(
+                        """
         {type:'section',text:{type:'mrkdwn',text:'by<@%s>'},accessory:{type:'button',action_id:'vote',value:'%d',text:{text:'Vote'}}}"""
-        .formatted(SlackIds.user(ann.userId()), i))).toList());
+                            .formatted(SlackIds.user(ann.userId()), i)))
+            .toList());
 
     JsonNode shown = shown(1);
     assertThat(shown.get("buttons")).hasSize(5);
     assertThat(shown.at("/blocks/6/text/text").asText()).isEqualTo("by @" + ann.username());
-    assertThat(shown.get("blocks").findValuesAsText("id")).hasSize(7).containsExactlyElementsOf(SlackContentParser.controls(newest()).keySet());
+    assertThat(shown.get("blocks").findValuesAsText("id"))
+        .hasSize(7)
+        .containsExactlyElementsOf(SlackContentParser.controls(newest()).keySet());
   }
 
   @Test
@@ -28,13 +50,19 @@ class MessageBlocksIT extends ChatFixture {
     JsonNode invalid = bot.call("chat.postMessage", inRoom("blocks", "[{}]")).json();
     String problem = "missing required field: type [json-pointer:/blocks/0]";
 
-    assertThat(invalid).isEqualTo(json("{ok:false,error:'invalid_blocks',errors:['%1$s'],response_metadata:{messages:['[ERROR] %1$s']}}".formatted(problem)));
-    assertThat(error("chat.postMessage", "attachments", json("[{blocks:[{}]}]"))).isEqualTo("invalid_attachments");
+    assertThat(invalid)
+        .isEqualTo(
+            json(
+                "{ok:false,error:'invalid_blocks',errors:['%1$s'],response_metadata:{messages:['[ERROR] %1$s']}}"
+                    .formatted(problem)));
+    assertThat(error("chat.postMessage", "attachments", json("[{blocks:[{}]}]")))
+        .isEqualTo("invalid_attachments");
 
     JsonNode posted = ok("chat.postMessage", "blocks", json("[{type:'file'}]"));
 
     assertThat(posted.path("warning").asText()).isEqualTo("unsupported_file");
-    assertThat(error("chat.update", "ts", posted.get("ts").asText(), "blocks", "[{}]")).isEqualTo("invalid_blocks");
+    assertThat(error("chat.update", "ts", posted.get("ts").asText(), "blocks", "[{}]"))
+        .isEqualTo("invalid_blocks");
   }
 
   @Test
@@ -54,7 +82,15 @@ class MessageBlocksIT extends ChatFixture {
   @Test
   void shouldForwardOnlyTheText() {
     post("blocks", HEADER);
-    ann.post(messages, Map.of("client_id", UUID.randomUUID(), "content", "Look", "forward", Map.of("room_id", room.toString(), "seq", 1)));
+    ann.post(
+        messages,
+        Map.of(
+            "client_id",
+            UUID.randomUUID(),
+            "content",
+            "Look",
+            "forward",
+            Map.of("room_id", room.toString(), "seq", 1)));
 
     assertThat(awaitMessage(2).at("/forwarded/content").asText()).isEqualTo("**Poll**");
     assertThat(shown(2).findValue("blocks")).isNull();
@@ -63,11 +99,14 @@ class MessageBlocksIT extends ChatFixture {
   @Test
   void shouldAppendBlocksToAStreamAfterRejectingInvalidOnes() {
     String ts = ok("chat.startStream", "markdown_text", "An").get("ts").asText();
-    assertThat(error("chat.stopStream", "ts", ts, "blocks", json("[{type:'header'}]"))).isEqualTo("invalid_blocks");
+    assertThat(error("chat.stopStream", "ts", ts, "blocks", json("[{type:'header'}]")))
+        .isEqualTo("invalid_blocks");
     ok("chat.appendStream", "ts", ts, "markdown_text", "swer");
     ok("chat.stopStream", "ts", ts, "blocks", HEADER);
 
-    assertThat(shown(1).get("blocks")).containsExactly(json("{type:'section',text:{text:'Answer',markdown:true}}"), SHOWN_HEADER.get(0));
+    assertThat(shown(1).get("blocks"))
+        .containsExactly(
+            json("{type:'section',text:{text:'Answer',markdown:true}}"), SHOWN_HEADER.get(0));
   }
 
   @Test
@@ -85,19 +124,26 @@ class MessageBlocksIT extends ChatFixture {
       callWebhook("{blocks:" + HEADER + "}");
 
       assertThat(List.of(shown(1), awaitMessage(2))).noneMatch(message -> message.has("blocks"));
-    } finally { api.database.versions().setOldest(Release.CURRENT); }
+    } finally {
+      api.database.versions().setOldest(Release.CURRENT);
+    }
   }
 
   @Test
   void shouldShowALongWebhookAlertAsOneMessageWithOnlyItsLinksEnabled() {
-    TestResponse response = callWebhook("""
+    TestResponse response =
+        callWebhook(
+            """
         {attachments:[{color:'danger',text:'%s',image_url:'http://127.0.0.1/a.png',actions:[
-          {type:'button',text:'Silence',url:'http://127.0.0.1/'},{type:'button',text:'Take'}]}]}""".formatted("a ".repeat(2500)));
+          {type:'button',text:'Silence',url:'http://127.0.0.1/'},{type:'button',text:'Take'}]}]}"""
+                .formatted("a ".repeat(2500)));
     assertThat(response.body()).isEqualTo("ok");
 
     JsonNode box = awaitMessage(1).at("/blocks/0");
     assertThat(box.get("color").asText()).isEqualTo("#a30200");
-    assertThat(box.at("/blocks/1/elements")).extracting(button -> button.has("disabled")).containsExactly(false, true);
+    assertThat(box.at("/blocks/1/elements"))
+        .extracting(button -> button.has("disabled"))
+        .containsExactly(false, true);
     assertThat(box.findValue("dispatch")).isNull();
     assertThat(box.at("/blocks/2/element/url").asText()).startsWith("/api/v1/block-images/");
     assertThat(newest().at("/attachments/0/color").asText()).isEqualTo("danger");
@@ -109,5 +155,7 @@ class MessageBlocksIT extends ChatFixture {
     return ann.post(url.substring(url.indexOf("/webhooks/")), json(payload));
   }
 
-  private JsonNode awaitMessage(long seq) { return await().until(() -> shown(seq), message -> message.has("seq")); }
+  private JsonNode awaitMessage(long seq) {
+    return await().until(() -> shown(seq), message -> message.has("seq"));
+  }
 }
