@@ -209,7 +209,7 @@ final class ControlConverter {
   }
 
   private void addOption(JsonNode option, String group) {
-    if (!option.isObject()) {
+    if (!option.has("text")) {
       return;
     }
     String id = optionIds.next(valueOf(option));
@@ -234,7 +234,9 @@ final class ControlConverter {
               "format", element.path("is_decimal_allowed").asBoolean() ? "decimal" : "integer");
       default -> putFlag("multiline", element.path("multiline").asBoolean());
     }
-    putList("initial", values("initial_value"));
+    putList(
+        "initial",
+        Stream.of(element.path("initial_value").asText("")).filter(text -> !text.isEmpty()));
     for (String bound : List.of("min", "max")) {
       putCount(bound + "_length", element.path(bound + "_length"));
       String number = element.path(bound + "_value").asText();

@@ -21,6 +21,9 @@ public final class SlackAttachments {
       Map.of("good", "2eb886", "warning", "daa038", "danger", "a30200");
   private static final Pattern HEX_COLOR = Pattern.compile("(?:[0-9a-f]{3}){1,2}");
 
+  /** Further actions are ignored. Slack documents a maximum of five. */
+  private static final int MAX_ACTIONS = 25;
+
   private final JsonNode attachment;
   private final UnaryOperator<String> textConverter;
   private final ElementConverter elements;
@@ -63,6 +66,7 @@ public final class SlackAttachments {
                     attachment
                         .path("actions")
                         .valueStream()
+                        .limit(MAX_ACTIONS)
                         .map(action -> elements.convertLegacy(action, attachment)))
                 .group("actions", "elements"),
             image());

@@ -34,7 +34,9 @@ record TextConverter(SlackMentionResolver names) {
   String plain(JsonNode text) {
     String words = text.path("text").asText(text.asText(""));
     if (text.path("type").asText().startsWith("raw_")) {
-      return words.isEmpty() ? text.path("value").asText("") : words;
+      return words.isEmpty() && text.path("value").isNumber()
+          ? text.path("value").asText("")
+          : words;
     }
     String unescaped = MrkdwnConverter.unescape(words);
     return text.path("emoji").asBoolean(true)

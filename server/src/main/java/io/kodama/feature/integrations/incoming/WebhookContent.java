@@ -41,13 +41,15 @@ record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras ex
    * @throws ApiException if the payload has invalid blocks or no text
    */
   static WebhookContent of(JsonNode payload, boolean hasCallback, Database database) {
+    ObjectNode sent = keptFields(payload);
+    // Scripts send "" or {} for no blocks.
     Optional<BlockKitValidator.Rejection> rejection =
-        BlockKitValidator.check(Surface.MESSAGE, payload);
+        BlockKitValidator.check(Surface.MESSAGE, payload.path("blocks").isEmpty() ? sent : payload);
     if (rejection.isPresent()) {
       throw ApiException.invalid(
           rejection.get().error() + ": " + String.join("; ", rejection.get().problems()));
     }
-    ObjectNode sent = keptFields(payload);
+
     BlockImages images = new BlockImages(database);
     Layout layout =
         SlackMessageConverter.toLayout(

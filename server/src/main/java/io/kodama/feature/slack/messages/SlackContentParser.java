@@ -72,7 +72,8 @@ public record SlackContentParser(CoreStores stores) {
 
   /** Adds a warning to the response for each type of block or element that cannot be shown. */
   public static void warnUnsupported(SlackRequest request, ObjectNode message) {
-    if ((message.has("blocks") || message.has("attachments")) && Layout.fits(message.toString())) {
+    if ((message.has("blocks") || message.has("attachments"))
+        && BlockKitValidator.check(Surface.MESSAGE, message).isEmpty()) {
       request.warnUnsupported(outline(message).unsupported());
     }
   }
@@ -181,12 +182,6 @@ public record SlackContentParser(CoreStores stores) {
       message.putArray("blocks").addObject().put("type", "section").set("text", text);
     }
     return SlackMessageConverter.toMarkdown(message, new IdMentionResolver(stores, bot));
-  }
-
-  /** Resolves Slack's mentions and emoji names in a text that is already Markdown. */
-  public String resolveMentions(UserId bot, String markdown) {
-    IdMentionResolver names = new IdMentionResolver(stores, bot);
-    return names.finish(names.markdown(markdown));
   }
 
   private Layout toLayout(UserId bot, ObjectNode source, IdMentionResolver names) {
