@@ -21,5 +21,5 @@ export async function botRoom(settings: Partial<NewBot> = {}, administrator?: Ac
     memberIds: [userId],
   });
   await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: "How do I deploy?" });
-  return { ann, bot, roomId };
+  return { ann, bot, roomId, token };
 }
