@@ -4089,6 +4089,8 @@ paths:
       requestBody:
         required: true
         content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
           "*/*":
             schema: {type: string, format: binary}
       responses:
@@ -7458,6 +7460,8 @@ paths:
         - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
       requestBody:
         content:
+          application/octet-stream:
+            schema: {type: string, format: binary}
           "*/*":
             schema: {type: string, format: binary}
       responses:
@@ -8890,7 +8894,7 @@ paths:
           description: This specification in YAML.
           content:
             application/yaml:
-              schema: {type: string}
+              schema: {type: string, format: binary}
   /:
     servers: [{url: /}]
     get:
@@ -9029,7 +9033,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 401}
               code: {enum: [unauthenticated, token_expired]}
           examples:
@@ -9048,7 +9052,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 401}
               code: {enum: [wrong_credentials, second_step_required]}
     InvalidRefreshToken:
@@ -9059,7 +9063,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 401}
               code: {const: invalid_refresh_token}
     NotAllowed:
@@ -9068,7 +9072,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {const: not_allowed}
     ApiKeyNameTaken:
@@ -9077,7 +9081,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: taken}
     NotAllowedOrBanned:
@@ -9086,7 +9090,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [not_allowed, banned]}
     WrongPassword:
@@ -9095,7 +9099,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [wrong_password, passkey_refused, not_allowed]}
     NotAdmitted:
@@ -9104,7 +9108,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [invite_invalid, registration_closed, not_allowed]}
     ResetInvalid:
@@ -9113,7 +9117,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [reset_invalid, not_allowed]}
     IdentityInvalid:
@@ -9122,7 +9126,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [identity_invalid, identity_refused, deactivated, not_allowed]}
     LinkRefused:
@@ -9131,7 +9135,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [identity_invalid, wrong_password, passkey_refused, not_allowed]}
     PasskeyNotAdmitted:
@@ -9141,7 +9145,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [passkey_refused, invite_invalid, registration_closed, not_allowed]}
     IdentityNotAdmitted:
@@ -9150,7 +9154,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [identity_invalid, deactivated, invite_invalid, registration_closed]}
     IdentityTaken:
@@ -9159,7 +9163,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [identity_taken, username_taken]}
     FileTaken:
@@ -9168,7 +9172,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: taken}
     OtherOffset:
@@ -9177,7 +9181,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: other_offset}
     OtherVersion:
@@ -9186,7 +9190,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 412}
               code: {const: other_version}
     OtherType:
@@ -9195,7 +9199,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 415}
               code: {const: other_type}
     RangeNotSatisfiable:
@@ -9204,7 +9208,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 416}
               code: {const: range_not_satisfiable}
     OnlyWayIn:
@@ -9213,7 +9217,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: only_way_in}
     WrongCode:
@@ -9222,7 +9226,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [wrong_code, identity_invalid, not_allowed]}
     EnrollmentRejected:
@@ -9231,7 +9235,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [wrong_code, passkey_refused, identity_invalid]}
     PasskeyRefused:
@@ -9240,7 +9244,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [passkey_refused, deactivated, not_allowed]}
     NotFound:
@@ -9249,7 +9253,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 404}
               code: {const: not_found}
           examples:
@@ -9268,7 +9272,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 405}
               code: {const: method_not_allowed}
     RequestTimeout:
@@ -9277,7 +9281,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 408}
               code: {const: request_timeout}
     UsernameTaken:
@@ -9286,7 +9290,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: username_taken}
     AlreadySetUp:
@@ -9295,7 +9299,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [already_set_up, username_taken]}
     Managed:
@@ -9304,7 +9308,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: managed}
     EmailConflict:
@@ -9313,7 +9317,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [managed, not_configured, taken]}
     VerificationInvalid:
@@ -9322,7 +9326,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 403}
               code: {enum: [wrong_code, not_allowed]}
     AccountConflict:
@@ -9331,7 +9335,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [username_taken, managed, last_admin]}
     LdapConflict:
@@ -9340,7 +9344,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [not_configured, sync_running]}
     CallFull:
@@ -9349,7 +9353,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: call_full}
     LastAdmin:
@@ -9358,7 +9362,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: last_admin}
     Changed:
@@ -9369,7 +9373,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [changed, deleted, has_responses]}
     StreamConflict:
@@ -9378,7 +9382,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [offset_mismatch, closed, deleted]}
     PollClosed:
@@ -9387,7 +9391,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {enum: [closed, deleted, changed, already_voted]}
     AlreadySent:
@@ -9396,7 +9400,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: sent}
     DraftChanged:
@@ -9405,7 +9409,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: changed}
     SidebarChanged:
@@ -9414,7 +9418,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: changed}
     TooLarge:
@@ -9423,7 +9427,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 413}
               code: {const: too_large}
     FileTooLarge:
@@ -9432,7 +9436,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 413}
               code: {enum: [too_large, over_quota]}
     Invalid:
@@ -9441,7 +9445,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 422}
               code: {enum: [invalid, common_password, unknown_rev, blocked_word]}
           examples:
@@ -9460,7 +9464,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 429}
               code: {const: rate_limited}
     Internal:
@@ -9469,7 +9473,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 500}
               code: {const: internal}
     BotFailed:
@@ -9478,7 +9482,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 502}
               code: {const: bot_failed}
     Busy:
@@ -9489,7 +9493,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 503}
               code: {const: busy}
 

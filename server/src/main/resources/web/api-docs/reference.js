@@ -15,4 +15,9 @@ SwaggerUIBundle({
     ...request,
     url: request.url.replace(`${location.origin}/api/v1`, api),
   }),
+  // Shows the keywords that the description hides from client generators.
+  responseInterceptor: (response) =>
+    response.url.endsWith("/openapi.yaml")
+      ? { ...response, text: response.text.replace(/\bx-(const|properties):/g, "$1:") }
+      : response,
 });

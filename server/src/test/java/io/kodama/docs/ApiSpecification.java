@@ -174,10 +174,9 @@ public final class ApiSpecification {
     options.setAllowDuplicateKeys(false);
     try (Reader reader = Files.newBufferedReader(FOLDER.resolve(file))) {
       Object yaml = new Yaml(new SafeConstructor(options)).load(reader);
-      // Client generators fail on the patterns of dates and IDs and on boolean constants, so the
-      // file uses x-pattern and x-const. The tests still enforce them.
+      // The prefix x- hides a keyword where client generators fail on it. Tests still enforce it.
       return JSON.readTree(
-          JSON.writeValueAsString(yaml).replaceAll("\"x-(pattern|const)\":", "\"$1\":"));
+          JSON.writeValueAsString(yaml).replaceAll("\"x-(pattern|const|properties)\":", "\"$1\":"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

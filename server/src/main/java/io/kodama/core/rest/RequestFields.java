@@ -287,7 +287,8 @@ public final class RequestFields {
       return null;
     }
     try {
-      Instant time = Instant.parse(text);
+      // Generated Python clients write the offset in a query without a colon.
+      Instant time = Instant.parse(text.replaceFirst("([+-][0-9]{2})([0-9]{2})$", "$1:$2"));
       if (time.isBefore(Instant.EPOCH) || time.isAfter(MAX_TIME)) {
         throw ApiException.invalid(name + " must be between the years 1970 and 9999");
       }

@@ -13,12 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rejects valid schemas from which OpenAPI Generator makes a broken or untyped client. */
 class OpenApiGeneratorRulesTest {
+  private static final Path SOURCE = Path.of("../docs/openapi.yaml");
+
   private final ApiSpecification specification = ApiSpecification.lenient("openapi.yaml");
 
   @Test
@@ -45,10 +48,31 @@ class OpenApiGeneratorRulesTest {
   void shouldHideBooleanConstants() throws IOException {
     Pattern constant = Pattern.compile("[ {](const: |enum: \\[)(true|false)\\b");
 
-    assertThat(Files.readAllLines(Path.of("../docs/openapi.yaml")))
+    assertThat(Files.readAllLines(SOURCE))
         .filteredOn(constant.asPredicate())
         .as("Write {type: boolean, x-const: true}.")
         .isEmpty();
+  }
+
+  /** The generator would replace the referenced type with an empty one. */
+  @Test
+  void shouldHidePropertiesBesideAReference() throws IOException {
+    Pattern siblings = Pattern.compile("\n( +)\\$ref: .*\n\\1properties:\n.*\n.*");
+
+    assertThat(siblings.matcher(Files.readString(SOURCE)).results().map(MatchResult::group))
+        .as("Write x-properties.")
+        .isEmpty();
+  }
+
+  /** The Python client would encode the bytes as JSON. */
+  @Test
+  void shouldNameAMediaTypeForUploads() {
+    assertNoSchema(
+        "List application/octet-stream before */*.",
+        (name, body) ->
+            name.equals("requestBody")
+                && body.path("content").has("*/*")
+                && body.get("content").size() == 1);
   }
 
   @Test
