@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.interactions;
 
+import io.kodama.feature.integrations.interactions.InteractionHandler.Reply;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -73,8 +74,7 @@ record ActionRoutes(
       return services.show(
           slack.act(slack.origin(interaction, bot, visible), controls.byId(), action));
     }
-    Button button = controls.findButton(controlId).orElseThrow(ActionRoutes::controlNotFound);
-    return services.show(services.kodama().pressButton(interaction, bot, visible, button));
+return press(controls, controlId, button -> services.kodama().pressButton(interaction, bot, visible, button));
   }
 
   private ApiResponse actOnEphemeral(ApiRequest request) {
@@ -94,9 +94,17 @@ record ActionRoutes(
           slack.act(
               slack.origin(interaction, bot, message.address()), controls.byId(), body.toAction()));
     }
-    Button button = controls.findButton(controlId).orElseThrow(ActionRoutes::controlNotFound);
-    Press press = new Press(bot, message.address(), button, null, null);
-    return services.show(services.kodama().pressEphemeralButton(interaction, press));
+return press(controls, controlId, button -> services.kodama().pressEphemeralButton(interaction, new Press(bot, message.address(), button, null, null)));
+  }
+
+  /** Kodama's own protocol has no callback for a button that opens a link. */
+  private ApiResponse press(MessageControls controls, String controlId, Function<Button, Reply> call) {
+    SlackControl control = controls.byId().get(controlId);
+    if (control == null) {
+      throw controlNotFound();
+    }
+    return services.show(control.wire().has("url") ? Reply.NONE : call.apply(controls.findButton(control).orElseThrow(
+      () -> BotCalls.botFailed("Only a bot with the protocol slack receives this control."))));
   }
 
   /** Returns empty for a deleted message. */

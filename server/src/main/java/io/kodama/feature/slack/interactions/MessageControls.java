@@ -72,10 +72,9 @@ record MessageControls(JsonNode source) {
   }
 
   /** Returns a control as a button in Kodama's own format, if it is one. */
-  Optional<Button> findButton(String controlId) {
-    SlackControl control = byId().get(controlId);
+  Optional<Button> findButton(SlackControl control) {
     return SlackButton.findAll(source).stream()
-        .filter(button -> control != null && ButtonAction.of(button).matches(control))
+        .filter(button -> ButtonAction.of(button).matches(control))
         .map(button -> new Button(button.id(), button.label(), null))
         .findFirst();
   }

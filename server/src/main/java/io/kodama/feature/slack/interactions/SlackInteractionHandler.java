@@ -43,7 +43,7 @@ record SlackInteractionHandler(
     ResponseTarget target = ResponseTarget.of(interaction, null, null);
     String sent =
         bot.features().shouldEscape(command.name())
-            ? new MrkdwnWriter(stores, bot.userId()).escapeNames(text)
+            ? new MrkdwnWriter(stores, target.userId()).escapeNames(text)
             : text;
     ObjectNode payload =
         interactions

@@ -224,6 +224,19 @@ class SlackInteractionsIT {
   }
 
   @Test
+  void shouldSendAnActionInTheProtocolOfTheBot() {
+    bot.ok("chat.postMessage", "channel", channel, "blocks", BLOCKS);
+    var action = Map.of("control_id", ann.get(path + "/messages/1").json().at("/blocks/1/elements/0/id").asText());
+
+    ann.post(path + "/messages/1/actions", action);
+    assertThat(received("/type", "/actions/0/value")).containsExactly("block_actions", "512");
+
+    changeBot(Map.of("protocol", "kodama"));
+    ack = "{'text':'Pressed'}";
+    assertThat(ann.post(path + "/messages/1/actions", action).text("text")).isEqualTo("Pressed");
+  }
+
+  @Test
   void shouldHandleButtonsOfLegacyAttachments() {
     String attachments =
         json(
