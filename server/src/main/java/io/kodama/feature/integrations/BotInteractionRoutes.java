@@ -141,7 +141,7 @@ public record BotInteractionRoutes(
     Bot bot = bots.find(author).orElse(null);
     if (bot == null
         ? !services.access().isMember(author, room.roomId())
-        : !services.access().mayPost(bot, room)) {
+        : !services.access().mayPost(bot, room.roomId())) {
       throw buttonNotFound();
     }
     if (bot != null) {

@@ -5,7 +5,6 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
-import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -43,7 +42,7 @@ public record BotAccess(CoreStores stores, BotService bots) {
     RoomId room = member.room().roomId();
     return Stream.concat(
             bots.listInRoom(room).stream(),
-            listUsable(member.userId(), room, BotAccess::hasGlobalCommands).stream())
+            listUsable(member.userId(), room, bot -> bot.features().globalCommands()).stream())
         .distinct()
         .toList();
   }
@@ -51,22 +50,21 @@ public record BotAccess(CoreStores stores, BotService bots) {
   /** Returns whether a bot and a member can interact in a room, unseen by its other members. */
   public boolean mayInteract(Bot bot, RoomId room, UserId user) {
     boolean leavesItsRooms =
-        hasGlobalCommands(bot) || bot.features().homeTab() || !bot.features().shortcuts().isEmpty();
-    return isMember(bot.userId(), room)
+        bot.features().globalCommands()
+            || bot.features().homeTab()
+            || !bot.features().shortcuts().isEmpty();
+    return mayPost(bot, room)
         || (leavesItsRooms && !filter(user, List.of(bot.userId()), room).isEmpty());
   }
 
   /** Returns whether a bot can post in a room, and so receives the actions of its messages. */
-  public boolean mayPost(Bot bot, Room room) {
-    return isMember(bot.userId(), room.roomId());
+  public boolean mayPost(Bot bot, RoomId room) {
+    return isMember(bot.userId(), room)
+        || stores.rooms().findOutsider(room, bot.userId()).isPresent();
   }
 
   public boolean isMember(UserId bot, RoomId room) {
     return stores.rooms().findMembership(room, bot).isPresent();
-  }
-
-  private static boolean hasGlobalCommands(Bot bot) {
-    return bot.features().events() != null;
   }
 
   private List<Bot> listUsable(UserId user, @Nullable RoomId room, Predicate<Bot> isWanted) {

@@ -4,4 +4,4 @@ SELECT u.user_id FROM bots b JOIN users u ON u.user_id = b.user_id
 WHERE b.user_id = ANY (:bots) AND b.protocol = 'slack' AND NOT u.deactivated AND {user_visible}
   AND EXISTS (SELECT FROM bot_tokens WHERE user_id = b.user_id AND ended_at IS NULL)
   AND NOT EXISTS (SELECT FROM user_blocks WHERE user_id = :viewer AND blocked_id = b.user_id)
-  AND NOT EXISTS (SELECT FROM room_bans WHERE room_id = :room_id AND user_id = b.user_id AND (until IS NULL OR until > now()))
+  AND NOT is_banned(:room_id, b.user_id)

@@ -1,6 +1,5 @@
 package io.kodama.feature.slack.interactions;
 
-import io.kodama.feature.integrations.interactions.InteractionHandler.Reply;
 import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -17,17 +16,21 @@ import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.interactions.BotAccess;
+import io.kodama.feature.integrations.interactions.BotCalls;
 import io.kodama.feature.integrations.interactions.ControlAction;
 import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Press;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Received;
 import io.kodama.feature.integrations.interactions.Interaction;
+import io.kodama.feature.integrations.interactions.InteractionHandler.Reply;
 import io.kodama.feature.integrations.interactions.InteractionServices;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
+import io.kodama.platform.slack.SlackControl;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Sends the use of a control in a message to its bot, while the caller waits. A bot with Kodama's
@@ -65,7 +68,7 @@ record ActionRoutes(
         access
             .bots()
             .find(message.userId())
-            .filter(author -> access.mayPost(author, room))
+            .filter(author -> access.mayPost(author, room.roomId()))
             .orElseThrow(ActionRoutes::controlNotFound);
     Interaction interaction = services.begin(request, room, action.tabId());
     MessageControls controls = MessageControls.of(message);
@@ -74,7 +77,10 @@ record ActionRoutes(
       return services.show(
           slack.act(slack.origin(interaction, bot, visible), controls.byId(), action));
     }
-return press(controls, controlId, button -> services.kodama().pressButton(interaction, bot, visible, button));
+    return press(
+        controls,
+        controlId,
+        button -> services.kodama().pressButton(interaction, bot, visible, button));
   }
 
   private ApiResponse actOnEphemeral(ApiRequest request) {
@@ -94,17 +100,33 @@ return press(controls, controlId, button -> services.kodama().pressButton(intera
           slack.act(
               slack.origin(interaction, bot, message.address()), controls.byId(), body.toAction()));
     }
-return press(controls, controlId, button -> services.kodama().pressEphemeralButton(interaction, new Press(bot, message.address(), button, null, null)));
+    return press(
+        controls,
+        controlId,
+        button ->
+            services
+                .kodama()
+                .pressEphemeralButton(
+                    interaction, new Press(bot, message.address(), button, null, null)));
   }
 
   /** Kodama's own protocol has no callback for a button that opens a link. */
-  private ApiResponse press(MessageControls controls, String controlId, Function<Button, Reply> call) {
+  private ApiResponse press(
+      MessageControls controls, String controlId, Function<Button, Reply> call) {
     SlackControl control = controls.byId().get(controlId);
     if (control == null) {
       throw controlNotFound();
     }
-    return services.show(control.wire().has("url") ? Reply.NONE : call.apply(controls.findButton(control).orElseThrow(
-      () -> BotCalls.botFailed("Only a bot with the protocol slack receives this control."))));
+    return services.show(
+        control.wire().has("url")
+            ? Reply.NONE
+            : call.apply(
+                controls
+                    .findButton(control)
+                    .orElseThrow(
+                        () ->
+                            BotCalls.botFailed(
+                                "Only a bot with the protocol slack receives this control."))));
   }
 
   /** Returns empty for a deleted message. */

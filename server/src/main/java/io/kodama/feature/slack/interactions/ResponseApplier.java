@@ -29,7 +29,7 @@ record ResponseApplier(
     if (!response.hasContent()) {
       return Reply.NONE;
     }
-    if (response.isInChannel() && access.mayPost(bot, requireRoom(bot, target))) {
+    if (response.isInChannel() && access.mayPost(bot, requireRoom(bot, target).roomId())) {
       messages.post(bot.userId(), target.roomId(), response.message());
       return Reply.NONE;
     }
@@ -61,7 +61,7 @@ record ResponseApplier(
   }
 
   private void post(Bot bot, Room room, ResponseTarget target, BotResponse response) {
-    if (response.isInChannel() && access.mayPost(bot, room)) {
+    if (response.isInChannel() && access.mayPost(bot, room.roomId())) {
       messages.post(bot.userId(), target.roomId(), response.message());
     } else {
       ephemeral.send(bot.userId(), room, target.userId(), response.message());

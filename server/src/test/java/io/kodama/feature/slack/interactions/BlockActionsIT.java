@@ -1,9 +1,22 @@
 package io.kodama.feature.slack.interactions;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.kodama.feature.slack.interactions.InteractiveBot.json;
-import com.slack.api.app_backend.interactive_components.payload.BlockActionPayload;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.slack.api.app_backend.interactive_components.payload.AttachmentActionPayload;
+import com.slack.api.app_backend.interactive_components.payload.BlockActionPayload;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class BlockActionsIT {
 
@@ -36,7 +49,8 @@ class BlockActionsIT {
   }
 
   private static String input(String blockId, boolean dispatches, String element) {
-    return "{'type':'input','block_id':'%s','dispatch_action':%s,'label':{'type':'plain_text','text':'L'},'element':{'action_id':'x',%s}}".formatted(blockId, dispatches, element);
+    return "{'type':'input','block_id':'%s','dispatch_action':%s,'label':{'type':'plain_text','text':'L'},'element':{'action_id':'x',%s}}"
+        .formatted(blockId, dispatches, element);
   }
 
   private void post(String field, String items) {
@@ -63,7 +77,8 @@ class BlockActionsIT {
   private void assertSent(String field, String expected, String... values) {
     assertThat(act(ann, values)).isEqualTo(200);
     assertThat(bot.last().at("/actions/0/" + field)).isEqualTo(json(expected));
-    assertThat(bot.last(BlockActionPayload.class).getActions().getFirst().getActionId()).isEqualTo("x");
+    assertThat(bot.last(BlockActionPayload.class).getActions().getFirst().getActionId())
+        .isEqualTo("x");
   }
 
   private void assertState(String field, String expected, String... values) {
@@ -89,7 +104,10 @@ class BlockActionsIT {
     assertSent("selected_option", A, option(0));
     assertThat(act(ann)).isEqualTo(422);
 
-    post("blocks", actions("'type':'feedback_buttons','positive_button':" + A + ",'negative_button':" + B).replace("'actions'", "'context_actions'"));
+    post(
+        "blocks",
+        actions("'type':'feedback_buttons','positive_button':" + A + ",'negative_button':" + B)
+            .replace("'actions'", "'context_actions'"));
     assertSent("value", "'b'", option(1));
     assertThat(bot.last().at("/state/values")).isEmpty();
   }
@@ -119,7 +137,12 @@ class BlockActionsIT {
     assertThat(act(guest, ann.id())).isEqualTo(200);
     assertThat(List.of(act(guest, stranger.id()), act(ann, "1"), act(ann, "x"))).containsOnly(422);
 
-    post("blocks", input("b", true, "'type':'multi_users_select','max_selected_items':1,'initial_users':[" + id + "]"));
+    post(
+        "blocks",
+        input(
+            "b",
+            true,
+            "'type':'multi_users_select','max_selected_items':1,'initial_users':[" + id + "]"));
     assertState("selected_users", "[" + id + "]", stranger.id());
     assertThat(act(guest, stranger.id())).as("preselected").isEqualTo(200);
     assertThat(act(ann, ann.id(), guest.id())).isEqualTo(422);
@@ -130,23 +153,37 @@ class BlockActionsIT {
     ApiUser stranger = api.createUser();
     RoomId open = api.createChannel(api.newUsername(), stranger);
     post("blocks", actions("'type':'channels_select'"));
-    assertState("selected_channel", "'" + SlackIds.channel(open, RoomType.CHANNEL) + "'", open.toString());
+    assertState(
+        "selected_channel", "'" + SlackIds.channel(open, RoomType.CHANNEL) + "'", open.toString());
     assertThat(List.of(act(guest, open.toString()), act(ann, room.toString()))).containsOnly(422);
 
     post("blocks", actions("'type':'conversations_select'"));
     assertState("selected_conversation", "'" + channel + "'", room.toString());
-    assertState("selected_conversation", "'" + SlackIds.user(stranger.userId()) + "'", api.createDirectRoom(ann, stranger).toString());
+    assertState(
+        "selected_conversation",
+        "'" + SlackIds.user(stranger.userId()) + "'",
+        api.createDirectRoom(ann, stranger).toString());
     assertThat(act(ann, api.createGroup(stranger).toString())).isEqualTo(422);
   }
 
   @Test
   void shouldSendTheValidStateOfTheOtherControls() {
     String text = "'type':'plain_text_input','max_length':5,'initial_value':'first'";
-    post("blocks", String.join(",", actions(BUTTON), input("typed", false, text), input("long", false, text), input("kept", false, text)));
-    var state = Map.of(control(1), List.of("new"), control(2), List.of("too long"), "gone", List.of("x"));
+    post(
+        "blocks",
+        String.join(
+            ",",
+            actions(BUTTON),
+            input("typed", false, text),
+            input("long", false, text),
+            input("kept", false, text)));
+    var state =
+        Map.of(control(1), List.of("new"), control(2), List.of("too long"), "gone", List.of("x"));
 
     assertThat(send(ann, Map.of("control_id", control(0), "state", state))).isEqualTo(200);
-    assertThat(bot.last().get("state").findValues("value")).map(JsonNode::textValue).containsExactly("new", null, "first");
+    assertThat(bot.last().get("state").findValues("value"))
+        .map(JsonNode::textValue)
+        .containsExactly("new", null, "first");
     assertThat(send(ann, Map.of("control_id", control(1)))).as("no dispatch").isEqualTo(404);
 
     ann.post(path + "/messages/1/buttons/x");
@@ -176,24 +213,45 @@ class BlockActionsIT {
 
   @Test
   void shouldSendALegacyMenuAsAnInteractiveMessage() {
-    post("attachments", "{'text':'One'},{'callback_id':'game','actions':[{'type':'select','name':'pick','options':[{'text':'Go','value':'go'}]}]}");
+    post(
+        "attachments",
+        "{'text':'One'},{'callback_id':'game','actions':[{'type':'select','name':'pick','options':[{'text':'Go','value':'go'}]}]}");
 
     assertThat(act(ann, option(0))).isEqualTo(200);
 
     AttachmentActionPayload payload = bot.last(AttachmentActionPayload.class);
-    assertThat(List.of(payload.getType(), payload.getCallbackId(), payload.getAttachmentId())).containsExactly("interactive_message", "game", "2");
-    assertThat(bot.last().at("/actions/0")).isEqualTo(json("{'type':'select','name':'pick','selected_options':[{'value':'go'}]}"));
+    assertThat(List.of(payload.getType(), payload.getCallbackId(), payload.getAttachmentId()))
+        .containsExactly("interactive_message", "game", "2");
+    assertThat(bot.last().at("/actions/0"))
+        .isEqualTo(json("{'type':'select','name':'pick','selected_options':[{'value':'go'}]}"));
   }
 
   @Test
   void shouldAcceptTheControlsOfALargeEphemeralMessageOnlyFromItsRecipient() {
-    String options = IntStream.range(0, 100).mapToObj(i -> B.replace("'b'", "'option-" + i + "'")).collect(Collectors.joining(","));
-    List<JsonNode> menus = IntStream.range(0, 15).mapToObj(i -> json(input("b" + i, true, "'type':'static_select','options':[" + options + "]"))).toList();
-    bot.slack.ok("chat.postEphemeral", "channel", channel, "user", SlackIds.user(ann.userId()), "blocks", menus);
+    String options =
+        IntStream.range(0, 100)
+            .mapToObj(i -> B.replace("'b'", "'option-" + i + "'"))
+            .collect(Collectors.joining(","));
+    List<JsonNode> menus =
+        IntStream.range(0, 15)
+            .mapToObj(
+                i ->
+                    json(
+                        input("b" + i, true, "'type':'static_select','options':[" + options + "]")))
+            .toList();
+    bot.slack.ok(
+        "chat.postEphemeral",
+        "channel",
+        channel,
+        "user",
+        SlackIds.user(ann.userId()),
+        "blocks",
+        menus);
     JsonNode frame = api.deliveries.awaitEphemeral(room, ann.userId(), 0);
     blocks = frame.get("blocks");
     String token = frame.get("button_token").asText();
-    var action = Map.of("button_token", token, "control_id", control(0), "values", List.of(option(99)));
+    var action =
+        Map.of("button_token", token, "control_id", control(0), "values", List.of(option(99)));
 
     assertThat(token).hasSizeLessThan(8_000);
     assertThat(guest.post(path + "/ephemeral-messages/actions", action).status()).isEqualTo(404);

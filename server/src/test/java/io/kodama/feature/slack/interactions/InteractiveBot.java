@@ -1,7 +1,21 @@
 package io.kodama.feature.slack.interactions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.slack.api.util.json.GsonFactory;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.TestResponse;
+import io.kodama.feature.slack.SlackBot;
+import io.kodama.feature.slack.events.TestSocketBot;
+import io.kodama.platform.runtime.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 
 /** A Slack bot on Socket Mode that records its interactions. JSON literals use single quotes. */
 final class InteractiveBot implements AutoCloseable {
@@ -53,7 +67,10 @@ final class InteractiveBot implements AutoCloseable {
   int respond(String message) {
     URI url = api.client.base().resolve(URI.create(last().get("response_url").asText()).getPath());
     try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      HttpRequest request = HttpRequest.newBuilder(url).POST(HttpRequest.BodyPublishers.ofString(json(message).toString())).build();
+      HttpRequest request =
+          HttpRequest.newBuilder(url)
+              .POST(HttpRequest.BodyPublishers.ofString(json(message).toString()))
+              .build();
       return http.sendAsync(request, HttpResponse.BodyHandlers.discarding()).join().statusCode();
     }
   }

@@ -226,7 +226,10 @@ class SlackInteractionsIT {
   @Test
   void shouldSendAnActionInTheProtocolOfTheBot() {
     bot.ok("chat.postMessage", "channel", channel, "blocks", BLOCKS);
-    var action = Map.of("control_id", ann.get(path + "/messages/1").json().at("/blocks/1/elements/0/id").asText());
+    var action =
+        Map.of(
+            "control_id",
+            ann.get(path + "/messages/1").json().at("/blocks/1/elements/0/id").asText());
 
     ann.post(path + "/messages/1/actions", action);
     assertThat(received("/type", "/actions/0/value")).containsExactly("block_actions", "512");

@@ -1,14 +1,28 @@
 package io.kodama.feature.slack.interactions;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.kodama.feature.slack.interactions.InteractiveBot.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kodama.Fuzz;
+import io.kodama.feature.slack.messages.SlackContentParser;
+import io.kodama.platform.slack.SlackControl;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValueRulesTest {
 
-  private static final List<String> TOKENS = List.of("1", "0", "-", ".", "e", ":", "@", "http://", " ", "\n", "１", "🌲", "2027-");
+  private static final List<String> TOKENS =
+      List.of("1", "0", "-", ".", "e", ":", "@", "http://", " ", "\n", "１", "🌲", "2027-");
 
   @ParameterizedTest
-  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
       'datepicker'                                | 2028-02-29  | 2027-02-29
       'timepicker'                                | 23:59       | 24:00
       'datetimepicker'                            | 0           | 1e9
@@ -22,17 +36,27 @@ class ValueRulesTest {
       'plain_text_input','max_length':2           | 🌲🌲        | abc
       """)
   void shouldAcceptOnlyTheFormatOfTheControl(String element, String valid, String invalid) {
-    SlackControl control = SlackContentParser.controls(json("{'blocks':[{'type':'input','block_id':'b','element':{'action_id':'x','type':" + element + "}}]}")).values().iterator().next();
+    SlackControl control =
+        SlackContentParser.controls(
+                json(
+                    "{'blocks':[{'type':'input','block_id':'b','element':{'action_id':'x','type':"
+                        + element
+                        + "}}]}"))
+            .values()
+            .iterator()
+            .next();
 
     assertThat(ValueRules.findProblem(control, List.of(valid))).isNull();
-    for (String value : Arrays.asList(invalid, "1\n", null, "1".repeat(ValueRules.MAX_TEXT_LENGTH + 1))) {
+    for (String value :
+        Arrays.asList(invalid, "1\n", null, "1".repeat(ValueRules.MAX_TEXT_LENGTH + 1))) {
       assertThat(ValueRules.findProblem(control, Collections.singletonList(value))).isNotNull();
     }
-    Fuzz.forEachSeed(random -> {
-      List<String> values = List.of(Fuzz.randomText(random, TOKENS, 6));
-      if (ValueRules.findProblem(control, values) == null) {
-        assertThat(ControlJson.state(control, values)).hasSize(2);
-      }
-    });
+    Fuzz.forEachSeed(
+        random -> {
+          List<String> values = List.of(Fuzz.randomText(random, TOKENS, 6));
+          if (ValueRules.findProblem(control, values) == null) {
+            assertThat(ControlJson.state(control, values)).hasSize(2);
+          }
+        });
   }
 }
