@@ -13,6 +13,7 @@ const FRAMES = {
   large: "h-44 w-md max-w-full rounded-lg md:h-60",
 } as const;
 
+const RETRY_MS = 5_000;
 const SERVER_PATH = /^\/\w/;
 
 /** Displays the server's copy of an image, or its alternative text. It never loads another URL. */
@@ -27,6 +28,18 @@ export function BlockImage({
   const { baseUrl } = useChat().client.api;
   const [failedUrl, setFailedUrl] = useState<string>();
   useEffect(() => onReconnect(() => setFailedUrl(undefined)), []);
+  // The server rejects requests while too many wait for a download.
+  const [retriedUrl, setRetriedUrl] = useState<string>();
+  useEffect(() => {
+    if (failedUrl === undefined || failedUrl === retriedUrl) {
+      return;
+    }
+    const timer = setTimeout(() => {
+      setRetriedUrl(failedUrl);
+      setFailedUrl(undefined);
+    }, RETRY_MS);
+    return () => clearTimeout(timer);
+  }, [failedUrl, retriedUrl]);
   const name = alt?.trim() || t("blocks.image");
   const frame = "flex shrink-0 items-center justify-center overflow-hidden";
   const hasUrl = SERVER_PATH.test(url);

@@ -64,9 +64,27 @@ record BlockImageRoutes(
     }
     byte[] image = cache.get(url).orElseThrow(BlockImageRoutes::notFound);
     String type = "image/" + ImageFormat.detect(image).orElseThrow().formatName();
-    // Wrapped, so that slow clients share one copy.
-    return new ApiResponse(
-        200, new ApiResponse.Bytes(Buffer.buffer(image), type), LinkPreviewRoutes.IMAGE_HEADERS);
+    var body = new ApiResponse.FileRange(new CachedImage(image), 0, image.length, type, null);
+    return new ApiResponse(200, body, LinkPreviewRoutes.IMAGE_HEADERS);
+  }
+
+  /** Is sent in chunks like a remote file, so that a slow client does not hold its own copy. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+  private record CachedImage(byte[] bytes) implements Blob.Remote {
+    @Override
+    public long size() {
+      return bytes.length;
+    }
+
+    @Override
+    public InputStream read(long from, long length) {
+      return new ByteArrayInputStream(bytes, (int) from, (int) length);
+    }
+
+    @Override
+    public Optional<URI> presignedUrl(String contentType, String disposition) {
+      return Optional.empty();
+    }
   }
 
   private static ApiException notFound() {

@@ -25,7 +25,7 @@ public final class BlockImages {
 
   /** Bots can reach this server under any name, so the host is ignored. */
   private static final Pattern AVATAR =
-      Pattern.compile(Api.BASE + "/pictures/[\\w-]{22}(\\?size=(small|large))?$");
+      Pattern.compile(Api.BASE + "/pictures/([\\w-]{22}|default)(\\?size=(small|large))?$");
 
   private final Database database;
   private @Nullable ImageTokens tokens;

@@ -97,7 +97,7 @@ record LinkPreviewUpdater(
       Optional<Link> link =
           message.extras().links().stream().filter(known -> known.url().equals(url)).findFirst();
       Optional<URI> target = WebUrls.parse(url).filter(this::isExternal);
-      if (link.isEmpty() && job.mayFetch() && target.isPresent()) {
+      if (link.isEmpty() && job.mayFetch() && target.isPresent() && !isBlockImage(message, url)) {
         link = loader.load(target.get()).map(preview -> toLink(job, url, preview));
       }
       link.filter(found -> stores.guard().allowsTexts(new RoomAction.PreviewLink(found)))
@@ -108,6 +108,12 @@ record LinkPreviewUpdater(
       throw new InterruptedException();
     }
     return links;
+  }
+
+  /** The fallback text links to the images that the blocks already show. */
+  private boolean isBlockImage(Message message, String url) {
+    String blocks = message.extras().blocks();
+    return blocks != null && new BlockImages(stores.database()).ofUrl(url).filter(blocks::contains).isPresent();
   }
 
   private boolean isExternal(URI url) {

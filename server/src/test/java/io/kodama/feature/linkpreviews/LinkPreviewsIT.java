@@ -240,6 +240,18 @@ class LinkPreviewsIT {
   }
 
   @Test
+  void shouldNotPreviewTheImageOfABlock() throws Exception {
+    SlackBot bot = SlackBot.create(api, "write");
+    String channel = SlackIds.channel(api.createGroup(ann, bot.user()), RoomType.GROUP);
+    Object image = Map.of("type", "image", "alt_text", "Chart", "image_url", page("chart"));
+    bot.ok("chat.postMessage", "channel", channel, "blocks", List.of(image, Map.of("type", "markdown", "text", page("article"))));
+
+    runJobs();
+
+    assertThat(site.requests).containsExactly("/article");
+  }
+
+  @Test
   void shouldServeImageUntilItsPreviewOrMessageIsGone() throws Exception {
     URI page = pageWithImage("a", site.serve("/image", 200, Map.of(), png()));
     List<String> messages = List.of(send(page), send(page), send(page), send(page), send(page));
