@@ -80,7 +80,7 @@ const FEATURES: Dependencies = {
   signin: [],
   threads: ["agents", "composer", "integrations", "messages", "timeline"],
   timeline: [
-"agents",
+    "agents",
     "attachments",
     "blocks",
     "calls",

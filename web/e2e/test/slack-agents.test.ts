@@ -20,7 +20,10 @@ test("a suggested prompt starts an agent's thread, which shows its title and sta
   const page = await open(ann, `/r/${roomId}`);
   const panel = page.getByRole("complementary");
 
-  await assistant.threads.setSuggestedPrompts({ channel_id: channel, prompts: [{ title: "Travel", message: "Plan a trip" }] });
+  await assistant.threads.setSuggestedPrompts({
+    channel_id: channel,
+    prompts: [{ title: "Travel", message: "Plan a trip" }],
+  });
   await button(page, "Travel").click();
   const newest = async () => (await conversations.history({ channel })).messages?.[0]?.ts ?? "";
   await expect.poll(newest).not.toBe("");
@@ -29,7 +32,10 @@ test("a suggested prompt starts an agent's thread, which shows its title and sta
   await bot.client().chat.postMessage({ channel, thread_ts: thread.thread_ts, text: "Where to?" });
   await panel.getByText("Working", { exact: true }).waitFor();
   await agents.sessions.rename({ ...thread, title: "Trip to Kyoto" });
-  await assistant.threads.setSuggestedPrompts({ ...thread, prompts: [{ title: "Hotels", message: "Find a hotel" }] });
+  await assistant.threads.setSuggestedPrompts({
+    ...thread,
+    prompts: [{ title: "Hotels", message: "Find a hotel" }],
+  });
   await panel.getByRole("heading", { name: "Trip to Kyoto" }).waitFor();
   await button(panel, "Hotels").waitFor();
   await checkScreen(page, "agent-thread");

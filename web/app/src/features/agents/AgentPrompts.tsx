@@ -51,7 +51,10 @@ export default function AgentPrompts({
             onClick={({ currentTarget, detail: clicks }) => {
               if (clicks === 0) {
                 // A key pressed this button, which may be about to be removed.
-                currentTarget.closest("fieldset")?.parentElement?.querySelector<HTMLElement>("[data-composer] textarea")?.focus();
+                currentTarget
+                  .closest("fieldset")
+                  ?.parentElement?.querySelector<HTMLElement>("[data-composer] textarea")
+                  ?.focus();
               }
               if (clicks < 2) {
                 void chat.attempt(() => send(message));

@@ -4,6 +4,8 @@ import { useT } from "../../i18n/i18n";
 export function SessionStatus({ status }: { readonly status: string | undefined }) {
   const t = useT();
   return status === "processing" || status === "suspended" || status === "closed" ? (
-    <span className="shrink-0 rounded-md bg-wash px-1.5 py-0.5 text-xs text-ink-soft">{t(`agents.status.${status}`)}</span>
+    <span className="shrink-0 rounded-md bg-wash px-1.5 py-0.5 text-xs text-ink-soft">
+      {t(`agents.status.${status}`)}
+    </span>
   ) : null;
 }

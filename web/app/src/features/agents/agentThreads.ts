@@ -9,12 +9,17 @@ import { useLoad } from "../../requests/useLoad";
 const RELOAD_DELAY_MS = 100;
 
 /** The threads of each open room and thread panel. */
-const shownOf = perChat(() => createStore<Readonly<Record<string, readonly AgentThread[]>>>(() => ({})));
+const shownOf = perChat(() =>
+  createStore<Readonly<Record<string, readonly AgentThread[]>>>(() => ({})),
+);
 
 const keyOf = (roomId: string, rootSeq = 0) => `${roomId}/${rootSeq}`;
 
 /** Loads the titles, statuses and prompts of a room or thread, and keeps them current. */
-export function useAgentThreads(roomId: string, rootSeq: number | undefined): AgentThreads | undefined {
+export function useAgentThreads(
+  roomId: string,
+  rootSeq: number | undefined,
+): AgentThreads | undefined {
   const chat = useChat();
   const { client } = chat;
   // A change before the server confirms the watch would be missed, so the request waits for that.
@@ -30,7 +35,10 @@ export function useAgentThreads(roomId: string, rootSeq: number | undefined): Ag
       roomId,
       ({ name, data }) => {
         setWatching(true);
-        if (name === "$agent" && (!rootSeq || rootSeq === (data as { thread_seq: number }).thread_seq)) {
+        if (
+          name === "$agent" &&
+          (!rootSeq || rootSeq === (data as { thread_seq: number }).thread_seq)
+        ) {
           timer ??= setTimeout(() => {
             timer = undefined;
             void reload();

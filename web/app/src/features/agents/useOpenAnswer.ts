@@ -24,7 +24,8 @@ export function useOpenAnswer(roomId: string, isAgent: boolean): void {
     };
     const watch = liveEvents(client).watch(
       roomId,
-      ({ name, data }) => name === "$status" && answered((data as { thread_seq?: number }).thread_seq),
+      ({ name, data }) =>
+        name === "$status" && answered((data as { thread_seq?: number }).thread_seq),
       () => undefined, // The answer itself still opens the thread.
     );
     const stopOutbox = client.on("outbox", (entry) => {

@@ -5,9 +5,9 @@ import { useT } from "../../i18n/i18n";
 import { Button } from "../../ui/Button";
 import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
+import AgentPrompts from "../agents/AgentPrompts";
 import { ComposerArea } from "../composer/ComposerArea";
 import DeliveryWarnings from "../composer/DeliveryWarnings";
-import AgentPrompts from "../agents/AgentPrompts";
 import BotStatus from "../integrations/bots/BotStatus";
 import { useHasBot } from "../integrations/bots/useHasBot";
 import { Announcer } from "../timeline/Announcer";
@@ -88,7 +88,9 @@ export default function ThreadConversation({
           <BotStatus roomId={roomId} rootSeq={rootSeq} />
         </div>
       )}
-{hasBot && room.role !== null && <AgentPrompts key={rootSeq} room={room} rootSeq={rootSeq} replies={view.messages} />}
+      {hasBot && room.role !== null && (
+        <AgentPrompts key={rootSeq} room={room} rootSeq={rootSeq} replies={view.messages} />
+      )}
       <DeliveryWarnings room={room} rootSeq={rootSeq} />
       <ComposerArea room={room} rootSeq={rootSeq} />
       <Announcer roomId={roomId} rootSeq={rootSeq} view={view} />

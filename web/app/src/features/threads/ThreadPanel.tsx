@@ -1,8 +1,6 @@
 import type { Room } from "@kodama/client";
 import { ArrowLeft, Bell, BellOff, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { useAgentThread } from "../agents/agentThreads";
-import { SessionStatus } from "../agents/SessionStatus";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useServerList } from "../../chat/store/serverList";
@@ -10,6 +8,8 @@ import { findThread } from "../../chat/store/threads";
 import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { useT } from "../../i18n/i18n";
 import { IconButton } from "../../ui/Button";
+import { useAgentThread } from "../agents/agentThreads";
+import { SessionStatus } from "../agents/SessionStatus";
 
 /** The thread panel next to its room. On phones it is a separate page. */
 export default function ThreadPanel({
@@ -40,12 +40,14 @@ export default function ThreadPanel({
           <ArrowLeft size={20} aria-hidden="true" />
         </IconButton>
         <div className="min-w-0 flex-1">
-          <h2 title={agent?.title} className="truncate text-base leading-snug font-bold">{(!root?.deleted && agent?.title) || t("thread.title")}</h2>
+          <h2 title={agent?.title} className="truncate text-base leading-snug font-bold">
+            {(root?.messageType !== "deleted" && agent?.title) || t("thread.title")}
+          </h2>
           <p translate="no" className="truncate text-fine leading-snug text-ink-faint">
             <bdi>{title}</bdi>
           </p>
         </div>
-<SessionStatus status={agent?.status} />
+        <SessionStatus status={agent?.status} />
         {root?.replies && room.role !== null && (
           <IconButton
             label={t(follows ? "thread.unfollow" : "thread.follow")}

@@ -1,6 +1,4 @@
 import type { Message } from "@kodama/client";
-import { useAgentThread } from "../agents/agentThreads";
-import { SessionStatus } from "../agents/SessionStatus";
 import { useChat } from "../../chat/context";
 import { useServerList } from "../../chat/store/serverList";
 import { findThread } from "../../chat/store/threads";
@@ -10,6 +8,8 @@ import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { Link } from "../../ui/Link";
+import { useAgentThread } from "../agents/agentThreads";
+import { SessionStatus } from "../agents/SessionStatus";
 
 /** The thread summary below a message: participants, reply count and time of the last reply. */
 export default function ThreadSummary({ message }: { readonly message: Message }) {
@@ -20,7 +20,7 @@ export default function ThreadSummary({ message }: { readonly message: Message }
 }
 
 function Line({
-  message: { roomId, seq, deleted },
+  message: { roomId, seq, messageType },
   replies: { count, lastAt, userIds },
 }: {
   readonly message: Message;
@@ -39,15 +39,19 @@ function Line({
       className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pr-2 text-fine hover:bg-wash max-md:min-h-11"
     >
       <AvatarStack users={users} size="tiny" />
-      <span className="shrink-0 font-semibold text-accent-text">{t("thread.replies", { count })}</span>
+      <span className="shrink-0 font-semibold text-accent-text">
+        {t("thread.replies", { count })}
+      </span>
       {unread > 0 && (
         <span className="size-2 shrink-0 rounded-full bg-moss">
           <span className="sr-only">{t("thread.unread", { count: unread })}</span>
         </span>
       )}
       <span className="truncate text-ink-faint">
-        {(!deleted && agent?.title) || t("thread.last", { time: dates.brief(new Date(lastAt), today) })}</span>
-<SessionStatus status={agent?.status} />
+        {(messageType !== "deleted" && agent?.title) ||
+          t("thread.last", { time: dates.brief(new Date(lastAt), today) })}
+      </span>
+      <SessionStatus status={agent?.status} />
     </Link>
   );
 }

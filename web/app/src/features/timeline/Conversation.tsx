@@ -207,7 +207,7 @@ function Conversation({
       <TypingIndicator roomId={roomId} />
       <Suspense>
         {room.peer?.bot && <AgentPrompts room={room} />}
-<DeliveryWarnings room={room} />
+        <DeliveryWarnings room={room} />
       </Suspense>
       <ComposerArea room={room} />
       <Announcer roomId={roomId} view={view} />

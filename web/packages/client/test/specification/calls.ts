@@ -88,9 +88,11 @@ export const CALLS = {
   sendEphemeralMessage: (api, body: Parameters<Api["bots"]["sendEphemeral"]>[1]) =>
     api.bots.sendEphemeral("5", body),
   sendAction: (api, body: Parameters<Api["bots"]["act"]>[2]) => api.bots.act("5", 12, body),
-  sendEphemeralAction: (api, body: Parameters<Api["bots"]["act"]>[2]) => api.bots.actEphemeral("5", "t1", body),
+  sendEphemeralAction: (api, body: Parameters<Api["bots"]["act"]>[2]) =>
+    api.bots.actEphemeral("5", "t1", body),
   listShortcuts: (api) => api.bots.shortcuts(),
-  runShortcut: (api, body: Parameters<Api["bots"]["runShortcut"]>[1]) => api.bots.runShortcut("9", body),
+  runShortcut: (api, body: Parameters<Api["bots"]["runShortcut"]>[1]) =>
+    api.bots.runShortcut("9", body),
   pressEphemeralButton: (api) => api.bots.pressEphemeral("5", "t1", "take"),
   setBotStatus: (api, body: Parameters<Api["bots"]["setStatus"]>[1]) =>
     api.bots.setStatus("5", body),

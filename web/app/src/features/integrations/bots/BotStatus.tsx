@@ -1,9 +1,9 @@
 import { liveEvents } from "@kodama/client";
 import { Suspense, useEffect, useLayoutEffect, useState } from "react";
 import { useChat, useChatState } from "../../../chat/context";
+import { perChat } from "../../../chat/perChat";
 import { useName } from "../../../chat/store/names";
 import { withTyping } from "../../../chat/store/typing";
-import { perChat } from "../../../chat/perChat";
 import { lazyComponent } from "../../../ui/lazy";
 
 const WorkingStatus = lazyComponent(() => import("./WorkingStatus"));
@@ -30,12 +30,14 @@ export default function BotStatus({
   readonly rootSeq?: number;
 }) {
   const chat = useChat();
-const { client, store } = chat;
-const roomStatuses = roomStatusesOf(chat);
+  const { client, store } = chat;
+  const roomStatuses = roomStatusesOf(chat);
   const [status, setStatus] = useState<Status>();
   useEffect(() => {
-const earlier = roomStatuses.get(roomId);
-if (earlier && earlier.threadSeq === rootSeq) { setStatus(earlier); }
+    const earlier = roomStatuses.get(roomId);
+    if (earlier && earlier.threadSeq === rootSeq) {
+      setStatus(earlier);
+    }
     const clear = (userId: string, threadSeq: number | undefined) =>
       setStatus((shown) =>
         shown?.userId === userId && shown.threadSeq === threadSeq ? undefined : shown,
@@ -66,11 +68,13 @@ if (earlier && earlier.threadSeq === rootSeq) { setStatus(earlier); }
       setStatus(undefined);
     };
   }, [client, store, roomStatuses, roomId, rootSeq]);
-useEffect(() => {
- if (!status || rootSeq !== undefined) { return; }
- roomStatuses.set(roomId, status);
- return () => void roomStatuses.delete(roomId);
-}, [roomStatuses, roomId, rootSeq, status]);
+  useEffect(() => {
+    if (!status || rootSeq !== undefined) {
+      return;
+    }
+    roomStatuses.set(roomId, status);
+    return () => void roomStatuses.delete(roomId);
+  }, [roomStatuses, roomId, rootSeq, status]);
   useEffect(() => {
     const timer = status && setTimeout(() => setStatus(undefined), EXPIRY_MS);
     return () => clearTimeout(timer);
