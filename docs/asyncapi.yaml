@@ -901,6 +901,8 @@ components:
               | `saved` | `GET /saved` |
               | `reminders` | `GET /saved`. A reminder is due, and its message has a new `reminded_at`. |
               | `drafts` | `GET /drafts` |
+              | `views` | `GET /views` |
+              | `home` | `GET /bots/{user_id}/home`, if a Home tab is shown |
               | `scheduled` | `GET /scheduled` |
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |

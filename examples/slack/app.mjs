@@ -76,6 +76,58 @@ app.command("/transcript", async ({ command, ack, client }) => {
   });
 });
 
+const plain = (text) => ({ type: "plain_text", text });
+const section = (text) => ({ type: "section", text: plain(text) });
+const lastReports = new Map();
+
+function publishHome(client, user) {
+  const blocks = [
+    { type: "header", text: plain("Incidents") },
+    section(`Your last report: ${lastReports.get(user) ?? "none"}`),
+    { type: "actions", elements: [{ type: "button", action_id: "report", text: plain("Report an incident") }] },
+  ];
+  return client.views.publish({ user_id: user, view: { type: "home", blocks } });
+}
+
+app.event("app_home_opened", async ({ event, client }) => {
+  if (event.tab === "home") {
+    await publishHome(client, event.user);
+  }
+});
+
+async function openReportForm({ body, ack, client }) {
+  await ack();
+  const element = { type: "plain_text_input", action_id: "text", max_length: 200 };
+  await client.views.open({
+    trigger_id: body.trigger_id,
+    view: {
+      type: "modal",
+      callback_id: "report",
+      title: plain("New incident"),
+      submit: plain("Report"),
+      blocks: [{ type: "input", block_id: "summary", label: plain("Summary"), element }],
+    },
+  });
+}
+
+app.command("/incident", openReportForm);
+app.shortcut("report", openReportForm);
+app.action("report", openReportForm);
+
+app.view("report", async ({ view, body, ack, client }) => {
+  const summary = view.state.values.summary.text.value;
+  if (summary.length < 5) {
+    await ack({ response_action: "errors", errors: { summary: "Describe what happened." } });
+    return;
+  }
+  await ack({
+    response_action: "update",
+    view: { type: "modal", title: plain("Reported"), close: plain("Done"), blocks: [section(summary)] },
+  });
+  lastReports.set(body.user.id, summary);
+  await publishHome(client, body.user.id);
+});
+
 // An assistant would append the output of its language model in the same way.
 app.message(/^count to (\d{1,3})$/, async ({ message, context, client }) => {
   const stream = client.chatStream({

@@ -90,8 +90,10 @@ const FEATURES: Dependencies = {
     "rooms",
     "search",
     "users",
+    "views",
   ],
   users: [],
+  views: ["blocks"],
 };
 
 /** The catalogs merge the texts of all features, so that a language loads in one request. */

@@ -36,7 +36,8 @@ export class BoltBot {
       displayName: "Bolt",
       protocol: "slack",
       url: port === undefined ? undefined : `http://127.0.0.1:${port}/slack/events`,
-      commands: [{ name: "deploy" }, { name: "transcript" }],
+      commands: [{ name: "deploy" }, { name: "incident" }, { name: "transcript" }],
+      features: { homeTab: true },
     });
     return new BoltBot(account, url, port);
   }

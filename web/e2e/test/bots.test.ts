@@ -150,12 +150,12 @@ test("an administrator sets up a Slack bot and sees its unsupported methods", as
   expect(await call("apps.connections.open", appToken)).toMatchObject({ ok: true });
   expect(await call("users.list")).toMatchObject({ ok: true });
   expect(await call("conversations.create")).toMatchObject({ error: "missing_scope" });
-  expect(await call("views.open")).toMatchObject({ error: "unknown_method" });
+  expect(await call("dialog.open")).toMatchObject({ error: "unknown_method" });
 
   await page.goto("/manage/bots");
   const item = page.getByRole("listitem").filter({ hasText: "@standup-form" });
   await item.getByText("Calls to unsupported Slack methods").click();
-  await item.getByText("views.open").waitFor();
+  await item.getByText("dialog.open").waitFor();
   await checkScreen(page, "bot-unsupported");
   expect(visitor.consoleErrors).toEqual([]);
 });

@@ -135,6 +135,15 @@ test("serves a Slack bot over Socket Mode", async () => {
   await admin.api.bots.run(room.id, "transcript", "");
   const { files } = await room.botMessage({ content: "2 messages" });
   expect(files).toMatchObject([{ name: "transcript.txt" }]);
+
+  const { views } = admin.api;
+  await admin.api.bots.run(room.id, "incident", "");
+  await expect.poll(() => views.list()).toHaveLength(1);
+  const { viewId = "", blocks = [] } = (await views.list())[0] ?? {};
+  const state = { [blocks[0]?.element?.id ?? ""]: ["Disk full"] };
+  expect(await views.submit(viewId, { version: 1, state })).toEqual({ errors: [] });
+  expect(await views.list()).toMatchObject([{ title: "Reported" }]);
+  await expect.poll(() => views.home(bot.account.userId)).toHaveProperty("view");
 });
 
 test("streams an answer to both gateways, and to a reader who joins midway", async () => {

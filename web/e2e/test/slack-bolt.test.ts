@@ -69,6 +69,36 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
     expect((await room.botMessage({ seq: 1 })).buttons).toBeUndefined();
   });
 
+  test("opens a modal from the Home tab, and keeps its input until the bot accepts it", async () => {
+    const memberIds = [bot.account.userId];
+    const { roomId } = await ann.api.createRoom({ roomType: "direct", memberIds });
+    const page = await open(ann, `/r/${roomId}`);
+    const dialog = page.getByRole("dialog");
+    const summary = dialog.getByLabel("Summary");
+
+    await button(page, "Report an incident").click();
+    await summary.fill("Disk");
+    await page.reload();
+    await summary.press("Escape");
+    await button(dialog, "Keep editing").click();
+    await summary.press("Enter");
+    await dialog.getByText("Describe what happened.").waitFor();
+    expect(await summary.inputValue()).toBe("Disk");
+    if (transport === "HTTP") {
+      await checkScreen(page, "bot-modal");
+    }
+    await summary.fill("Disk full");
+    await button(dialog, "Report").click();
+    await button(dialog, "Done").click();
+
+    await page.getByText("Your last report: Disk full").waitFor();
+    if (transport === "HTTP") {
+      await checkScreen(page, "bot-home");
+    }
+    await button(page, "Messages").click();
+    await page.getByRole("textbox").waitFor();
+  });
+
   test("pages through the history and uploads it as a file", async () => {
     const room = await bot.roomWith(ann);
     const lines = Array.from({ length: 210 }, (_, i) => `line ${i}`);

@@ -23,6 +23,7 @@ import { SearchButton } from "../features/search/SearchButton";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { SignOutFallback } from "../features/settings/SignOutFallback";
 import { UserMention } from "../features/users/UserMention";
+import { ModalLayer } from "../features/views/ModalLayer";
 import { useT } from "../i18n/i18n";
 import { ChannelLabelContext } from "../markdown/inline";
 import { EmojiTextContext, MentionContext } from "../markdown/Markdown";
@@ -167,6 +168,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
       <RoomMenuLayer />
       <MediaPlayers />
       <ModerationDialogs />
+      <ModalLayer />
       <Toasts />
     </div>
   );

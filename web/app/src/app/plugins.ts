@@ -1,3 +1,4 @@
+import { clearStorage } from "../browser/storage";
 import type { ChatPlugin } from "../chat/chat";
 import { uploadsPlugin } from "../features/attachments/plugin";
 import { callsPlugin } from "../features/calls/store";
@@ -15,6 +16,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   callsPlugin,
   draftsPlugin,
   ephemeralPlugin,
+  { start: () => [], signOut: () => clearStorage("kodama.bots.", "sessionStorage") },
   { start: (chat) => [applyLargeChannelDefault(chat)] },
   scheduledPlugin,
   inboxPlugin,

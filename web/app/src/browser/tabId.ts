@@ -1,13 +1,16 @@
 import { randomUuid } from "@kodama/client";
+import { create } from "zustand";
 import { readStorage, writeStorage } from "./storage";
 
 const KEY = "kodama.tab";
 
-let id: string | undefined;
+/** The ID, once this tab has used a bot. */
+export const useTabId = create(() => ({ id: readStorage(KEY, "sessionStorage") }));
 
 /** Returns the ID with which a bot opens a modal in this tab. The first call creates and stores it. */
 export function tabId(): string {
-  id ??= readStorage(KEY, "sessionStorage") ?? randomUuid();
+  const id = useTabId.getState().id ?? randomUuid();
+  useTabId.setState({ id });
   writeStorage(KEY, id, "sessionStorage");
   return id;
 }

@@ -20,6 +20,7 @@ import { texts as signin } from "../features/signin/texts/enLazy";
 import { texts as threads } from "../features/threads/texts/enLazy";
 import { texts as timeline } from "../features/timeline/texts/enLazy";
 import { texts as users } from "../features/users/texts/enLazy";
+import { texts as views } from "../features/views/texts/enLazy";
 import { texts as common } from "./texts/enLazy";
 
 /** The English texts of lazily loaded components. */
@@ -47,4 +48,5 @@ export const enLazy = {
   ...threads,
   ...timeline,
   ...users,
+  ...views,
 } as const;

@@ -20,6 +20,7 @@ import { texts as signin } from "../features/signin/texts/jaLazy";
 import { texts as threads } from "../features/threads/texts/jaLazy";
 import { texts as timeline } from "../features/timeline/texts/jaLazy";
 import { texts as users } from "../features/users/texts/jaLazy";
+import { texts as views } from "../features/views/texts/jaLazy";
 import type { LazyTexts } from "./dictionary";
 import { texts as common } from "./texts/jaLazy";
 
@@ -48,4 +49,5 @@ export const jaLazy: LazyTexts = {
   ...threads,
   ...timeline,
   ...users,
+  ...views,
 };

@@ -21,6 +21,7 @@ export function Dialog({
   title,
   hint,
   keepsInput = false,
+  isUnsaved,
   children,
 }: {
   readonly open: boolean;
@@ -29,6 +30,8 @@ export function Dialog({
   readonly hint?: string | undefined;
   /** Whether the owner stores the input, so that closing loses nothing. */
   readonly keepsInput?: boolean | undefined;
+  /** Replaces the check of the text fields, for input that is restored or not on screen. */
+  readonly isUnsaved?: () => boolean;
   readonly children: ReactNode;
 }) {
   const t = useT();
@@ -40,7 +43,7 @@ export function Dialog({
     setQuestion(undefined);
   }
   const mayClose = () => {
-    if (keepsInput || !typed.isUnsaved()) {
+    if (keepsInput || !(isUnsaved ?? typed.isUnsaved)()) {
       return true;
     }
     setQuestion(question ?? { focused: opener() });

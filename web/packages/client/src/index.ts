@@ -56,6 +56,8 @@ export { EnrollmentApi } from "./api/signin/enrollment-api.js";
 export type * from "./api/signin/types.js";
 export type * from "./api/users/state-types.js";
 export type * from "./api/users/types.js";
+export type * from "./api/views/types.js";
+export { ViewsApi } from "./api/views/views-api.js";
 export { Session, type SessionOptions } from "./auth/session.js";
 export { TokenSession, type TokenSessionOptions } from "./auth/token-session.js";
 export { IndexedDbTokenStore, MemoryTokenStore } from "./auth/token-store.js";

@@ -10,6 +10,7 @@ import { Empty } from "../../ui/Notice";
 import { Spinner } from "../../ui/Spinner";
 import { ComposerArea } from "../composer/ComposerArea";
 import { GoToMessageContext } from "../messages/navigation";
+import type { HiddenPart } from "../views/BotTabs";
 import { Announcer } from "./Announcer";
 import { ConversationHeader } from "./ConversationHeader";
 import { LoadFailure } from "./LoadFailure";
@@ -28,6 +29,7 @@ const AgentPrompts = lazyComponent(() => import("../agents/AgentPrompts"));
 const DeliveryWarnings = lazyComponent(() => import("../composer/DeliveryWarnings"), {
   lazyTexts: false,
 });
+const BotTabs = lazyComponent(() => import("../views/BotTabs"));
 const OngoingCall = lazyComponent(() => import("../calls/OngoingCall"));
 
 /** Components and callbacks supplied by other features. */
@@ -160,6 +162,7 @@ function Conversation({
     [setScrollTarget],
   );
 
+  const [hidden, setHidden] = useState<HiddenPart>();
   const Root = embedded ? "div" : "main";
   return (
     <Root
@@ -170,46 +173,55 @@ function Conversation({
     >
       {!embedded && <ConversationHeader room={room} />}
       <Suspense>{hasCall && <OngoingCall room={room} />}</Suspense>
-      <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />
-      <GoToMessageContext value={go}>
-        <MessageSlotsContext value={messageSlots}>
-          <CoveredContext value={isCovered}>
-            {isDenied ? (
-              <div className="flex flex-1 items-center justify-center">
-                <Empty title={t("room.noPreview")} />
-              </div>
-            ) : (
-              <MessageList
-                key={opening}
-                room={room}
-                view={view}
-                scrollTarget={scrollTarget}
-                onLoadBefore={onLoadBefore}
-                onLoadAfter={onLoadAfter}
-                onLoadNewest={onLoadNewest}
-                onLoadAround={onLoadAround}
-                onLoadUnread={async () =>
-                  timeline?.loadAround(Math.max(room.readSeq, view.expiredSeq ?? 0) + 1)
-                }
-                onRetry={onRetry}
-                onView={onView}
-                onRead={onRead}
-              />
-            )}
-          </CoveredContext>
-        </MessageSlotsContext>
-      </GoToMessageContext>
-      <Tools
-        room={room}
-        messages={view.messages}
-        pane={embedded ? "[data-part=panel]" : undefined}
-      />
-      <TypingIndicator roomId={roomId} />
       <Suspense>
-        {room.peer?.bot && <AgentPrompts room={room} />}
-        <DeliveryWarnings room={room} />
+        {room.peer?.bot && !embedded && (
+          <BotTabs room={room} botId={room.peer.userId} seq={seq} onHide={setHidden} />
+        )}
       </Suspense>
-      <ComposerArea room={room} />
+      {hidden !== "all" && (
+        <>
+          <Header room={room} onGo={(seq) => setScrollTarget({ seq })} />
+          <GoToMessageContext value={go}>
+            <MessageSlotsContext value={messageSlots}>
+              <CoveredContext value={isCovered}>
+                {isDenied ? (
+                  <div className="flex flex-1 items-center justify-center">
+                    <Empty title={t("room.noPreview")} />
+                  </div>
+                ) : (
+                  <MessageList
+                    key={opening}
+                    room={room}
+                    view={view}
+                    scrollTarget={scrollTarget}
+                    onLoadBefore={onLoadBefore}
+                    onLoadAfter={onLoadAfter}
+                    onLoadNewest={onLoadNewest}
+                    onLoadAround={onLoadAround}
+                    onLoadUnread={async () =>
+                      timeline?.loadAround(Math.max(room.readSeq, view.expiredSeq ?? 0) + 1)
+                    }
+                    onRetry={onRetry}
+                    onView={onView}
+                    onRead={onRead}
+                  />
+                )}
+              </CoveredContext>
+            </MessageSlotsContext>
+          </GoToMessageContext>
+          <Tools
+            room={room}
+            messages={view.messages}
+            pane={embedded ? "[data-part=panel]" : undefined}
+          />
+          <TypingIndicator roomId={roomId} />
+          <Suspense>
+            {room.peer?.bot && <AgentPrompts room={room} />}
+            <DeliveryWarnings room={room} />
+          </Suspense>
+          {!hidden && <ComposerArea room={room} />}
+        </>
+      )}
       <Announcer roomId={roomId} view={view} />
     </Root>
   );

@@ -28,6 +28,7 @@ import { SearchMethods } from "./search/methods.js";
 import { AccessApi } from "./signin/access-api.js";
 import { SignInMethods } from "./signin/methods.js";
 import { UserMethods } from "./users/methods.js";
+import { ViewsApi } from "./views/views-api.js";
 
 export interface ApiOptions {
   /** The scheme, host and port of the server. Default: the origin of the page. */
@@ -83,6 +84,8 @@ export class KodamaApi extends ApiBase {
   readonly emoji: EmojiApi;
   /** Bot commands and message buttons. */
   readonly bots: BotsApi;
+  /** Modals and Home tabs of Slack bots. */
+  readonly views: ViewsApi;
   /** User groups. */
   readonly groups: GroupsApi;
   /** Blocks, reports and bans. */
@@ -113,6 +116,7 @@ export class KodamaApi extends ApiBase {
     this.files = new FilesApi(http);
     this.emoji = new EmojiApi(http);
     this.bots = new BotsApi(http);
+    this.views = new ViewsApi(http);
     this.groups = new GroupsApi(http);
     this.moderation = new ModerationApi(http);
     this.drafts = new DraftsApi(http);

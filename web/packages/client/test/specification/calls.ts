@@ -96,6 +96,12 @@ export const CALLS = {
   pressEphemeralButton: (api) => api.bots.pressEphemeral("5", "t1", "take"),
   setBotStatus: (api, body: Parameters<Api["bots"]["setStatus"]>[1]) =>
     api.bots.setStatus("5", body),
+  listViews: (api) => api.views.list("t1"),
+  sendViewAction: (api, body: Parameters<Api["views"]["act"]>[1]) => api.views.act("5", body),
+  submitView: (api, body: Parameters<Api["views"]["submit"]>[1]) => api.views.submit("5", body),
+  closeView: (api, body: Parameters<Api["views"]["close"]>[1]) => api.views.close("5", body),
+  getBotHome: (api) => api.views.home("5"),
+  openBotTab: (api) => api.views.openTab("5", "home"),
   startStream: (api, body: Parameters<Api["bots"]["startStream"]>[1]) =>
     api.bots.startStream("5", body),
   appendStream: (api, body: Parameters<Api["bots"]["appendStream"]>[2]) =>

@@ -78,7 +78,7 @@ record SlackScenario(ReleaseScenario scene, ExternalServices services, ArchiveDa
     String room = kodamaId(channel);
     scene.addRoom(room);
     scene.store("Slack channel", channel);
-    scene.call(BOT, "POST", API + "views.open", Map.of());
+    scene.call(BOT, "POST", API + "dialog.open", Map.of());
     scene.view("sakura", "/admin/slack/unsupported-methods");
     messages(channel);
     files(channel);

@@ -7,6 +7,8 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.feature.signin.passkey.FakeAuthenticator;
 import io.kodama.feature.signin.twofactor.AuthenticatorApp;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.model.UserId;
 import io.kodama.releases.ExternalServices;
 import io.kodama.releases.PlainApiClient;
 import io.kodama.releases.PlainApiClient.Response;
@@ -288,7 +290,12 @@ record MarkerScenario(
     ScenarioUser bot = new ScenarioUser(user.api(), created.text("user_id"), created.text("token"));
     user.call("PUT " + path + "/members/" + bot.id(), "{'role':'member'}");
     bot.post(own, "'content':'Deploy?','buttons':[{'id':'yes','label':'%s'}]", marker);
-    bot.call("POST /slack/api/views.open", "{}");
+    bot.call("POST /slack/api/dialog.open", "{}");
+    bot.call(
+        "POST /slack/api/views.publish",
+        "{'user_id':'%s','view':{'type':'home','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}}",
+        SlackIds.user(UserId.parse(user.id()).orElseThrow()),
+        marker);
     String channel =
         bot.call("POST /slack/api/conversations.create", "{'name':'alerts'}")
             .body()

@@ -84,6 +84,11 @@ public final class KodamaApi {
     return new BotApi(transport);
   }
 
+  /** Returns the API for the modals and Home tabs of Slack bots. */
+  public ViewApi views() {
+    return new ViewApi(transport);
+  }
+
   /** Returns the API for custom emoji. */
   public EmojiApi emoji() {
     return new EmojiApi(transport);

@@ -55,6 +55,28 @@ final class BotExampleCalls {
               "setBotStatus",
               (api, b) -> withoutResult(() -> api.bots().setStatus("5", text(b, "text"), 4L))),
           entry("listAgentThreads", (api, b) -> api.bots().agentThreads("5", 4L)),
+          entry("listViews", (api, b) -> Map.of("views", api.views().list("t1"))),
+          entry(
+              "sendViewAction",
+              (api, b) ->
+                  withoutResult(
+                      () ->
+                          api.views()
+                              .act(
+                                  "5",
+                                  new BlockAction(
+                                      "c1", List.of("a"), Map.of("c1", List.of("a")), "t1")))),
+          entry(
+              "submitView",
+              (api, b) -> Map.of("errors", api.views().submit("5", 2, Map.of("c1", List.of("a"))))),
+          entry(
+              "closeView",
+              (api, b) ->
+                  withoutResult(() -> api.views().close("5", true, Map.of("c1", List.of("a"))))),
+          entry("getBotHome", (api, b) -> api.views().home("5")),
+          entry(
+              "openBotTab",
+              (api, b) -> withoutResult(() -> api.views().openTab("5", ViewApi.Tab.HOME))),
           entry("startStream", (api, b) -> api.bots().startStream(reply(text(b, "client_id")))),
           entry(
               "appendStream",

@@ -29,6 +29,10 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId, l
     SAVED,
     SCHEDULED,
     DRAFTS,
+    /** The modals of bots. */
+    VIEWS,
+    /** A bot's Home tab. */
+    HOME,
     REMINDERS,
     BLOCKS,
     ROOM_SETTINGS,

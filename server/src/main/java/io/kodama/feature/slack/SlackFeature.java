@@ -33,6 +33,7 @@ import io.kodama.feature.slack.streams.AgentMethods;
 import io.kodama.feature.slack.streams.AgentThreadRoutes;
 import io.kodama.feature.slack.streams.AgentThreadStore;
 import io.kodama.feature.slack.streams.StreamMethods;
+import io.kodama.feature.slack.views.SlackViews;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.ServerRole;
@@ -107,6 +108,7 @@ public record SlackFeature(
     methods.add(new HistoryMethods(chat));
     var interactions = new SlackInteractions(core, api, integrations, events, channels);
     methods.add(interactions.register(api));
+    methods.add(SlackViews.register(core, api, interactions, events));
     methods.add(new ReactionMethods(chat));
     methods.add(new PinMethods(chat));
     methods.add(new FileMethods(chat, uploads));
@@ -132,6 +134,12 @@ public record SlackFeature(
 
   @Override
   public List<Sql> userErasureStatements() {
-    return List.of(UnsupportedMethodStore.ERASE_USER, AgentThreadStore.ERASE_USER);
+    return List.of(
+        UnsupportedMethodStore.ERASE_USER, AgentThreadStore.ERASE_USER, SlackViews.ERASE_USER);
+  }
+
+  @Override
+  public List<Sql> expiryStatements() {
+    return List.of(SlackViews.DELETE_EXPIRED);
   }
 }

@@ -35,6 +35,13 @@ bot_events:
   export: internal
   expiry: job slack-cleanup. After 1 day.
 
+bot_views:
+  erasure: deleted
+  retention: none
+  hold: none
+  export: omitted
+  expiry: job data-expiry. Modals after 7 days. A Home tab stays until the bot replaces it.
+
 bot_socket_tickets:
   erasure: none
   retention: none

@@ -217,6 +217,8 @@ public final class HttpFrontend {
         .setIdleTimeout((int) config.idleTimeout().toMillis())
         .setTcpNoDelay(true)
         .setAcceptBacklog(4096)
+        // Socket Mode: the SDKs send an acknowledgment with a whole view as one frame.
+        .setMaxWebSocketFrameSize(HttpServerOptions.DEFAULT_MAX_WEBSOCKET_MESSAGE_SIZE)
         .setPerMessageWebSocketCompressionSupported(false)
         .setPerFrameWebSocketCompressionSupported(false)
         .setCompressionSupported(false);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client for untrusted services. It limits the whole exchange to a few seconds and the
- * response to 64 KiB, and does not follow redirects, which could lead anywhere. Thread-safe;
- * blocks.
+ * response to 64 KiB by default, and does not follow redirects, which could lead anywhere.
+ * Thread-safe; blocks.
  */
 public final class BoundedHttpClient implements AutoCloseable {
 
@@ -54,6 +54,7 @@ public final class BoundedHttpClient implements AutoCloseable {
   private final @Nullable SSLContext tls;
   private final Duration timeout;
   private final Waiter waiter;
+  private final int maxResponseBytes;
   private @Nullable HttpClient client;
   private boolean closed;
 
@@ -76,7 +77,11 @@ public final class BoundedHttpClient implements AutoCloseable {
    * @param timeout covers the whole exchange
    */
   public BoundedHttpClient(Duration timeout) {
-    this(null, timeout, Future::get);
+    this(timeout, MAX_RESPONSE_BYTES);
+  }
+
+  public BoundedHttpClient(Duration timeout, int maxResponseBytes) {
+    this(null, timeout, Future::get, maxResponseBytes);
   }
 
   /**
@@ -84,6 +89,12 @@ public final class BoundedHttpClient implements AutoCloseable {
    * @param timeout covers the whole exchange
    */
   public BoundedHttpClient(@Nullable SSLContext tls, Duration timeout, Waiter waiter) {
+    this(tls, timeout, waiter, MAX_RESPONSE_BYTES);
+  }
+
+  private BoundedHttpClient(
+      @Nullable SSLContext tls, Duration timeout, Waiter waiter, int maxResponseBytes) {
+    this.maxResponseBytes = maxResponseBytes;
     this.waiter = waiter;
     this.timeout = timeout;
     this.tls = tls;
@@ -191,7 +202,7 @@ public final class BoundedHttpClient implements AutoCloseable {
    */
   private HttpResponse<String> exchange(HttpRequest request, AtomicInteger status, long deadline)
       throws IOException, InterruptedException, TimeoutException {
-    BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES);
+    BodyHandler<String> text = BodyHandlers.limiting(BodyHandlers.ofString(), maxResponseBytes);
     CompletableFuture<HttpResponse<String>> answer =
         client()
             .sendAsync(

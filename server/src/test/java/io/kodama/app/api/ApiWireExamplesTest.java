@@ -76,6 +76,8 @@ import io.kodama.feature.signin.TwoFactorRoutes;
 import io.kodama.feature.signin.oidc.OpenIdTestRoutes;
 import io.kodama.feature.slack.interactions.EphemeralAction;
 import io.kodama.feature.slack.interactions.ShortcutRoutes;
+import io.kodama.feature.slack.views.HomeRoutes;
+import io.kodama.feature.slack.views.ViewRoutes;
 import io.kodama.feature.streams.StreamRoutes;
 import io.kodama.feature.threads.ThreadRoutes;
 import io.kodama.feature.users.UserRoutes;
@@ -231,6 +233,10 @@ class ApiWireExamplesTest {
           entry("pressEphemeralButton", BotInteractionRoutes.EphemeralPressRequest.class),
           entry("runCommand", BotInteractionRoutes.RunCommandRequest.class),
           entry("makeWebhook", IncomingWebhookRoutes.CreateWebhookRequest.class),
+          entry("sendViewAction", ControlAction.class),
+          entry("submitView", ViewRoutes.SubmitRequest.class),
+          entry("closeView", ViewRoutes.CloseRequest.class),
+          entry("openBotTab", HomeRoutes.OpenRequest.class),
           entry("writeByWebhook", JsonNode.class),
           entry("addListener", OutgoingWebhookRoutes.CreateOutgoingWebhookRequest.class));
 

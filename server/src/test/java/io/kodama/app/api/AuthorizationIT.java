@@ -499,6 +499,7 @@ public class AuthorizationIT {
             .replace("{identity_id}", "1")
             .replace("{request}", "x")
             .replace("{passkey_id}", "1")
+            .replace("{view_id}", "1")
             .replace("{hold_id}", "0")
             .replace("{key_id}", "0")
             .replace("{group_id}", "0")

@@ -60,6 +60,12 @@ final class AuthorizationTables {
       GET     /users/me/files                | 200 200 200 403
       GET     /drafts                        | 200 200 200 403
       PUT     /drafts                        | 200 200 200 403
+      GET     /views                         | 200 200 200 403
+      POST    /views/{view_id}/actions       | 404 404 404 403
+      POST    /views/{view_id}/submit        | 404 404 404 403
+      POST    /views/{view_id}/close         | 404 404 404 403
+      GET     /bots/{user_id}/home           | 200 200 200 403
+      POST    /bots/{user_id}/home           | 404 404 404 403
       GET     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/sidebar              | 200 200 200 403
       PUT     /users/me/notifications/keywords | 204 204 204 403

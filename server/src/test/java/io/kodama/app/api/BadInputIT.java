@@ -41,6 +41,7 @@ class BadInputIT {
             .replace("{identity_id}", "1")
             .replace("{request}", "x")
             .replace("{passkey_id}", "1")
+            .replace("{view_id}", "1")
             .replace("{seq}", "1")
             .replace("{reaction}", "x")
             .replace("{message_id}", "1")

@@ -43,6 +43,7 @@ enum OmittedData {
   LINK_IMAGES("The images of link previews", "link_images"),
   AGENT_THREADS("The thread titles and suggested prompts of bots", "agent_threads"),
   DRAFTS("Drafts", "drafts"),
+  BOT_VIEWS("The modals and Home tabs of bots", "bot_views"),
   UNSENT(
       "Unsent files, and the forwards, buttons and blocks of scheduled messages",
       "files scheduled_messages");

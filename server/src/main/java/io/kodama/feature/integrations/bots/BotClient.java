@@ -24,6 +24,9 @@ public final class BotClient implements AutoCloseable {
   /** The maximum number of concurrent calls to one integration. */
   public static final int MAX_CALLS_PER_INTEGRATION = 24;
 
+  /** The response to a submission can contain a whole view. */
+  static final int MAX_RESPONSE_BYTES = 256 * 1024;
+
   private static final int MAX_CALLS = 64;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -37,7 +40,8 @@ public final class BotClient implements AutoCloseable {
    * @param egressPolicy the addresses that may be called
    */
   public BotClient(EgressPolicy egressPolicy, InstantSource clock) {
-    this(new WebhookClient(new BoundedHttpClient(TIMEOUT), egressPolicy, clock));
+    this(
+        new WebhookClient(new BoundedHttpClient(TIMEOUT, MAX_RESPONSE_BYTES), egressPolicy, clock));
   }
 
   BotClient(WebhookClient client) {

@@ -47,6 +47,10 @@ public final class SlackIds {
     return format('F', file.value());
   }
 
+  public static String view(long view) {
+    return format('V', view);
+  }
+
   public static String userGroup(long group) {
     return format('S', group);
   }
@@ -73,6 +77,10 @@ public final class SlackIds {
 
   public static Optional<FileId> parseFile(String text) {
     return parse("F", text).map(FileId::new);
+  }
+
+  public static Optional<Long> parseView(String text) {
+    return parse("V", text);
   }
 
   public static Optional<Long> parseUserGroup(String text) {

@@ -22,14 +22,21 @@ import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Writes events in the format of Slack's Events API. Reads the current state; thread-safe. */
-record SlackEventJson(MessageStore messages, SlackMessageJson messageJson, SlackUsers users) {
+record SlackEventJson(
+    MessageStore messages,
+    SlackMessageJson messageJson,
+    SlackUsers users,
+    BiConsumer<UserId, ObjectNode> completer) {
 
   /** Returns the {@code event_callback}, or empty if the event no longer applies. */
   Optional<String> toPayload(BotEvent event, UserId bot, Optional<Room> room) {
     if (event.kind() == Kind.PREPARED) {
-      return Optional.of(callback(event, bot, prepared(event)).toString());
+      ObjectNode prepared = prepared(event);
+      completer.accept(bot, prepared);
+      return Optional.of(callback(event, bot, prepared).toString());
     }
     if (event.kind() == Kind.CHANNEL_CREATED) {
       return channelCreated(event).map(json -> callback(event, bot, json).toString());

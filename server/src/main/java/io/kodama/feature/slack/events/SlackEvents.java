@@ -27,6 +27,7 @@ import io.kodama.platform.version.GatedFeature;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Assembles and schedules the delivery to Slack bots on one API node. */
@@ -47,6 +48,8 @@ public final class SlackEvents {
 
   /** Has one entry for each bot that has called this node. */
   private final Map<UserId, String> baseUrls = new ConcurrentHashMap<>();
+
+  private volatile BiConsumer<UserId, ObjectNode> completer = (_, _) -> {};
 
   public SlackEvents(CoreServices core) {
     this.core = core;
@@ -74,7 +77,8 @@ public final class SlackEvents {
     return new SlackEventJson(
         core.stores().messages(),
         new SlackMessageJson(core.stores(), baseUrl, viewer),
-        new SlackUsers(core));
+        new SlackUsers(core),
+        completer);
   }
 
   /** Returns a caller that does not share the HTTP client of event deliveries. */
@@ -110,6 +114,13 @@ public final class SlackEvents {
   public boolean queue(UserId bot, @Nullable RoomId room, ObjectNode event) {
     return core.database().versions().allows(GatedFeature.SLACK_APPS)
         && store.queuePrepared(bot, room, event);
+  }
+
+  /**
+   * Sets the step that adds current data to a {@linkplain #queue queued} event before each attempt.
+   */
+  public void completeWith(BiConsumer<UserId, ObjectNode> completer) {
+    this.completer = completer;
   }
 
   public void start() {

@@ -14,6 +14,9 @@ public final class TestBotClients {
   /** Returns an instance whose calls have the given timeout. */
   public static BotClient withTimeout(Duration timeout, EgressPolicy egressPolicy) {
     return new BotClient(
-        new WebhookClient(new BoundedHttpClient(timeout), egressPolicy, InstantSource.system()));
+        new WebhookClient(
+            new BoundedHttpClient(timeout, BotClient.MAX_RESPONSE_BYTES),
+            egressPolicy,
+            InstantSource.system()));
   }
 }

@@ -48,7 +48,7 @@ final class BoltBot {
     bot.put("display_name", "Bolt");
     bot.put("protocol", "slack");
     bot.put("rights", List.of("read", "write", "users", "rooms"));
-    bot.put("commands", List.of(Map.of("name", "deploy")));
+    bot.put("commands", List.of(Map.of("name", "deploy"), Map.of("name", "incident")));
     if (transport == Transport.HTTP) {
       bot.put("url", "http://127.0.0.1:" + port + "/slack/events");
     }
@@ -63,6 +63,7 @@ final class BoltBot {
                 .singleTeamBotToken("xoxb-" + account.text("token"))
                 .signingSecret(account.json().path("secret").textValue())
                 .build());
+    IncidentForm.register(app);
   }
 
   String userId() {

@@ -13,7 +13,9 @@ import io.kodama.app.TestServers;
 import io.kodama.client.frame.Attachment;
 import io.kodama.client.frame.Button;
 import io.kodama.client.frame.Post;
+import io.kodama.client.http.BotView;
 import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.ViewApi;
 import io.kodama.feature.slack.bolt.BoltBot.Transport;
 import io.kodama.local.ClusterComponent;
 import io.kodama.platform.config.Config;
@@ -154,6 +156,36 @@ class BoltIT {
     } while (!next.isEmpty());
 
     assertThat(pages).isEqualTo(List.of(List.of("e", "d"), List.of("c", "b"), List.of("a")));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldSubmitModalAndPublishHomeTab(Transport transport) {
+    BoltBot bot = running.get(transport);
+    ViewApi views = ann.views();
+    ann.bots().run(roomWith(bot), "incident", "");
+    BotView form = await().until(() -> views.list(null), open -> !open.isEmpty()).getLast();
+    String field = form.blocks().getFirst().element().id();
+
+    assertThat(views.submit(form.viewId(), 1, Map.of(field, List.of("?"))))
+        .containsExactly(new ViewApi.FieldError(field, "Too short"));
+    assertThat(views.submit(form.viewId(), 1, Map.of(field, List.of("東京の障害")))).isEmpty();
+    BotView report = views.list(null).getLast();
+    assertThat(report.title()).isEqualTo("東京の障害");
+    assertThat(report.blocks()).hasSize(IncidentForm.REPORT_BLOCKS);
+
+    views.close(report.viewId(), true, Map.of());
+    awaitHomeText(bot, "closed");
+    ann.createDirect(bot.userId());
+    views.openTab(bot.userId(), ViewApi.Tab.HOME);
+    awaitHomeText(bot, "opened after closed");
+  }
+
+  private static void awaitHomeText(BoltBot bot, String text) {
+    await()
+        .until(
+            () -> ann.views().home(bot.userId()).view(),
+            view -> view != null && view.blocks().getFirst().text().text().equals(text));
   }
 
   @Test

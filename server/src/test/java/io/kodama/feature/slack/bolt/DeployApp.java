@@ -22,10 +22,7 @@ import com.slack.api.model.event.AppMentionEvent;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * The handlers of a Bolt app. Mentions are the only event that it handles, so Bolt acknowledges no
- * other event.
- */
+/** The handlers of a Bolt app. Bolt does not acknowledge the events that have no handler. */
 final class DeployApp {
 
   private final App app;
