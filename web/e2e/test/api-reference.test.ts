@@ -17,6 +17,7 @@ test("the API reference renders and sends requests without contacting another ho
   // Role queries are scoped, because they are slow on a page of this size.
   await page.locator(".info").getByRole("heading", { name: "Kodama HTTP API" }).waitFor();
   await page.locator(".opblock-get [data-path='/server']").click();
+  await page.locator(".opblock.is-open [data-code='503']").getByText('"busy"').waitFor();
   await page.locator(".opblock.is-open").getByRole("button", { name: "Try it out" }).click();
   await page.locator(".opblock.is-open").getByRole("button", { name: "Execute" }).click();
   await page.locator(".live-responses-table").getByText("200", { exact: true }).waitFor();

@@ -8,11 +8,11 @@ import io.kodama.model.FileId;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
+import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
 import java.net.URI;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -35,7 +35,6 @@ public final class RequestFields {
   private static final int MAX_URL_LENGTH = 2_000;
 
   private static final Set<String> LANGUAGES = Set.of("en", "ja");
-  private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59.999Z");
 
   private static final Pattern UUID_PATTERN =
       Pattern.compile(
@@ -286,15 +285,13 @@ public final class RequestFields {
     if (text == null || text.isEmpty()) {
       return null;
     }
-    try {
-      // Generated Python clients write the offset in a query without a colon.
-      Instant time = Instant.parse(text.replaceFirst("([+-][0-9]{2})([0-9]{2})$", "$1:$2"));
-      if (time.isBefore(Instant.EPOCH) || time.isAfter(MAX_TIME)) {
-        throw ApiException.invalid(name + " must be between the years 1970 and 9999");
-      }
-      return time.truncatedTo(ChronoUnit.MILLIS);
-    } catch (DateTimeParseException e) {
-      throw ApiException.invalid(name + " must be a time such as 2026-05-01T12:00:00Z");
+    Instant time =
+        Times.parse(text)
+            .orElseThrow(
+                () -> ApiException.invalid(name + " must be a time such as 2026-05-01T12:00:00Z"));
+    if (time.isBefore(Instant.EPOCH)) {
+      throw ApiException.invalid(name + " must be between the years 1970 and 9999");
     }
+    return time.truncatedTo(ChronoUnit.MILLIS);
   }
 }

@@ -8,6 +8,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
+import io.kodama.model.Times;
 import io.kodama.platform.operations.MaintenanceStatus;
 import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.SystemSample;
@@ -17,7 +18,6 @@ import io.kodama.platform.telemetry.LatencyHistogram;
 import io.kodama.platform.telemetry.MetricsSnapshot;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -167,10 +167,7 @@ record OperationsRoutes(SystemSampler samples, InstantSource clock) implements R
     if (text == null) {
       return defaultValue;
     }
-    try {
-      return Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw ApiException.invalid("after must be an RFC 3339 timestamp");
-    }
+    return Times.parse(text)
+        .orElseThrow(() -> ApiException.invalid("after must be an RFC 3339 timestamp"));
   }
 }
