@@ -49,7 +49,8 @@ record SchemaField(
 
   /** Returns whether this field accepts everything that the old one accepted. */
   boolean isRequestCompatibleWith(SchemaField old) {
-    return (optional || !old.optional)
+    // Only a list can be absent, not its items.
+    return (optional || !old.optional || name.endsWith("[]"))
         && types.containsAll(old.types)
         && (values.isEmpty() || (!old.values.isEmpty() && values.containsAll(old.values)))
         && (max == null || (old.max != null && max >= old.max))
