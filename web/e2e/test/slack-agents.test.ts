@@ -1,7 +1,7 @@
 import { expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
-import { button, message } from "../src/browser.js";
+import { button } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { visitors } from "../src/visitors.js";
 

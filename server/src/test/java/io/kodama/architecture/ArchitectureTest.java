@@ -110,6 +110,7 @@ class ArchitectureTest {
                   "platform.db",
                   "core.uploads",
                   "feature.mcp",
+                  "feature.linkpreviews",
                   "core.auth",
                   "feature.notifications")),
           entry("net.minidev..", Set.of("feature.mcp", "feature.signin.oidc")),

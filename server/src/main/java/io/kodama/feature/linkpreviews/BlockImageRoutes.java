@@ -1,5 +1,9 @@
 package io.kodama.feature.linkpreviews;
 
+import java.util.Optional;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import io.kodama.platform.blob.Blob;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;

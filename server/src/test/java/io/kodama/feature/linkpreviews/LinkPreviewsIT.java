@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.model.RoomType;
+import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.SlackBot;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.api.CoreStores;
