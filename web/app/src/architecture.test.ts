@@ -34,7 +34,7 @@ const FEATURES: Dependencies = {
   ],
   agents: [],
   attachments: ["drafts"],
-  blocks: ["integrations", "messages"],
+  blocks: ["channels", "integrations", "messages"],
   calls: ["messages", "notifications"],
   channels: [],
   compliance: [],

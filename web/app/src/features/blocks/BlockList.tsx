@@ -52,10 +52,10 @@ function BlockView({
     case "section":
       return (
         <div className="flex flex-wrap items-start gap-x-3 gap-y-1.5">
-          <div className="flex min-w-0 flex-[1_1_8rem] flex-col gap-2">
+          <div className="flex min-w-0 flex-[1_1_8rem] flex-col gap-2 self-center">
             {text && <BotText text={text} />}
             {fields && (
-              <div className="grid grid-cols-[repeat(auto-fit,minmax(max(6.5rem,40%),1fr))] gap-x-4 gap-y-2">
+              <div className="grid grid-cols-[repeat(auto-fit,minmax(max(6rem,40%),1fr))] gap-x-4 gap-y-2">
                 {fields.map((field, index) => (
                   <BotText key={index} text={field} />
                 ))}

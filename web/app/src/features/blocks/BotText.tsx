@@ -5,6 +5,7 @@ import { renderInline } from "../../markdown/inline";
 import { Markdown } from "../../markdown/Markdown";
 import { parseInline } from "../../markdown/parse";
 import { findMentions, unknownUsernames } from "../../markdown/richText";
+import { useChannelLinks } from "./useChannelLinks";
 
 /** Describes the message around a text. Views and ephemeral messages use the default. */
 export const MessageTextContext = createContext<{
@@ -22,15 +23,16 @@ export const BotText = memo(function BotText({
   readonly inline?: boolean;
 }) {
   const { collapsible } = use(MessageTextContext);
-  const mentions = useMentions(markdown ? text : "");
+  const source = useChannelLinks(markdown ? text : "");
+  const mentions = useMentions(source);
   if (markdown && !inline) {
     return (
       <div data-prose className="min-w-0">
-        <Markdown source={text} mentions={mentions} collapsible={collapsible} />
+        <Markdown source={source} mentions={mentions} collapsible={collapsible} />
       </div>
     );
   }
-  const nodes = markdown ? parseInline(text, mentions) : [{ kind: "text", text } as const];
+  const nodes = markdown ? parseInline(source, mentions) : [{ kind: "text", text } as const];
   return (
     <span
       // Remounts a changed text, because browser translation may have replaced its nodes.

@@ -62,17 +62,20 @@ test("single-key shortcuts do not fire in controls", async () => {
   expect(shortcut).toHaveBeenCalledOnce();
 });
 
-test.each([{ archived: true }, { role: null }])("only links work in a room with %o", (change) => {
-  const link = { type: "button", id: "link", label: "Docs", url: "https://example.com/" };
-  const { sent } = showBlocks([note, actions(save, link)], {
-    state: { rooms: new Map([["r1", room(change)]]) },
-  });
-  expect(screen.getByLabelText("Note")).toBeDisabled();
-  expect(screen.getByRole("button")).toBeDisabled();
-  expect(screen.getByRole("link")).toHaveAttribute("href", link.url);
-  fireEvent.click(screen.getByRole("link"));
-  expect(sent()).toEqual([]);
-});
+test.each([{ archived: true }, { role: null }] as const)(
+  "only links work in a room with %o",
+  (change) => {
+    const link = { type: "button", id: "link", label: "Docs", url: "https://example.com/" };
+    const { sent } = showBlocks([note, actions(save, link)], {
+      state: { rooms: new Map([["r1", room(change)]]) },
+    });
+    expect(screen.getByLabelText("Note")).toBeDisabled();
+    expect(screen.getByRole("button")).toBeDisabled();
+    expect(screen.getByRole("link")).toHaveAttribute("href", link.url);
+    fireEvent.click(screen.getByRole("link"));
+    expect(sent()).toEqual([]);
+  },
+);
 
 test("a webhook's button uses the button route, and its other controls are disabled", () => {
   const { bots } = showBlocks([
@@ -128,4 +131,16 @@ test("a value that the bot did not receive can be sent again", async () => {
   click("Send");
   fireEvent.click(await screen.findByText("Try again"));
   expect(sent()).toEqual([["09:30"], ["09:30"]]);
+});
+
+test("channel names become links, except in code and link labels", async () => {
+  const channels = vi.fn(async () => [{ roomId: "9", name: "ops-2" }]);
+  showBlocks([section("#opsで #ops-2 #12 `#ops` [see #ops](https://example.com/page)")], {
+    api: { channels },
+    state: { rooms: new Map([["8", room({ roomId: "8", name: "ops" })]]) },
+  });
+  await screen.findByText("#ops-2");
+  const paths = screen.getAllByRole<HTMLAnchorElement>("link").map(({ pathname }) => pathname);
+  expect(paths).toEqual(["/r/8", "/r/9", "/page"]);
+  expect(channels).toHaveBeenCalledExactlyOnceWith("ops-2");
 });

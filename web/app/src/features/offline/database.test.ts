@@ -12,7 +12,10 @@ import { readCopy, writeCopy } from "./database";
 import type { Batch, RoomMark } from "./rules";
 import { messagesIn, type StoredState } from "./storedState";
 
-const SECRET = message(1, { content: "secret" });
+const SECRET = message(1, {
+  content: "secret",
+  blocks: [{ type: "header", text: { text: "secret" } }],
+});
 const DELETED = message(1, { content: "", messageType: "deleted", rev: 1 });
 let lease: string;
 

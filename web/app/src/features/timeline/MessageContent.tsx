@@ -30,7 +30,10 @@ export function MessageContent({
 }) {
   const { message, pending, content } = row.bubble;
   const mentions = useMentionRanges(message, isMention);
-  const files = (message ?? pending)?.files;
+  // An upload that an image block displays is not listed again.
+  const files = (message ?? pending)?.files?.filter(
+    ({ fileId }) => !JSON.stringify(message?.blocks ?? []).includes(`"fileId":"${fileId}"`),
+  );
   const forwarded = message?.forwarded;
   // A forward without a comment has the forwarded text as its content.
   const hasText =

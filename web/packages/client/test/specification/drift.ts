@@ -35,9 +35,14 @@ type Describe<T> = string extends T
       ? T
       : "anything";
 
+/** A block contains blocks, whose type has already been compared. */
+type RecursivePath = `${string}.blocks[].blocks`;
+
 type FieldDrift<Sent, Read, K extends string, Path extends string> =
   K extends Key<Read>
-    ? Drift<Field<Sent, K>, Field<Read, K>, `${Path}.${K}`>
+    ? `${Path}.${K}` extends RecursivePath
+      ? never
+      : Drift<Field<Sent, K>, Field<Read, K>, `${Path}.${K}`>
     : `${Path}.${K} is undeclared`;
 
 type Calls = typeof CALLS;

@@ -1,6 +1,7 @@
 import { useRef, useState } from "react";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
+import { cx } from "../../../ui/classes";
 import { type ControlProps, useBlocks } from "../context";
 import { inputClass } from "./inputClass";
 
@@ -33,13 +34,18 @@ export function DateInput({ control, values, isField, attributes, focus }: Contr
     }
   };
   return (
-    <div className="flex max-w-full gap-1.5">
+    <div className={cx("flex max-w-full gap-x-1.5", !isField && "flex-wrap")}>
+      {/* A date input cannot display a placeholder. */}
+      {!isField && !!control.placeholder && (
+        <span aria-hidden="true" className="self-center text-fine text-ink-soft">
+          {control.placeholder}
+        </span>
+      )}
       <input
         {...attributes}
         {...focus}
         ref={input}
         type={type === "datetime" ? "datetime-local" : type}
-        title={control.placeholder}
         max={MAXIMUM[type]}
         aria-busy={actions.isPending(id)}
         value={toValue(type, typed) === value ? typed : toInputText(type, value)}
