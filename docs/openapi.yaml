@@ -9597,7 +9597,7 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Problem"
-            properties:
+            x-properties:
               status: {const: 409}
               code: {const: changed}
     SidebarChanged:
