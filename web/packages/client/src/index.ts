@@ -30,6 +30,7 @@ export { InboxApi } from "./api/inbox/inbox-api.js";
 export type * from "./api/inbox/types.js";
 export { AdminBotsApi } from "./api/integrations/admin-bots-api.js";
 export { BotsApi } from "./api/integrations/bots-api.js";
+export type * from "./api/integrations/manifest-types.js";
 export type * from "./api/integrations/types.js";
 export type * from "./api/invitations/types.js";
 export { type ApiOptions, KodamaApi } from "./api/kodama-api.js";

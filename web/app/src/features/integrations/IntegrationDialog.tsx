@@ -14,6 +14,7 @@ export interface OneTimeSecret {
   readonly label: string;
   readonly hint?: string;
   readonly value: string;
+  readonly lines?: number;
 }
 
 /**
@@ -36,7 +37,8 @@ export function IntegrationDialog({
   /** The list of existing integrations. */
   readonly listSlot?: ReactNode;
   readonly isValid: boolean;
-  readonly onAdd: () => Promise<readonly OneTimeSecret[]>;
+  /** Resolves to undefined to keep the form open for a further step. */
+  readonly onAdd: () => Promise<readonly OneTimeSecret[] | undefined>;
   readonly onClose: () => void;
   /** The form fields. */
   readonly children?: ReactNode;
@@ -49,10 +51,10 @@ export function IntegrationDialog({
     if (isValid) {
       void adding.run(async () => {
         const created = await onAdd();
-        if (created.length > 0) {
-          setSecrets(created);
-        } else {
+        if (created?.length === 0) {
           onClose();
+        } else {
+          setSecrets(created);
         }
       });
     }
@@ -66,9 +68,14 @@ export function IntegrationDialog({
               <p className="phrases text-fine text-ink-faint">{hint}</p>
               {listSlot}
               {children}
-              {adding.error !== null && <ErrorNotice>{adding.error}</ErrorNotice>}
             </div>
           </DialogBody>
+          {/* Outside the scrolling body, so that a long form cannot hide it. */}
+          {adding.error !== null && (
+            <div className="px-5 py-2 wrap-anywhere">
+              <ErrorNotice>{adding.error}</ErrorNotice>
+            </div>
+          )}
           <DialogActions>
             <Button onClick={onClose}>{t(add === null ? "app.close" : "app.cancel")}</Button>
             {add !== null && (

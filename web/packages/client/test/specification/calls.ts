@@ -79,6 +79,8 @@ export const CALLS = {
   addBot: (api, body: Parameters<Api["admin"]["bots"]["add"]>[0]) => api.admin.bots.add(body),
   changeBot: (api, body: Parameters<Api["admin"]["bots"]["change"]>[1]) =>
     api.admin.bots.change("1", body),
+  previewManifest: (api, { manifest }: { manifest: string }) =>
+    api.admin.bots.previewManifest(manifest),
   renewBot: (api) => api.admin.bots.renew("1"),
   listCommands: (api) => api.bots.commands("5"),
   runCommand: (api, { name, text }: { name: string; text: string }) =>

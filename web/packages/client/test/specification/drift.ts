@@ -69,7 +69,7 @@ type ReturnsBot = `${"addBot" | "changeBot"}.response` | "listBots.response[]";
 /** The accepted differences. */
 type Intended =
   // These responses share a schema with their request, which allows null. The server omits the field.
-  | `${ReturnsBot}.commands[].${"description" | "hint"} can be null`
+  | `${ReturnsBot | "previewManifest.response"}.commands[].${"description" | "hint"} can be null`
   | `${"get" | "replace"}Sidebar.response.sections[].collapsed can be null`
   | `${"scheduleMessage" | "updateScheduledMessage" | "listScheduledMessages"}.response.${string} can be null`
   | `getUserState.response.included.${"sidebar" | "scheduled"}.${string} can be null`

@@ -32,6 +32,8 @@ const FIELDS = [
   "max_uses",
   "rights",
   "protocol",
+  "features",
+  "subscriptions",
   "host",
   "commands",
   "added_words",

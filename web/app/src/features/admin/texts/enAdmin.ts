@@ -365,6 +365,8 @@ export const texts = {
   "audit.field.expires_at": "Expires",
   "audit.field.max_uses": "Maximum uses",
   "audit.field.rights": "Rights",
+  "audit.field.features": "Features",
+  "audit.field.subscriptions": "Event subscriptions",
   "audit.field.protocol": "Protocol",
   "audit.field.host": "Host",
   "audit.field.commands": "Commands",

@@ -365,6 +365,8 @@ export const texts: Translated<typeof english> = {
   "audit.field.expires_at": "有効期限",
   "audit.field.max_uses": "使用回数の上限",
   "audit.field.rights": "権限",
+  "audit.field.features": "機能",
+  "audit.field.subscriptions": "受信するイベント",
   "audit.field.protocol": "プロトコル",
   "audit.field.host": "ホスト",
   "audit.field.commands": "コマンド",

@@ -1,4 +1,4 @@
-import type { AnyBotPermission, Bot, BotCommand } from "@kodama/client";
+import type { Bot, BotCommand, BotFeatures } from "@kodama/client";
 import { X } from "lucide-react";
 import { useState } from "react";
 import { useChat } from "../../../chat/context";
@@ -7,11 +7,20 @@ import { Button, IconButton } from "../../../ui/Button";
 import { CopyField } from "../../../ui/CopyField";
 import { Field } from "../../../ui/Field";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
+import {
+  ALL_RIGHTS,
+  Checkbox,
+  FeatureLists,
+  hasMessageRight,
+  MAIN_RIGHTS,
+  RightsField,
+  rightsOf,
+  toRightFields,
+  UsernameField,
+} from "./BotFields";
 import { useBotSecrets, useSlackBaseUrl } from "./botSecrets";
 
-/** The defaults. A bot needs at least one of them. */
-const MESSAGE_RIGHTS: readonly AnyBotPermission[] = ["read", "write"];
-const RIGHTS: readonly AnyBotPermission[] = [...MESSAGE_RIGHTS, "users", "rooms"];
+const SWITCHES = ["homeTab", "globalCommands"] as const;
 const NO_COMMAND: BotCommand = { name: "", hint: "", description: "" };
 
 /** Creates a bot, or edits the given one. */
@@ -30,17 +39,21 @@ export function BotDialog({
   const [username, setUsername] = useState("");
   const [displayName, setDisplayName] = useState(bot?.displayName ?? "");
   const [url, setUrl] = useState(bot?.url ?? "");
-  const [rights, setRights] = useState(bot?.rights ?? MESSAGE_RIGHTS);
-  const hasMessageRight = MESSAGE_RIGHTS.some((right) => rights.includes(right));
+  const [rights, setRights] = useState(bot ? rightsOf(bot) : ["read", "write"]);
+  const [changedFeatures, setFeatures] = useState<BotFeatures>();
+  const features = changedFeatures ?? bot?.features ?? {};
   // Sent only if chosen, because the server switches a bot that connects in Socket Mode.
   const [protocol, setProtocol] = useState<Bot["protocol"]>();
   const isSlack = (protocol ?? bot?.protocol) === "slack";
   const slackBaseUrl = useSlackBaseUrl();
   const [commands, setCommands] = useState(bot?.commands ?? []);
+  const hasExtraRights = isSlack || bot?.extraRights !== undefined;
   const save = async () => {
     const requested = {
       displayName: displayName.trim(),
-      rights,
+      ...toRightFields(rights),
+      ...(!hasExtraRights && { extraRights: undefined }),
+      features: isSlack ? changedFeatures : undefined,
       protocol,
       commands: commands.filter(({ name }) => name !== "").map(withoutBlanks),
     };
@@ -57,24 +70,14 @@ export function BotDialog({
       add={t(bot ? "app.save" : "bots.add")}
       isValid={
         isIntegrationName(displayName) &&
-        hasMessageRight &&
+        hasMessageRight(rights) &&
         (bot !== undefined || username.trim() !== "")
       }
       onAdd={save}
       onClose={onClose}
     >
       <NameField label={t("auth.displayName")} value={displayName} onChange={setDisplayName} />
-      {!bot && (
-        <Field
-          label={t("auth.username")}
-          hint={t("bots.username.hint")}
-          value={username}
-          autoComplete="off"
-          autoCapitalize="none"
-          spellCheck={false}
-          onChange={(event) => setUsername(event.target.value)}
-        />
-      )}
+      {!bot && <UsernameField value={username} onChange={setUsername} />}
       <Checkbox
         label={t("bots.slack")}
         checked={isSlack}
@@ -87,48 +90,27 @@ export function BotDialog({
         value={url}
         onChange={setUrl}
       />
-      <fieldset>
-        <legend className="mb-1.5 text-sm font-semibold">{t("bots.rights")}</legend>
-        {RIGHTS.map((right) => (
-          <Checkbox
-            key={right}
-            label={t(`bots.${right}`)}
-            checked={rights.includes(right)}
-            onChange={(checked) =>
-              setRights(RIGHTS.filter((item) => (item === right ? checked : rights.includes(item))))
-            }
-          />
-        ))}
-        {!hasMessageRight && (
-          <p role="alert" className="text-fine text-danger">
-            {t("bots.rights.required")}
-          </p>
-        )}
-      </fieldset>
+      <RightsField
+        offered={hasExtraRights ? ALL_RIGHTS : MAIN_RIGHTS}
+        value={rights}
+        onChange={setRights}
+      />
+      {isSlack && (
+        <fieldset>
+          <legend className="mb-1.5 text-sm font-semibold">{t("bots.features")}</legend>
+          {SWITCHES.map((name) => (
+            <Checkbox
+              key={name}
+              label={t(`bots.features.${name}`)}
+              checked={features[name] ?? false}
+              onChange={(checked) => setFeatures({ ...features, [name]: checked })}
+            />
+          ))}
+        </fieldset>
+      )}
+      {isSlack && <FeatureLists features={features} />}
       <Commands commands={commands} onChange={setCommands} />
     </IntegrationDialog>
-  );
-}
-
-function Checkbox({
-  label,
-  checked,
-  onChange,
-}: {
-  readonly label: string;
-  readonly checked: boolean;
-  readonly onChange: (checked: boolean) => void;
-}) {
-  return (
-    <label className="flex min-h-8 items-center gap-2 text-sm max-md:min-h-11">
-      <input
-        type="checkbox"
-        checked={checked}
-        onChange={({ target }) => onChange(target.checked)}
-        className="size-4 shrink-0 accent-(--ink)"
-      />
-      <span>{label}</span>
-    </label>
   );
 }
 

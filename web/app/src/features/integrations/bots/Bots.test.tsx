@@ -1,4 +1,4 @@
-import type { Bot, BotKeys } from "@kodama/client";
+import type { Bot, BotKeys, ManifestPreview } from "@kodama/client";
 import { render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -17,16 +17,34 @@ const BUILDS: Bot = {
   createdAt: "2026-01-01T00:00:00.000Z",
 };
 
+const PREVIEW: ManifestPreview = {
+  username: "polls",
+  displayName: "Polls",
+  placeholderUrl: "https://TODO/events",
+  rights: ["write"],
+  extraRights: ["post_public"],
+  commands: [],
+  features: { events: [] },
+  reasons: [
+    { right: "write", neededBy: ["commands"] },
+    { right: "post_public", neededBy: ["chat:write.public"] },
+  ],
+  unsupported: [{ type: "scope", name: "bookmarks:write" }],
+};
+
 function show(bots: readonly Bot[]) {
   const api = {
     list: vi.fn(async () => bots),
     unsupportedMethods: async () => [],
+    previewManifest: async () => PREVIEW,
     add: vi.fn(async () => ({ ...BUILDS, token: "kb_1", secret: "whsec_1" })),
     change: vi.fn(async (): Promise<Bot & Partial<BotKeys>> => BUILDS),
     renew: vi.fn(async () => ({ token: "kb_2" })),
     remove: vi.fn(async () => undefined),
   };
-  const chat = { client: { api: { admin: { bots: api } } } } as unknown as Chat;
+  const chat = {
+    client: { api: { baseUrl: "https://chat.example", admin: { bots: api } } },
+  } as unknown as Chat;
   render(
     <ChatProvider value={chat}>
       <Bots />
@@ -101,4 +119,59 @@ test("renews a bot's token and removes the bot after confirmation", async () => 
   await press("Remove");
   await waitFor(() => expect(screen.queryByText("Builds")).toBeNull());
   expect(api.remove).toHaveBeenCalledExactlyOnceWith("u-bot");
+});
+
+async function reviewManifest() {
+  await write(dialog().getByLabelText("Manifest (JSON or YAML)"), "text");
+  await press("Review");
+  await dialog().findByText("bookmarks:write");
+}
+
+test("creates a bot from a manifest with the reviewed rights, and shows its variables", async () => {
+  const api = show([]);
+  await userEvent.click(await screen.findByRole("button", { name: "Add a Slack app" }));
+  await reviewManifest();
+  expect(api.add).not.toHaveBeenCalled();
+  await userEvent.click(dialog().getByLabelText(/chat:write.public/));
+  await write(dialog().getByLabelText("Request URL"), "https://ci.example/");
+  await press("Add a bot");
+  expect(api.add).toHaveBeenCalledExactlyOnceWith({
+    manifest: "text",
+    username: "polls",
+    displayName: "Polls",
+    url: "https://ci.example/",
+    rights: ["write"],
+    extraRights: [],
+  });
+  expect(await dialog().findByLabelText("Environment variables")).toHaveValue(
+    "SLACK_API_URL=https://chat.example/slack/api/\nSLACK_BOT_TOKEN=xoxb-kb_1\nSLACK_SIGNING_SECRET=whsec_1",
+  );
+});
+
+test("an update shows changed rights, keeps the URL, and reviews an edited manifest again", async () => {
+  const api = show([BUILDS]);
+  await choose("Update from a manifest");
+  await reviewManifest();
+  expect(dialog().getByLabelText(/Read messages.*not request/)).not.toBeChecked();
+  expect(dialog().getByLabelText(/New.*chat:write.public/)).toBeChecked();
+  await reviewManifest();
+  await press("Save");
+  expect(api.change).toHaveBeenCalledExactlyOnceWith("u-bot", {
+    manifest: "texttext",
+    displayName: "Builds",
+    url: BUILDS.url,
+    rights: ["write"],
+    extraRights: ["post_public"],
+  });
+});
+
+test("turning on the Home tab keeps the other features", async () => {
+  const api = show([{ ...BUILDS, protocol: "slack", features: { events: ["message.im"] } }]);
+  await choose("Edit");
+  await userEvent.click(dialog().getByLabelText("Show a Home tab"));
+  await press("Save");
+  expect(api.change).toHaveBeenCalledWith(
+    "u-bot",
+    expect.objectContaining({ features: { events: ["message.im"], homeTab: true } }),
+  );
 });

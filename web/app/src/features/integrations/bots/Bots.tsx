@@ -1,5 +1,5 @@
 import type { Bot, UnsupportedSlackMethod } from "@kodama/client";
-import { Ellipsis, KeyRound, Pencil, Trash2 } from "lucide-react";
+import { Ellipsis, FileCode, KeyRound, Pencil, Trash2 } from "lucide-react";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useDates } from "../../../i18n/dates";
@@ -14,6 +14,7 @@ import { IntegrationDialog } from "../IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";
 import { BotDialog } from "./BotDialog";
 import { useBotSecrets } from "./botSecrets";
+import { ManifestDialog } from "./ManifestDialog";
 
 /** The administration section for bot accounts. */
 export default function Bots() {
@@ -50,12 +51,16 @@ export default function Bots() {
               </IntegrationItem>
             ))}
           </ul>
-          <Button onClick={() => setDialog({ to: "change" })} className="mt-1">
-            {t("bots.add")}
-          </Button>
+          <div className="mt-1 flex flex-wrap gap-2">
+            <Button onClick={() => setDialog({ to: "change" })}>{t("bots.add")}</Button>
+            <Button onClick={() => setDialog({ to: "manifest" })}>{t("bots.manifest.add")}</Button>
+          </div>
         </div>
         {dialog?.to === "change" && (
           <BotDialog bot={dialog.bot} onChanged={bots.reload} onClose={close} />
+        )}
+        {dialog?.to === "manifest" && (
+          <ManifestDialog bot={dialog.bot} onChanged={bots.reload} onClose={close} />
         )}
         {dialog?.to === "renew" && dialog.bot && <RenewDialog bot={dialog.bot} onClose={close} />}
         {dialog?.to === "remove" && dialog.bot && (
@@ -90,7 +95,7 @@ function UnsupportedMethods({ methods }: { readonly methods: readonly Unsupporte
   );
 }
 
-type BotAction = "change" | "renew" | "remove";
+type BotAction = "change" | "manifest" | "renew" | "remove";
 
 function Actions({
   bot,
@@ -110,6 +115,12 @@ function Actions({
     >
       <MenuItem icon={<Pencil size={16} aria-hidden="true" />} onSelect={() => onChoose("change")}>
         {t("bots.change")}
+      </MenuItem>
+      <MenuItem
+        icon={<FileCode size={16} aria-hidden="true" />}
+        onSelect={() => onChoose("manifest")}
+      >
+        {t("bots.manifest.update")}
       </MenuItem>
       <MenuItem icon={<KeyRound size={16} aria-hidden="true" />} onSelect={() => onChoose("renew")}>
         {t("bots.renew")}

@@ -39,3 +39,22 @@ export function useBotSecrets() {
     return fields;
   };
 }
+
+/** Returns a function that formats a Slack bot's new credentials as one `.env` file. */
+export function useBotVariables() {
+  const t = useT();
+  const baseUrl = useSlackBaseUrl().value;
+  return ({ url, token, secret }: Bot & Partial<BotKeys>): readonly OneTimeSecret[] => {
+    const value = [
+      token && `SLACK_API_URL=${baseUrl}`,
+      token && `SLACK_BOT_TOKEN=xoxb-${token}`,
+      token && !url && `SLACK_APP_TOKEN=xapp-${token}`,
+      secret && `SLACK_SIGNING_SECRET=${secret}`,
+    ]
+      .filter(Boolean)
+      .join("\n");
+    return value
+      ? [{ label: t("bots.variables"), hint: t("bots.variables.hint"), value, lines: 8 }]
+      : [];
+  };
+}

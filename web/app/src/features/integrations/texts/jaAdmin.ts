@@ -3,7 +3,7 @@ import type { texts as english } from "./enAdmin";
 
 export const texts: Translated<typeof english> = {
   "bots.hint":
-    "ボットは外部サービス連携用のアカウントです。参加している会話でのみメッセージを読み書きできます。Webアプリにはログインできません。",
+    "ボットは外部サービス連携用のアカウントです。参加している会話でのみメッセージを閲覧できます。Webアプリにはログインできません。",
   "bots.add": "ボットを追加",
   "bots.username.hint": "文字、数字、. _ - が使えます",
   "bots.url": "リクエストURL",
@@ -19,6 +19,39 @@ export const texts: Translated<typeof english> = {
   "bots.remove.hint": "トークンはすぐに使えなくなります。メッセージは残ります。",
   "bots.users": "ユーザー・グループ・メールアドレスの閲覧（Slack API）",
   "bots.rooms": "会話への参加・作成・管理（Slack API）",
+  "bots.list_users": "ユーザー一覧の閲覧（メールアドレスを除く）",
+  "bots.list_channels": "公開チャンネルと参加中の会話の一覧の閲覧",
+  "bots.join_channels": "公開チャンネルへの参加",
+  "bots.start_direct": "ダイレクトメッセージの開始",
+  "bots.pin": "公開チャンネルでのピン留め",
+  "bots.post_public": "未参加の公開チャンネルへの投稿",
+  "bots.features": "機能",
+  "bots.features.homeTab": "ホームタブを表示する",
+  "bots.features.globalCommands": "すべての会話でコマンドを使えるようにする",
+  "bots.features.shortcuts": "ショートカット",
+  "bots.features.events": "受信するイベント",
+  "bots.features.noEvents": "なし",
+  "bots.features.urls": "その他のリクエストURL",
+  "bots.manifest": "マニフェスト（JSONまたはYAML）",
+  "bots.manifest.add": "Slackアプリを追加",
+  "bots.manifest.update": "マニフェストから更新",
+  "bots.manifest.hint":
+    "自分で運用するSlackアプリのマニフェストを貼り付けてください。保存する前に権限を確認できます。",
+  "bots.manifest.review": "内容を確認",
+  "bots.manifest.newRight": "新規",
+  "bots.manifest.unusedRight": "マニフェストにない権限です。残す場合は選択してください。",
+  "bots.manifest.placeholder":
+    "{url} は仮のURLのようです。アプリのURLを入力してください。Socket Modeでは空欄にします。",
+  "bots.manifest.socketMode": "このアプリはSocket Modeで接続します。",
+  "bots.manifest.supported": "すべてのスコープ、イベント、機能に対応しています。",
+  "bots.manifest.unsupported.scope": "未対応のスコープ",
+  "bots.manifest.unsupported.event": "未対応のイベント",
+  "bots.manifest.unsupported.feature": "未対応の設定",
+  "bots.manifest.unsupported.user_scope": "未対応のユーザートークンのスコープ",
+  "bots.manifest.unsupported.user_event": "未対応のユーザーイベント",
+  "bots.variables": "環境変数",
+  "bots.variables.hint":
+    "アプリの.envファイルにコピーしてください。一度しか表示されません。SLACK_API_URLを読み込まないアプリでは、起動する前にコードでベースURLを設定してください。",
   "bots.rights.required": "メッセージの閲覧または送信を許可してください。",
   "bots.slack": "SlackのSDKを使うボット",
   "bots.slack.url.hint":

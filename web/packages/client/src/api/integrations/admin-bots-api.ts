@@ -1,6 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
+import type { ManifestPreview, NewManifestBot } from "./manifest-types.js";
 import type {
   AnyBotPermission,
   Bot,
@@ -16,8 +17,13 @@ export class AdminBotsApi extends ApiBase {
     return this.http.list("/admin/bots", "bots", options);
   }
 
-  add(bot: NewBot, options?: CallOptions): Promise<Bot & BotKeys> {
-    return this.http.post("/admin/bots", toWire(bot), options);
+  /** Returns the settings that a Slack app manifest in JSON or YAML would give a bot. */
+  previewManifest(manifest: string, options?: CallOptions): Promise<ManifestPreview> {
+    return this.http.post("/admin/slack/manifest-preview", { manifest }, options);
+  }
+
+  add(bot: NewBot | NewManifestBot, options?: CallOptions): Promise<Bot & BotKeys> {
+    return this.http.post("/admin/bots", toBody(bot), options);
   }
 
   /** Updates a bot. The response has a `secret` if the bot had no URL before. */
@@ -26,7 +32,7 @@ export class AdminBotsApi extends ApiBase {
     change: BotChange<AnyBotPermission>,
     options?: CallOptions,
   ): Promise<Bot & Pick<BotKeys, "secret">> {
-    return this.http.patch(botPath(userId), toWire(change), options);
+    return this.http.patch(botPath(userId), toBody(change), options);
   }
 
   /** Rotates a bot's keys. The old keys are revoked immediately. */
@@ -43,6 +49,20 @@ export class AdminBotsApi extends ApiBase {
   remove(userId: string, options?: CallOptions): Promise<void> {
     return this.http.delete(botPath(userId), options);
   }
+}
+
+function toBody(bot: BotChange<AnyBotPermission>): object {
+  const { features } = bot;
+  return toWire({
+    ...bot,
+    features:
+      features &&
+      toWire({
+        ...features,
+        shortcuts: features.shortcuts?.map(toWire),
+        agent: features.agent && toWire(features.agent),
+      }),
+  });
 }
 
 function botPath(userId: string): string {

@@ -1,6 +1,7 @@
 import type { CallOptions } from "../../http/types.js";
 import type { Block } from "../blocks/types.js";
 import type { MessageButton, Placement } from "../messages/types.js";
+import type { BotFeatures } from "./manifest-types.js";
 
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
 export interface FailedDelivery {
@@ -143,6 +144,9 @@ export interface Bot {
   readonly rights: readonly BotPermission[];
   /** Absent for `kodama`. */
   readonly protocol?: BotProtocol;
+  /** Narrower rights in the Slack-compatible API, such as `post_public`. */
+  readonly extraRights?: readonly string[];
+  readonly features?: BotFeatures;
   readonly commands: readonly BotCommand[];
   readonly createdAt: string;
   /** The time of last use; absent if never used. */
@@ -165,6 +169,10 @@ export interface NewBot {
   readonly rights?: readonly AnyBotPermission[] | undefined;
   /** Default: `kodama`. */
   readonly protocol?: BotProtocol | undefined;
+  readonly extraRights?: readonly string[] | undefined;
+  readonly features?: BotFeatures | undefined;
+  /** A Slack app manifest in JSON or YAML, which supplies the omitted fields. */
+  readonly manifest?: string | undefined;
   readonly commands?: readonly BotCommand[] | undefined;
 }
 

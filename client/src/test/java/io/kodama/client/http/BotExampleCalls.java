@@ -19,7 +19,7 @@ final class BotExampleCalls {
 
   static final Map<String, ApiCall> CALLS =
       Map.ofEntries(
-          entry("listCommands", (api, b) -> api.bots().commands("5")),
+          entry("previewManifest", (api, b) -> api.admin().bots().previewManifest(text(b, "manifest"))), entry("addBot", (api, b) -> api.admin().bots().create(fields(b))), entry("changeBot", (api, b) -> api.admin().bots().update("1", fields(b))), entry("listCommands", (api, b) -> api.bots().commands("5")),
           entry(
               "sendAction",
               (api, b) -> ExampleResponses.botResponse(api.bots().act("5", 12, ACTION))),
@@ -88,6 +88,8 @@ final class BotExampleCalls {
               (api, b) -> api.bots().finishStream("5", 12, text(b, "content"), buttons(b))));
 
   private BotExampleCalls() {}
+
+private static Map<String, JsonNode> fields(JsonNode body) { return body.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)); }
 
   private static NewPost reply(String clientId) {
     return NewPost.to("5", "")

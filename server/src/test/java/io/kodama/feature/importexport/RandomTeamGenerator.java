@@ -162,9 +162,9 @@ final class RandomTeamGenerator {
                   null,
                   rights,
                   commands,
-                  writes ? Set.of(BotGrant.ROOMS) : Set.of(),
+                  writes ? Set.of(BotGrant.ROOMS, BotGrant.POST_PUBLIC) : Set.of(),
                   writes ? BotProtocol.SLACK : BotProtocol.KODAMA,
-                  BotFeatures.DEFAULT),
+                  writes ? BotFeatures.fromJson("{\"events\": [], \"home_tab\": true}") : BotFeatures.DEFAULT),
               Actor.OPERATOR,
               team.now());
     }

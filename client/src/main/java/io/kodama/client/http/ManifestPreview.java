@@ -1,0 +1,18 @@
+package io.kodama.client.http;
+
+/**
+ * The settings that a Slack app manifest would give a bot.
+ *
+ * @param url empty for Socket Mode; null if the manifest has no usable URL
+ * @param placeholderUrl the first request URL that was ignored as a placeholder
+ * @param features the OpenAPI schema {@code BotFeatures}
+ */
+public record ManifestPreview(String username, String displayName, @Nullable String url, @Nullable String placeholderUrl, List<String> rights, List<String> extraRights,
+ List<BotAccount.SlashCommand> commands, Map<String, Object> features, List<Reason> reasons, List<Unsupported> unsupported) {
+
+ /** The scopes, events and features that need a right. */
+ public record Reason(String right, List<String> neededBy) {}
+
+ /** An ignored {@code scope}, {@code user_scope}, {@code event}, {@code user_event} or {@code feature}. */
+ public record Unsupported(String type, String name) {}
+}
