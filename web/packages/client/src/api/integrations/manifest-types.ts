@@ -1,31 +1,4 @@
-import type { AnyBotPermission, BotCommand, NewBot } from "./types.js";
-
-/** The settings of a Slack app. An update replaces the whole object. */
-export interface BotFeatures {
-  /** The subscribed events, such as `message.im`. Absent for all events. */
-  readonly events?: readonly string[];
-  readonly shortcuts?: readonly {
-    readonly type: "global" | "message";
-    readonly callbackId: string;
-    readonly name: string;
-    readonly description?: string;
-  }[];
-  /** The commands whose text has IDs in place of user and channel names. */
-  readonly escapedCommands?: readonly string[];
-  /** Whether the commands are also offered in rooms that the bot has not joined. */
-  readonly globalCommands?: boolean;
-  readonly homeTab?: boolean;
-  readonly messagesTabHidden?: boolean;
-  readonly messagesTabReadOnly?: boolean;
-  readonly agent?: {
-    /** True for `assistant_view`, false for `agent_view`. */
-    readonly assistant?: boolean;
-    readonly description?: string;
-    readonly suggestedPrompts?: readonly { readonly title: string; readonly message: string }[];
-  };
-  /** URLs, or paths on the host of the bot's URL, for one command or else for other interactions. */
-  readonly requestUrls?: readonly { readonly command?: string; readonly url: string }[];
-}
+import type { AnyBotPermission, BotCommand, BotFeatures, NewBot } from "./types.js";
 
 /** A bot that takes its omitted fields from a Slack app manifest. */
 export interface NewManifestBot extends Partial<NewBot> {

@@ -1,7 +1,7 @@
 import type { CallOptions } from "../../http/types.js";
 import type { Block } from "../blocks/types.js";
 import type { MessageButton, Placement } from "../messages/types.js";
-import type { BotFeatures } from "./manifest-types.js";
+
 
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
 export interface FailedDelivery {
@@ -160,6 +160,33 @@ export type AnyBotPermission = BotPermission | "users" | "rooms";
 
 /** The format in which a bot receives events, commands and button presses. */
 export type BotProtocol = "kodama" | "slack";
+
+/** The settings of a Slack app. An update replaces the whole object. */
+export interface BotFeatures {
+  /** The subscribed events, such as `message.im`. Absent for all events. */
+  readonly events?: readonly string[];
+  readonly shortcuts?: readonly {
+    readonly type: "global" | "message";
+    readonly callbackId: string;
+    readonly name: string;
+    readonly description?: string;
+  }[];
+  /** The commands whose text has IDs in place of user and channel names. */
+  readonly escapedCommands?: readonly string[];
+  /** Whether the commands are also offered in rooms that the bot has not joined. */
+  readonly globalCommands?: boolean;
+  readonly homeTab?: boolean;
+  readonly messagesTabHidden?: boolean;
+  readonly messagesTabReadOnly?: boolean;
+  readonly agent?: {
+    /** True for `assistant_view`, false for `agent_view`. */
+    readonly assistant?: boolean;
+    readonly description?: string;
+    readonly suggestedPrompts?: readonly { readonly title: string; readonly message: string }[];
+  };
+  /** URLs, or paths on the host of the bot's URL, for one command or else for other interactions. */
+  readonly requestUrls?: readonly { readonly command?: string; readonly url: string }[];
+}
 
 export interface NewBot {
   readonly username: string;

@@ -40,9 +40,11 @@ public final class AdminApi {
   }
 
   /** Returns the API for creating and updating bots. */
-public AdminBotApi bots() { return new AdminBotApi(transport); }
+  public AdminBotApi bots() {
+    return new AdminBotApi(transport);
+  }
 
-/** Returns the API for managing API keys. */
+  /** Returns the API for managing API keys. */
   public AdminKeyApi apiKeys() {
     return new AdminKeyApi(transport);
   }

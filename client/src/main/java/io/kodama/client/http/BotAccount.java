@@ -1,5 +1,10 @@
 package io.kodama.client.http;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A bot, as an administrator sees it.
  *
@@ -8,12 +13,27 @@ package io.kodama.client.http;
  * @param token present only when the bot is created
  * @param secret present only when the bot gets its first URL
  */
-public record BotAccount(String userId, String username, String displayName, @Nullable String url, List<String> rights, @Nullable List<String> extraRights,
- List<SlashCommand> commands, @Nullable String protocol, @Nullable Map<String, Object> features, Instant createdAt, @Nullable Instant usedAt, @Nullable String token, @Nullable String secret) {
+public record BotAccount(
+    String userId,
+    String username,
+    String displayName,
+    @Nullable String url,
+    List<String> rights,
+    @Nullable List<String> extraRights,
+    List<SlashCommand> commands,
+    @Nullable String protocol,
+    @Nullable Map<String, Object> features,
+    Instant createdAt,
+    @Nullable Instant usedAt,
+    @Nullable String token,
+    @Nullable String secret) {
 
- /** A command, named without its slash. */
- public record SlashCommand(String name, @Nullable String hint, @Nullable String description) {}
+  /** A command, named without its slash. */
+  public record SlashCommand(String name, @Nullable String hint, @Nullable String description) {}
 
- /** Omits the credentials. */
- @Override public String toString() { return "BotAccount[" + userId + ", " + username + "]"; }
+  /** Omits the credentials. */
+  @Override
+  public String toString() {
+    return "BotAccount[" + userId + ", " + username + "]";
+  }
 }

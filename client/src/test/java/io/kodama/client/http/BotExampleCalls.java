@@ -5,11 +5,13 @@ import static io.kodama.client.http.ExampleCalls.text;
 import static io.kodama.client.http.ExampleCalls.withoutResult;
 import static java.util.Map.entry;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.client.frame.NewPost;
 import io.kodama.client.http.ExampleCalls.ApiCall;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /** Maps the operations in {@code docs/wire/http.json} to the methods of {@link BotApi}. */
 final class BotExampleCalls {
@@ -19,7 +21,12 @@ final class BotExampleCalls {
 
   static final Map<String, ApiCall> CALLS =
       Map.ofEntries(
-          entry("previewManifest", (api, b) -> api.admin().bots().previewManifest(text(b, "manifest"))), entry("addBot", (api, b) -> api.admin().bots().create(fields(b))), entry("changeBot", (api, b) -> api.admin().bots().update("1", fields(b))), entry("listCommands", (api, b) -> api.bots().commands("5")),
+          entry(
+              "previewManifest",
+              (api, b) -> api.admin().bots().previewManifest(text(b, "manifest"))),
+          entry("addBot", (api, b) -> api.admin().bots().create(fields(b))),
+          entry("changeBot", (api, b) -> api.admin().bots().update("1", fields(b))),
+          entry("listCommands", (api, b) -> api.bots().commands("5")),
           entry(
               "sendAction",
               (api, b) -> ExampleResponses.botResponse(api.bots().act("5", 12, ACTION))),
@@ -89,7 +96,9 @@ final class BotExampleCalls {
 
   private BotExampleCalls() {}
 
-private static Map<String, JsonNode> fields(JsonNode body) { return body.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)); }
+  private static Map<String, JsonNode> fields(JsonNode body) {
+    return body.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
 
   private static NewPost reply(String clientId) {
     return NewPost.to("5", "")

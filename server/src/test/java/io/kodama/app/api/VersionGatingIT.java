@@ -98,6 +98,14 @@ class VersionGatingIT {
                           "protocol",
                           "slack")),
               () -> admin.patch("/admin/bots/" + bot.id(), Map.of("protocol", "slack")));
+      case SLACK_APPS ->
+          List.of(
+              () ->
+                  admin.patch(
+                      "/admin/bots/" + bot.id(), Map.of("features", Map.of("home_tab", true))),
+              () ->
+                  admin.patch(
+                      "/admin/bots/" + bot.id(), Map.of("extra_rights", List.of("post_public"))));
       case GUESTS ->
           List.of(
               () -> admin.patch("/admin/users/" + ann.id(), Map.of("guest", true)),

@@ -164,7 +164,9 @@ final class RandomTeamGenerator {
                   commands,
                   writes ? Set.of(BotGrant.ROOMS, BotGrant.POST_PUBLIC) : Set.of(),
                   writes ? BotProtocol.SLACK : BotProtocol.KODAMA,
-                  writes ? BotFeatures.fromJson("{\"events\": [], \"home_tab\": true}") : BotFeatures.DEFAULT),
+                  writes
+                      ? BotFeatures.fromJson("{\"events\": [], \"home_tab\": true}")
+                      : BotFeatures.DEFAULT),
               Actor.OPERATOR,
               team.now());
     }

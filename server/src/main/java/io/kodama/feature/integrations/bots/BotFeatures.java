@@ -1,5 +1,6 @@
 package io.kodama.feature.integrations.bots;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a Slack bot that an app manifest declares. The API, the database and exports use
- * the same JSON.
+ * the same JSON. The aliases are for released TypeScript clients, which send a bot back with its
+ * nested keys in camel case.
  *
  * @param events the subscribed events, such as {@code message.im}; null for all
  * @param escapedCommands the commands with {@code should_escape}
@@ -26,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 public record BotFeatures(
     @Nullable List<String> events,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Shortcut> shortcuts,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> escapedCommands,
-    boolean globalCommands,
-    boolean homeTab,
-    boolean messagesTabHidden,
-    boolean messagesTabReadOnly,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonAlias("escapedCommands") List<String> escapedCommands,
+    @JsonAlias("globalCommands") boolean globalCommands,
+    @JsonAlias("homeTab") boolean homeTab,
+    @JsonAlias("messagesTabHidden") boolean messagesTabHidden,
+    @JsonAlias("messagesTabReadOnly") boolean messagesTabReadOnly,
     @Nullable Agent agent,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<RequestUrl> requestUrls) {
+    @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonAlias("requestUrls") List<RequestUrl> requestUrls) {
   /** The features of a bot without a manifest. */
   public static final BotFeatures DEFAULT =
       new BotFeatures(null, List.of(), List.of(), false, false, false, false, null, List.of());
@@ -41,7 +43,10 @@ public record BotFeatures(
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Shortcut(
-      ShortcutType type, String callbackId, String name, @Nullable String description) {}
+      ShortcutType type,
+      @JsonAlias("callbackId") String callbackId,
+      String name,
+      @Nullable String description) {}
 
   public enum ShortcutType {
     @JsonProperty("global")
@@ -58,7 +63,8 @@ public record BotFeatures(
   public record Agent(
       boolean assistant,
       @Nullable String description,
-      @JsonSetter(nulls = Nulls.AS_EMPTY) List<Prompt> suggestedPrompts) {}
+      @JsonSetter(nulls = Nulls.AS_EMPTY) @JsonAlias("suggestedPrompts")
+          List<Prompt> suggestedPrompts) {}
 
   public record Prompt(String title, String message) {}
 

@@ -197,7 +197,7 @@ final class ManifestConverter {
 
   private Shortcut shortcut(ManifestField shortcut) {
     ShortcutType type =
-        switch (shortcut.get("type").text()) {
+        switch (shortcut.get("type").text().toLowerCase(Locale.ROOT)) {
           case "global" -> ShortcutType.GLOBAL;
           case "message" -> ShortcutType.MESSAGE;
           default -> throw shortcut.get("type").invalid("must be global or message");

@@ -58,34 +58,44 @@ class BotSettingsIT {
             "rights: read, users, rooms; protocol: kodama");
   }
 
-  @Test void shouldKeepTheManifestsSettingsThroughAnUpdateByAReleasedClient() {
- String manifest = """
+  @Test
+  void shouldKeepTheManifestsSettingsThroughAnUpdateByAReleasedClient() {
+    String manifest =
+        """
       display_information: {name: Polls}
       features: {slash_commands: [{command: /poll, should_escape: true}]}
       oauth_config: {scopes: {bot: [im:write]}}
       settings: {event_subscriptions: {request_url: "https://TODO/events", bot_events: [message.im]}}
       """;
- JsonNode preview = api.admin().post("/admin/slack/manifest-preview", Map.of("manifest", manifest)).json();
- JsonNode created = api.admin().post("/admin/bots", Map.of("manifest", manifest, "username", api.newUsername())).json();
- change("url", "https://deploy.example/chat");
- assertThat(change("manifest", manifest).text("url")).isEqualTo("https://deploy.example/chat");
- change("rights", List.of("read", "write"));
- JsonNode updated = change("commands", List.of(Map.of("name", "poll"))).json();
+    JsonNode preview =
+        api.admin().post("/admin/slack/manifest-preview", Map.of("manifest", manifest)).json();
+    JsonNode created =
+        api.admin()
+            .post("/admin/bots", Map.of("manifest", manifest, "username", api.newUsername()))
+            .json();
+    change("url", "https://deploy.example/chat");
+    assertThat(change("manifest", manifest).text("url")).isEqualTo("https://deploy.example/chat");
+    change("rights", List.of("read", "write"));
+    JsonNode updated = change("commands", List.of(Map.of("name", "poll"))).json();
 
- for (String field : List.of("display_name", "rights", "extra_rights", "commands", "features")) {
-  assertThat(List.of(created.path(field), updated.path(field))).containsOnly(preview.required(field));
- }
- assertThat(auditedChanges()).contains("rights: read, write, start_direct; protocol: slack");
- assertThat(api.admin().get("/admin/audit?action=bot_changed").body()).contains("message.im");
-}
+    for (String field : List.of("display_name", "rights", "extra_rights", "commands", "features")) {
+      assertThat(List.of(created.path(field), updated.path(field)))
+          .containsOnly(preview.required(field));
+    }
+    assertThat(auditedChanges()).contains("rights: read, write, start_direct; protocol: slack");
+    assertThat(api.admin().get("/admin/audit?action=bot_changed").body()).contains("message.im");
+  }
 
-@Test
+  @Test
   void shouldRejectInvalidSettings() {
-assertThat(change("extra_rights", List.of("rooms")).status()).isEqualTo(422);
-assertThat(change("manifest", "applications: []").status()).isEqualTo(422);
-assertThat(change("features", Map.of("events", List.of("message.dm"))).status()).isEqualTo(422);
-assertThat(change("features", Map.of("shortcuts", List.of(Map.of()))).status()).isEqualTo(422);
-assertThat(change("features", Map.of("request_urls", List.of(Map.of("url", "//other.example")))).status()).isEqualTo(422);
+    assertThat(change("extra_rights", List.of("rooms")).status()).isEqualTo(422);
+    assertThat(change("manifest", "applications: []").status()).isEqualTo(422);
+    assertThat(change("features", Map.of("events", List.of("message.dm"))).status()).isEqualTo(422);
+    assertThat(change("features", Map.of("shortcuts", List.of(Map.of()))).status()).isEqualTo(422);
+    assertThat(
+            change("features", Map.of("request_urls", List.of(Map.of("url", "//other.example"))))
+                .status())
+        .isEqualTo(422);
     assertThat(change("protocol", "irc").status()).isEqualTo(422);
     assertThat(change("rights", List.of("users")).status()).isEqualTo(422);
     assertThat(change("rights", List.of("read", "manage")).status()).isEqualTo(422);

@@ -131,21 +131,29 @@ class SlackEventsIT {
     assertThat(events.all().toString()).doesNotContain("secret");
   }
 
-  @Test void shouldSendOnlySubscribedEvents() {
-ok(ann.patch("/admin/bots/" + bot.id(), Map.of("features", Map.of("events", List.of("message.im", "app_mention")))));
-String room = team.createChannel(bot);
-team.send(room, "unsubscribed");
-ok(ann.patch(room + "/messages/1", Map.of("content", "edited")));
-ok(ann.put(room + "/messages/1/pin", Map.of()));
-team.send(room, "@" + bot.username());
-events.awaitType("app_mention");
-team.send("/rooms/" + ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bot.id()))).text("room_id"), "direct");
+  @Test
+  void shouldSendOnlySubscribedEvents() {
+    ok(
+        ann.patch(
+            "/admin/bots/" + bot.id(),
+            Map.of("features", Map.of("events", List.of("message.im", "app_mention")))));
+    String room = team.createChannel(bot);
+    team.send(room, "unsubscribed");
+    ok(ann.patch(room + "/messages/1", Map.of("content", "edited")));
+    ok(ann.put(room + "/messages/1/pin", Map.of()));
+    team.send(room, "@" + bot.username());
+    events.awaitType("app_mention");
+    team.send(
+        "/rooms/"
+            + ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bot.id())))
+                .text("room_id"),
+        "direct");
 
-events.awaitText("direct");
-assertThat(events.types()).containsExactly("app_mention", "message");
-}
+    events.awaitText("direct");
+    assertThat(events.types()).containsExactly("app_mention", "message");
+  }
 
-private void assertField(String type, String pointer, String expected) {
+  private void assertField(String type, String pointer, String expected) {
     assertThat(events.awaitType(type).at(pointer).asText()).isEqualTo(expected);
   }
 
