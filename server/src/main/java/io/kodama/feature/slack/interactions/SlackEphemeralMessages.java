@@ -48,7 +48,7 @@ record SlackEphemeralMessages(
     ObjectNode message =
         SlackContentParser.messageOf(request).put("thread_ts", request.text("thread_ts"));
     UserId user = request.user("user");
-    Membership bot = channels.requireMember(request, request.requiredText("channel"));
+    Membership bot = channels.requireAuthor(request, request.requiredText("channel"));
     return SlackJson.ok().put("message_ts", ts(send(bot.userId(), bot.room(), user, message)));
   }
 

@@ -148,7 +148,7 @@ class ShortcutsIT {
 
   @Test
   void shouldPostAndReceiveActionsInAPublicChannelWithTheRight() {
-    bot.change("{'rights':['read','write','post_public']}");
+    bot.change("{'extra_rights':['post_public']}");
     RoomId open = api.createChannel(api.newUsername(), ann);
     bot.slack.ok(
         "chat.postMessage",
@@ -156,6 +156,14 @@ class ShortcutsIT {
         SlackIds.channel(open, RoomType.CHANNEL),
         "blocks",
         json("[{'type':'actions','elements':[{'type':'datepicker'}]}]"));
+    bot.slack.ok(
+        "chat.postEphemeral",
+        "channel",
+        SlackIds.channel(open, RoomType.CHANNEL),
+        "user",
+        SlackIds.user(ann.userId()),
+        "text",
+        "Hi");
     String message = "/rooms/" + open + "/messages/1";
     String control = ann.get(message).json().at("/blocks/0/elements/0/id").asText();
 
