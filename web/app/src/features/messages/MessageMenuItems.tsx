@@ -28,11 +28,11 @@ export function MessageMenuItems({
 }
 
 function BotShortcuts(target: MessageInRoom) {
-  return useMessageShortcuts(target).map(({ key, label, run }, index) => (
+  return useMessageShortcuts(target).map(({ key, labelSlot, run }, index) => (
     <Fragment key={key}>
       {index === 0 && <MenuSeparator />}
       <MenuItem icon={<Zap size={17} aria-hidden="true" />} onSelect={run}>
-        {label}
+        {labelSlot}
       </MenuItem>
     </Fragment>
   ));

@@ -107,7 +107,7 @@ function BotShortcuts({ onClose, ...target }: MessageInRoom & { readonly onClose
   return (
     shortcuts.length > 0 && (
       <ul className="border-t border-line py-1">
-        {shortcuts.map(({ key, label, run }) => (
+        {shortcuts.map(({ key, labelSlot, run }) => (
           <li key={key}>
             <button
               type="button"
@@ -118,7 +118,7 @@ function BotShortcuts({ onClose, ...target }: MessageInRoom & { readonly onClose
               className={ROW}
             >
               <Zap size={17} aria-hidden="true" className="shrink-0" />
-              {label}
+              {labelSlot}
             </button>
           </li>
         ))}

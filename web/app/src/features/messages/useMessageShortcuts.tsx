@@ -14,7 +14,7 @@ export function useMessageShortcuts({ message, room }: MessageInRoom) {
   const chat = useChat();
   return useBotShortcuts("message", isWritable(chat, room) ? "" : null).map((shortcut) => ({
     key: shortcutKey(shortcut),
-    label: <ShortcutLabel shortcut={shortcut} />,
+    labelSlot: <ShortcutLabel shortcut={shortcut} />,
     run: () => runBotShortcut(chat, shortcut, message),
   }));
 }

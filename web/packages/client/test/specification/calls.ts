@@ -90,8 +90,10 @@ export const CALLS = {
   sendEphemeralMessage: (api, body: Parameters<Api["bots"]["sendEphemeral"]>[1]) =>
     api.bots.sendEphemeral("5", body),
   sendAction: (api, body: Parameters<Api["bots"]["act"]>[2]) => api.bots.act("5", 12, body),
-  sendEphemeralAction: (api, body: Parameters<Api["bots"]["act"]>[2]) =>
-    api.bots.actEphemeral("5", "t1", body),
+  sendEphemeralAction: (
+    api,
+    { buttonToken, ...body }: Parameters<Api["bots"]["act"]>[2] & { buttonToken: string },
+  ) => api.bots.actEphemeral("5", buttonToken, body),
   listShortcuts: (api) => api.bots.shortcuts(),
   runShortcut: (api, body: Parameters<Api["bots"]["runShortcut"]>[1]) =>
     api.bots.runShortcut("9", body),

@@ -1,7 +1,6 @@
 package io.kodama.feature.integrations.interactions;
 
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
@@ -24,13 +23,6 @@ public record BotAccess(CoreStores stores, BotService bots) {
 
   public boolean mayUse(UserId user, UserId bot) {
     return !filter(user, List.of(bot), null).isEmpty();
-  }
-
-  /** Returns the bot, or throws 404 unless the user may use it. */
-  public Bot requireUsable(UserId user, UserId bot) {
-    return bots.find(bot)
-        .filter(_ -> mayUse(user, bot))
-        .orElseThrow(() -> ApiException.notFound("bot"));
   }
 
   public List<Bot> listWithShortcuts(UserId user) {

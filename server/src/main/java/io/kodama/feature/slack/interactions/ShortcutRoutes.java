@@ -84,7 +84,7 @@ public record ShortcutRoutes(
   }
 
   private ApiResponse run(ApiRequest request) {
-    Bot bot = services.access().requireUsable(request.userId(), request.userInPath());
+    Bot bot = interactions.requireUsable(request.userId(), request.userInPath());
     RunRequest body = request.body(RunRequest.class);
     String callbackId = RequestFields.required(body.callbackId(), "callback_id");
     ShortcutType type = body.seq() == null ? ShortcutType.GLOBAL : ShortcutType.MESSAGE;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.auth.StateSigner;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.user.UserStore.User;
@@ -81,7 +82,12 @@ public final class SlackInteractions {
 
   /** Returns the bot, or throws 404 unless the user {@linkplain #mayUse may use} it. */
   public Bot requireUsable(UserId user, UserId bot) {
-    return services.access().requireUsable(user, bot);
+    return services
+        .access()
+        .bots()
+        .find(bot)
+        .filter(_ -> mayUse(user, bot))
+        .orElseThrow(() -> ApiException.notFound("bot"));
   }
 
   /** Applies the rule of {@code BotAccess}. */
