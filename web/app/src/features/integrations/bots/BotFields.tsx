@@ -109,7 +109,7 @@ export function Checkbox({
         className="size-4 shrink-0 accent-(--ink)"
       />
       <span>
-        {label}
+        <span>{label}</span>
         {note && <span className="block text-fine wrap-anywhere text-ink-faint">{note}</span>}
       </span>
     </label>

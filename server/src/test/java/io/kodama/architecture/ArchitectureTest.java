@@ -127,7 +127,7 @@ class ArchitectureTest {
           entry("org.apache.pdfbox..", Set.of("platform.image")),
           entry("javax.imageio..", Set.of("platform.image")),
           entry("org.apache.tika..", Set.of("platform.media")),
-          entry("org.yaml..", Set.of("platform.config")),
+          entry("org.yaml..", Set.of("platform.config", "feature.integrations.bots")),
           entry("picocli..", Set.of("app.cli")),
           entry("ch.qos.logback..", Set.of("app.cli")));
 
