@@ -121,6 +121,9 @@ test("supports all everyday tasks without a mouse", async () => {
   await arrived(switcher(page).getByRole("searchbox"));
   await keyboard.press("Escape");
   await arrived(composer(page));
+  await keyboard.type("x");
+  expect(await composer(page).inputValue()).toBe("x");
+  await keyboard.press("Backspace");
   await keyboard.press("Alt+ArrowDown");
   await page.getByRole("heading", { name: `${name}-one` }).waitFor();
   await message(page, "First line").waitFor();

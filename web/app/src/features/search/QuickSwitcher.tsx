@@ -42,6 +42,10 @@ export function QuickSwitcher({
   const dialog = useListNavigation<HTMLDialogElement>();
   const close = useCallback(() => {
     dialog.current?.close(); // Restores the focus, and lets the next page take it.
+    // Chromium does not restore the caret, so a text field would ignore typing.
+    const focused = document.activeElement as HTMLElement | null;
+    focused?.blur();
+    focused?.focus({ preventScroll: true });
     onClose();
   }, [dialog, onClose]);
   useLayoutEffect(() => {
