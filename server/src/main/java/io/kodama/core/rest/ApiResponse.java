@@ -58,9 +58,11 @@ public record ApiResponse(int status, @Nullable Object body, Map<String, String>
    *
    * @param from the offset of the first byte
    * @param length the number of bytes
-   * @param reader the user who downloads it; null if unknown, and all such downloads share one limit
+   * @param reader the user who downloads it; null if unknown, and all such downloads share one
+   *     limit
    */
-  public record FileRange(Blob file, long from, long length, String contentType, @Nullable UserId reader) {}
+  public record FileRange(
+      Blob file, long from, long length, String contentType, @Nullable UserId reader) {}
 
   public static ApiResponse ok(Object body) {
     return new ApiResponse(200, body);

@@ -1,9 +1,5 @@
 package io.kodama.feature.linkpreviews;
 
-import java.util.Optional;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
-import io.kodama.platform.blob.Blob;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -14,11 +10,14 @@ import io.kodama.feature.attachments.FileDownloads;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
+import io.kodama.platform.blob.Blob;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.image.ImageFormat;
-import io.vertx.core.buffer.Buffer;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kodama.model.RoomType;
-import io.kodama.feature.slack.api.SlackIds;
-import io.kodama.feature.slack.SlackBot;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.rest.Api;
+import io.kodama.feature.slack.SlackBot;
+import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.jobs.TestJobs;
@@ -247,7 +247,12 @@ class LinkPreviewsIT {
     SlackBot bot = SlackBot.create(api, "write");
     String channel = SlackIds.channel(api.createGroup(ann, bot.user()), RoomType.GROUP);
     Object image = Map.of("type", "image", "alt_text", "Chart", "image_url", page("chart"));
-    bot.ok("chat.postMessage", "channel", channel, "blocks", List.of(image, Map.of("type", "markdown", "text", page("article"))));
+    bot.ok(
+        "chat.postMessage",
+        "channel",
+        channel,
+        "blocks",
+        List.of(image, Map.of("type", "markdown", "text", page("article"))));
 
     runJobs();
 
