@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
 import { type Account, account, registeredInBrowser, sendMany } from "../src/accounts.js";
 import { BoltBot, TRANSPORTS } from "../src/bolt.js";
 import { button, message } from "../src/browser.js";
@@ -69,36 +69,6 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
     expect((await room.botMessage({ seq: 1 })).buttons).toBeUndefined();
   });
 
-  test("opens a modal from the Home tab, and keeps its input until the bot accepts it", async () => {
-    const memberIds = [bot.account.userId];
-    const { roomId } = await ann.api.createRoom({ roomType: "direct", memberIds });
-    const page = await open(ann, `/r/${roomId}`);
-    const dialog = page.getByRole("dialog");
-    const summary = dialog.getByLabel("Summary");
-
-    await button(page, "Report an incident").click();
-    await summary.fill("Disk");
-    await page.reload();
-    await summary.press("Escape");
-    await button(dialog, "Keep editing").click();
-    await summary.press("Enter");
-    await dialog.getByText("Describe what happened.").waitFor();
-    expect(await summary.inputValue()).toBe("Disk");
-    if (transport === "HTTP") {
-      await checkScreen(page, "bot-modal");
-    }
-    await summary.fill("Disk full");
-    await button(dialog, "Report").click();
-    await button(dialog, "Done").click();
-
-    await page.getByText("Your last report: Disk full").waitFor();
-    if (transport === "HTTP") {
-      await checkScreen(page, "bot-home");
-    }
-    await button(page, "Messages").click();
-    await page.getByRole("textbox").waitFor();
-  });
-
   test("pages through the history and uploads it as a file", async () => {
     const room = await bot.roomWith(ann);
     const lines = Array.from({ length: 210 }, (_, i) => `line ${i}`);
@@ -124,4 +94,35 @@ describe.each(TRANSPORTS)("Bolt for JavaScript over %s", (transport) => {
     const answer = await room.botMessage({ threadSeq, content: `${numbers}, **done**` });
     expect(answer.editedAt).toBeUndefined();
   });
+});
+
+// The cluster test submits this modal over Socket Mode.
+test("keeps the input of a modal from the Home tab until the bot accepts it", async () => {
+  const ann = await account(url, "Ann");
+  const bot = await BoltBot.create(url, admin, "HTTP");
+  onTestFinished(() => bot.stop());
+  await bot.start();
+  const memberIds = [bot.account.userId];
+  const { roomId } = await ann.api.createRoom({ roomType: "direct", memberIds });
+  const page = await open(ann, `/r/${roomId}`);
+  const dialog = page.getByRole("dialog");
+  const summary = dialog.getByLabel("Summary");
+
+  await button(page, "Report an incident").click();
+  await summary.fill("Disk");
+  await page.reload();
+  await summary.press("Escape");
+  await button(dialog, "Keep editing").click();
+  await summary.press("Enter");
+  await dialog.getByText("Describe what happened.").waitFor();
+  expect(await summary.inputValue()).toBe("Disk");
+  await checkScreen(page, "bot-modal");
+  await summary.fill("Disk full");
+  await button(dialog, "Report").click();
+  await button(dialog, "Done").click();
+
+  await page.getByText("Your last report: Disk full").waitFor();
+  await checkScreen(page, "bot-home");
+  await button(page, "Messages").click();
+  await page.getByRole("textbox").waitFor();
 });

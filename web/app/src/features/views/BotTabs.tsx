@@ -64,7 +64,7 @@ export default function BotTabs({
     refresh: false,
   });
 
-  const tabButton = (value: BotTab, label: string) => (
+  const tabSlot = (value: BotTab, label: string) => (
     <button
       type="button"
       aria-current={value === shown}
@@ -82,8 +82,8 @@ export default function BotTabs({
           aria-label={t("views.tabs")}
           className="flex shrink-0 border-b border-line px-2.5 print:hidden"
         >
-          {tabButton("home", t("views.home"))}
-          {tabButton(
+          {tabSlot("home", t("views.home"))}
+          {tabSlot(
             "messages",
             hasUnread ? t("views.messages.unread", { number: room.unread }) : t("views.messages"),
           )}

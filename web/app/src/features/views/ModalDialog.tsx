@@ -10,6 +10,7 @@ import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { ErrorNotice } from "../../ui/Notice";
 import { Blocks } from "../blocks/Blocks";
 import { hasEdits, useBlockValues } from "../blocks/blockValues";
+import { controlsOf, hasValue } from "../blocks/controlsOf";
 import { validateBlocks } from "../blocks/validation";
 
 interface Props {
@@ -33,7 +34,9 @@ export function ModalDialog(props: Props) {
       open
       title={view.title ?? name}
       hint={t("views.bot", { name })}
-      isUnsaved={() => stack.some((one) => one.submit !== undefined && hasEdits(chat, one.viewId))}
+      isUnsaved={() =>
+        stack.some((one) => controlsOf(one.blocks).some(hasValue) && hasEdits(chat, one.viewId))
+      }
       onClose={() => onClose({ all: true, state: values })}
     >
       <ViewForm key={view.viewId} {...props} />

@@ -87,10 +87,10 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
             ? store.find(view.rootId()).filter(root -> root.hasFlag("notify_on_close")).orElse(view)
             : view;
     boolean isCleared = all || view.hasFlag("clear_on_close");
-    if (store.close(view, isCleared) == 0 || !reported.hasFlag("notify_on_close")) {
-      return;
-    }
     try {
+      if (store.close(view, isCleared) == 0 || !reported.hasFlag("notify_on_close")) {
+        return;
+      }
       interactions.requireUsable(view.user(), view.bot());
       ObjectNode payload =
           begin("view_closed", request, reported, null).put("is_cleared", isCleared);
@@ -102,7 +102,7 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
           interactions
               .values(view.user(), controls(reported))
               .state(reported.id() == view.id() ? state : Map.of()));
-    } catch (ApiException _) {
+    } catch (ApiException | SlackException _) {
       // The user has nothing to retry. Failed calls are counted in kodama.bot.calls.
     }
   }

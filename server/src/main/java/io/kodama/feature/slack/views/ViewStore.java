@@ -2,7 +2,6 @@ package io.kodama.feature.slack.views;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.rest.ApiException;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -175,7 +174,7 @@ record ViewStore(Database database, LongSupplier ids, Consumer<ViewPlacement> on
             "change a view",
             connection -> {
               if (!LOCK_USER.on(connection).set("user_id", placement.user()).exists()) {
-                throw ApiException.notFound("user");
+                throw new SlackException("user_not_found");
               }
               try {
                 return work.run(connection);
