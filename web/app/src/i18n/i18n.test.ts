@@ -40,7 +40,7 @@ describe("the dictionaries", () => {
       .filter(
         (file) =>
           /(?<!\.test)\.tsx?$/.test(file) &&
-          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.(Bots|BotDialog|botSecrets))/.test(
+          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.(Bots|BotDialog|BotFields|ManifestDialog|botSecrets))/.test(
             file,
           ),
       )

@@ -14,6 +14,14 @@ export const ALL_RIGHTS = [
   "post_public",
 ] as const;
 
+const INCLUDED_IN: Readonly<Record<string, string>> = {
+  list_users: "users",
+  list_channels: "rooms",
+  join_channels: "rooms",
+  start_direct: "rooms",
+  pin: "rooms",
+};
+
 export function rightsOf(bot: {
   readonly rights: readonly string[];
   readonly extraRights?: readonly string[];
@@ -45,6 +53,7 @@ export function RightsField({
   readonly noteOf?: (right: string) => ReactNode;
 }) {
   const t = useT();
+  const isIncluded = (right: string) => value.some((wider) => wider === INCLUDED_IN[right]);
   return (
     <fieldset>
       <legend className="mb-1.5 text-sm font-semibold">{t("bots.rights")}</legend>
@@ -53,7 +62,8 @@ export function RightsField({
           key={right}
           label={t(`bots.${right}`)}
           note={noteOf?.(right)}
-          checked={value.includes(right)}
+          checked={value.includes(right) || isIncluded(right)}
+          disabled={isIncluded(right)}
           onChange={(checked) =>
             onChange(checked ? [...value, right] : value.filter((one) => one !== right))
           }
@@ -93,11 +103,13 @@ export function Checkbox({
   label,
   note,
   checked,
+  disabled,
   onChange,
 }: {
   readonly label: string;
   readonly note?: ReactNode;
   readonly checked: boolean;
+  readonly disabled?: boolean;
   readonly onChange: (checked: boolean) => void;
 }) {
   return (
@@ -105,6 +117,7 @@ export function Checkbox({
       <input
         type="checkbox"
         checked={checked}
+        disabled={disabled}
         onChange={({ target }) => onChange(target.checked)}
         className="size-4 shrink-0 accent-(--ink)"
       />

@@ -1,4 +1,4 @@
-import type { Bot, BotKeys, ManifestPreview } from "@kodama/client";
+import { type Bot, type BotKeys, type ManifestPreview, ProblemError } from "@kodama/client";
 import { render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -36,7 +36,7 @@ function show(bots: readonly Bot[]) {
   const api = {
     list: vi.fn(async () => bots),
     unsupportedMethods: async () => [],
-    previewManifest: async () => PREVIEW,
+    previewManifest: vi.fn(async () => PREVIEW),
     add: vi.fn(async () => ({ ...BUILDS, token: "kb_1", secret: "whsec_1" })),
     change: vi.fn(async (): Promise<Bot & Partial<BotKeys>> => BUILDS),
     renew: vi.fn(async () => ({ token: "kb_2" })),
@@ -163,6 +163,15 @@ test("an update shows changed rights, keeps the URL, and reviews an edited manif
     rights: ["write"],
     extraRights: ["post_public"],
   });
+});
+
+test("shows the line of a syntax error in Japanese too", async () => {
+  await useLanguage.getState().choose("ja");
+  show([]).previewManifest.mockRejectedValue(new ProblemError(422, "invalid", "line 3", undefined));
+  await userEvent.click(await screen.findByRole("button", { name: "Slackアプリを追加" }));
+  await write(dialog().getByRole("textbox"), "[");
+  await press("内容を確認");
+  expect(await dialog().findByText(/line 3/)).toBeVisible();
 });
 
 test("turning on the Home tab keeps the other features", async () => {

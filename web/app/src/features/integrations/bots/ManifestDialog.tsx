@@ -1,4 +1,4 @@
-import type { Bot, ManifestPreview } from "@kodama/client";
+import { type Bot, type ManifestPreview, ProblemError } from "@kodama/client";
 import { useEffect, useRef, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
@@ -43,9 +43,20 @@ export function ManifestDialog({
   const [manifest, setManifest] = useState("");
   const [lastReview, setReview] = useState<Review>();
   const review = lastReview?.manifest === manifest ? lastReview : undefined;
+  const [problem, setProblem] = useState<string>();
+  // The server's text names the line or the key, so it is shown in every language.
+  const explain = (cause: unknown) => {
+    if (!(cause instanceof ProblemError && cause.code === "invalid")) {
+      throw cause;
+    }
+    setProblem(t("bots.manifest.invalid", { detail: cause.detail }));
+  };
   const submit = async () => {
     if (!review) {
-      const preview = await api.previewManifest(manifest);
+      const preview = await api.previewManifest(manifest).catch(explain);
+      if (!preview) {
+        return undefined;
+      }
       const { displayName, username } = bot ?? preview;
       setReview({
         manifest,
@@ -90,12 +101,16 @@ export function ManifestDialog({
           data-autofocus
           label={t("bots.manifest")}
           value={manifest}
+          error={problem}
           rows={review ? 2 : 10}
           dir="ltr"
           wrap="off"
           autoCapitalize="none"
           spellCheck={false}
-          onChange={({ target }) => setManifest(target.value)}
+          onChange={({ target }) => {
+            setManifest(target.value);
+            setProblem(undefined);
+          }}
         />
       </div>
       {review && (
@@ -148,12 +163,6 @@ function ReviewFields({
       aria-label={t("bots.manifest.review")}
       className="space-y-4 wrap-anywhere outline-none"
     >
-      <RightsField
-        offered={[...rightsOf(preview), ...current]}
-        value={review.rights}
-        onChange={(rights) => onChange({ rights })}
-        noteOf={noteOf}
-      />
       {preview.unsupported.length === 0 ? (
         <p className="text-sm text-ink-soft">{t("bots.manifest.supported")}</p>
       ) : (
@@ -178,6 +187,12 @@ function ReviewFields({
       {preview.url === "" && (
         <p className="text-sm text-ink-soft">{t("bots.manifest.socketMode")}</p>
       )}
+      <RightsField
+        offered={[...rightsOf(preview), ...current]}
+        value={review.rights}
+        onChange={(rights) => onChange({ rights })}
+        noteOf={noteOf}
+      />
       <NameField
         label={t("auth.displayName")}
         value={review.displayName}

@@ -34,6 +34,7 @@ export const texts = {
   "bots.manifest.update": "Update from a manifest",
   "bots.manifest.hint":
     "Paste the manifest of a Slack app that you run yourself. You can review its permissions before saving.",
+  "bots.manifest.invalid": "Check the manifest. {detail}",
   "bots.manifest.review": "Review",
   "bots.manifest.newRight": "New",
   "bots.manifest.unusedRight": "The manifest does not request this. Select it to keep it.",

@@ -37,6 +37,7 @@ export const texts: Translated<typeof english> = {
   "bots.manifest.update": "マニフェストから更新",
   "bots.manifest.hint":
     "自分で運用するSlackアプリのマニフェストを貼り付けてください。保存する前に権限を確認できます。",
+  "bots.manifest.invalid": "マニフェストを読み込めません。{detail}",
   "bots.manifest.review": "内容を確認",
   "bots.manifest.newRight": "新規",
   "bots.manifest.unusedRight": "マニフェストにない権限です。残す場合は選択してください。",

@@ -23,7 +23,7 @@ public final class TestWebhookReceiver implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A received request. */
+  /** A received request. The body of a form is not recorded. */
   public record Request(String path, Headers headers, JsonNode body) {}
 
   private final List<Request> requests = new CopyOnWriteArrayList<>();
@@ -46,9 +46,15 @@ public final class TestWebhookReceiver implements AutoCloseable {
   private void receive(HttpExchange exchange) throws IOException {
     try (exchange) {
       String path = exchange.getRequestURI().getPath();
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      boolean isForm =
+          "application/x-www-form-urlencoded"
+              .equals(exchange.getRequestHeaders().getFirst("Content-Type"));
       requests.add(
           new Request(
-              path, exchange.getRequestHeaders(), JSON.readTree(exchange.getRequestBody())));
+              path,
+              exchange.getRequestHeaders(),
+              isForm ? JSON.missingNode() : JSON.readTree(body)));
       handlers.getOrDefault(path, call -> call.sendResponseHeaders(204, -1)).handle(exchange);
     }
   }

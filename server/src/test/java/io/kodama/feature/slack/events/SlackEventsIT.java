@@ -153,6 +153,21 @@ class SlackEventsIT {
     assertThat(events.types()).containsExactly("app_mention", "message");
   }
 
+  @Test
+  void shouldSendACommandToItsOwnUrl() {
+    ok(
+        ann.patch(
+            "/admin/bots/" + bot.id(),
+            Map.of(
+                "commands",
+                List.of(Map.of("name", "c++")),
+                "features",
+                Map.of("request_urls", List.of(Map.of("command", "c++", "url", "/commands"))))));
+
+    ok(ann.post(team.createChannel(bot) + "/commands", Map.of("name", "c++")));
+    assertThat(receiver.requests("/commands")).hasSize(1);
+  }
+
   private void assertField(String type, String pointer, String expected) {
     assertThat(events.awaitType(type).at(pointer).asText()).isEqualTo(expected);
   }
