@@ -7,18 +7,19 @@ import { useOpenAnswer } from "./useOpenAnswer";
 
 /** A bot's suggested prompts, above the composer. It also loads the titles of threads. */
 export default function AgentPrompts({
-  room: { roomId, archived, peer },
+  room,
   rootSeq,
-  replies = [],
+  messages,
 }: {
   readonly room: Room;
   readonly rootSeq?: number;
-  readonly replies?: readonly Message[];
+  readonly messages: readonly Message[];
 }) {
+  const { roomId, archived, peer } = room;
   const t = useT();
   const chat = useChat();
   const { agent = false, prompts } = useAgentThreads(roomId, rootSeq) ?? {};
-  useOpenAnswer(roomId, agent && rootSeq === undefined);
+  useOpenAnswer(room, messages, agent && rootSeq === undefined);
   const isBlocked = useChatState(({ blocked }) => blocked.has(peer?.userId ?? ""));
   const [usedAfterSeq, setUsedAfterSeq] = useState<number>();
   if (
@@ -26,7 +27,8 @@ export default function AgentPrompts({
     archived ||
     isBlocked ||
     prompts.afterSeq === usedAfterSeq ||
-    replies.some(({ seq, userId }) => seq > prompts.afterSeq && userId === chat.client.userId)
+    (rootSeq !== undefined &&
+      messages.some(({ seq, userId }) => seq > prompts.afterSeq && userId === chat.client.userId))
   ) {
     return null;
   }

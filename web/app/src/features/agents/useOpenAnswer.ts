@@ -1,49 +1,53 @@
-import { liveEvents } from "@kodama/client";
-import { useEffect, useEffectEvent } from "react";
+import { liveEvents, type Message, type Room } from "@kodama/client";
+import { useEffect, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat } from "../../chat/context";
+import { perChat } from "../../chat/perChat";
 
-/** Opens the thread of the last message sent from this tab, when an agent starts to answer there. */
-export function useOpenAnswer(roomId: string, isAgent: boolean): void {
-  const { client } = useChat();
-  const open = useEffectEvent((root: number) => {
-    const focused = document.activeElement;
-    const isTyping = focused instanceof HTMLTextAreaElement && focused.value !== "";
-    if (isAgent && !isTyping) {
-      navigate({ page: "room", roomId, panel: "thread", root });
-    }
-  });
+/** This code loads on demand, so the user may have sent a message just before. */
+const LOAD_TIME_MS = 5_000;
+
+/** The last question of each room whose answer has started. Its thread opens only once. */
+const answeredOf = perChat(() => new Map<string, number>());
+
+/** Opens the thread of the message that the user has just sent, when an agent starts to answer. */
+export function useOpenAnswer(
+  { roomId, lastSeq }: Room,
+  messages: readonly Message[],
+  isAgent: boolean,
+): void {
+  const chat = useChat();
+  const { client } = chat;
+  const [mounted] = useState(() => ({ lastSeq, atMs: Date.now() }));
+  const [statusSeq, setStatusSeq] = useState<number>();
   useEffect(() => {
-    let clientId: string | undefined;
-    let questionSeq: number | undefined;
-    const answered = (threadSeq: number | undefined) => {
-      if (threadSeq !== undefined && threadSeq === questionSeq) {
-        questionSeq = undefined;
-        open(threadSeq);
-      }
-    };
     const watch = liveEvents(client).watch(
       roomId,
       ({ name, data }) =>
-        name === "$status" && answered((data as { thread_seq?: number }).thread_seq),
+        name === "$status" && setStatusSeq((data as { thread_seq?: number }).thread_seq),
       () => undefined, // The answer itself still opens the thread.
     );
-    const stopOutbox = client.on("outbox", (entry) => {
-      if (entry.roomId === roomId && entry.state === "queued") {
-        clientId = entry.clientId;
-      }
-    });
-    const stopMessages = client.on("message", (message) => {
-      if (message.clientId === clientId) {
-        questionSeq = message.seq;
-      } else if (message.roomId === roomId && message.userId !== client.userId) {
-        answered(message.threadSeq);
-      }
-    });
-    return () => {
-      watch.end();
-      stopOutbox();
-      stopMessages();
-    };
+    return () => watch.end();
   }, [client, roomId]);
+
+  const question = messages.findLast(
+    ({ userId, threadSeq }) => userId === client.userId && threadSeq === undefined,
+  );
+  const isNew =
+    question &&
+    (question.seq > mounted.lastSeq ||
+      Math.abs(mounted.atMs - Date.parse(question.timestamp)) < LOAD_TIME_MS);
+  const root =
+    isAgent && isNew && (question.replies || question.seq === statusSeq) ? question.seq : 0;
+  useEffect(() => {
+    const answered = answeredOf(chat);
+    if (root <= (answered.get(roomId) ?? 0)) {
+      return;
+    }
+    answered.set(roomId, root);
+    const focused = document.activeElement;
+    if (!(focused instanceof HTMLTextAreaElement && focused.value !== "")) {
+      navigate({ page: "room", roomId, panel: "thread", root });
+    }
+  }, [chat, roomId, root]);
 }

@@ -89,7 +89,7 @@ export default function ThreadConversation({
         </div>
       )}
       {hasBot && room.role !== null && (
-        <AgentPrompts key={rootSeq} room={room} rootSeq={rootSeq} replies={view.messages} />
+        <AgentPrompts key={rootSeq} room={room} rootSeq={rootSeq} messages={view.messages} />
       )}
       <DeliveryWarnings room={room} rootSeq={rootSeq} />
       <ComposerArea room={room} rootSeq={rootSeq} />

@@ -216,7 +216,7 @@ function Conversation({
           />
           <TypingIndicator roomId={roomId} />
           <Suspense>
-            {room.peer?.bot && <AgentPrompts room={room} />}
+            {room.peer?.bot && <AgentPrompts room={room} messages={view.messages} />}
             <DeliveryWarnings room={room} />
           </Suspense>
           {!hidden && <ComposerArea room={room} />}
