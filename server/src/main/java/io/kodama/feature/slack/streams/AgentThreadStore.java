@@ -1,13 +1,15 @@
 package io.kodama.feature.slack.streams;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.kodama.core.rest.ApiJson;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.bots.BotFeatures.Prompt;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
-import java.nio.charset.StandardCharsets;
+import io.kodama.platform.runtime.Json;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,6 +27,7 @@ public record AgentThreadStore(Database database, InstantSource clock) {
   private static final Sql END_PROCESSING = Sql.of("end_processing");
   private static final Sql LIST_THREADS = Sql.of("list_threads");
   private static final Sql FIND_PROMPTS = Sql.of("find_prompts");
+  private static final ObjectMapper JSON = Json.wireMapper().build();
   private static final int MAX_THREADS = 200;
 
   /** A bot that has crashed never ends its {@code processing} status. */
@@ -53,7 +56,7 @@ public record AgentThreadStore(Database database, InstantSource clock) {
   }
 
   void setPrompts(Membership bot, long threadSeq, Prompts prompts) {
-    save(bot, threadSeq, "", "", new String(ApiJson.write(prompts), StandardCharsets.UTF_8));
+    save(bot, threadSeq, "", "", JSON.valueToTree(prompts).toString());
   }
 
   private String save(Membership bot, long threadSeq, String title, String status, String prompts) {
@@ -100,6 +103,14 @@ public record AgentThreadStore(Database database, InstantSource clock) {
         .query(FIND_PROMPTS)
         .set("room_id", room)
         .set("thread_seq", threadSeq)
-        .one(row -> ApiJson.read(row.getString(1).getBytes(StandardCharsets.UTF_8), Prompts.class));
+        .one(row -> readPrompts(row.getString(1)));
+  }
+
+  private static Prompts readPrompts(String json) {
+    try {
+      return JSON.readValue(json, Prompts.class);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }
