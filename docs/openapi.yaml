@@ -6526,6 +6526,10 @@ paths:
       responses:
         "200":
           description: The plain text `ok`.
+          headers:
+            Kodama-Warning:
+              description: The violations of invalid blocks, whose text was posted without their layout.
+              schema: {type: string}
           content:
             text/plain:
               schema: {type: string, const: ok}

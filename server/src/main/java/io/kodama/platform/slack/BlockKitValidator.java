@@ -26,9 +26,9 @@ public final class BlockKitValidator {
   /** Returns empty if the blocks are valid. */
   public static Optional<Rejection> check(Surface surface, JsonNode parent) {
     JsonRule blocks = JsonRule.ANY.optional("blocks", BlockKitRules.blocks(surface.maxBlocks));
-    String error = surface == Surface.MESSAGE ? "invalid_blocks" : "invalid_arguments";
+
     JsonNode attachments = parent.path("attachments");
-    return apply(blocks, parent, surface.pointer, error)
+    return apply(blocks, parent, surface.pointer, "invalid_blocks")
         .or(
             () ->
                 attachments.isArray()

@@ -35,6 +35,7 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -225,7 +226,9 @@ public final class IncomingWebhookRoutes implements Routes {
           sender);
     }
     // Some integrations check for exactly this body.
-    return ApiResponse.ok(new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
+    var ok = new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8");
+    String warning = content.warning();
+    return new ApiResponse(200, ok, warning == null ? Map.of() : Map.of("Kodama-Warning", warning));
   }
 
   /**

@@ -21,9 +21,10 @@ import io.kodama.platform.slack.UsernameMentionResolver;
 import io.kodama.platform.version.GatedFeature;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages that one request to an incoming webhook posts.
@@ -31,25 +32,25 @@ import java.util.stream.Collectors;
  * @param texts one for each message
  * @param buttons of the last message
  * @param extras the source and the blocks; empty unless there is exactly one message
+ * @param warning the violations of invalid blocks, in ASCII
  */
-record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras extras) {
+record WebhookContent(
+    List<String> texts, List<Button> buttons, MessageExtras extras, @Nullable String warning) {
 
   /**
-   * Converts a payload. One that is too large for a single message loses its layout.
+   * Converts a payload. One that is invalid or too large for a single message loses only its
+   * layout, because every release has posted its text.
    *
    * @param hasCallback whether the webhook receives button presses
-   * @throws ApiException if the payload has invalid blocks or no text
+   * @throws ApiException if the payload has no text
    */
   static WebhookContent of(JsonNode payload, boolean hasCallback, Database database) {
     ObjectNode sent = keptFields(payload);
     // Scripts send "" or {} for no blocks.
-    Optional<BlockKitValidator.Rejection> rejection =
-        BlockKitValidator.check(Surface.MESSAGE, payload.path("blocks").isEmpty() ? sent : payload);
-    if (rejection.isPresent()) {
-      throw ApiException.invalid(
-          rejection.get().error() + ": " + String.join("; ", rejection.get().problems()));
-    }
-
+    String warning =
+        BlockKitValidator.check(Surface.MESSAGE, payload.path("blocks").isEmpty() ? sent : payload)
+            .map(rejection -> rejection.error() + ": " + String.join("; ", rejection.problems()))
+            .orElse(null);
     BlockImages images = new BlockImages(database);
     Layout layout =
         SlackMessageConverter.toLayout(
@@ -59,10 +60,11 @@ record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras ex
                 image -> images.ofUrl(image.path("image_url").asText(""))));
     List<String> texts = WebhookTextSplitter.split(layout.markdown());
     if (texts.isEmpty()) {
-      throw ApiException.invalid("no_text");
+      throw ApiException.invalid(Objects.requireNonNullElse(warning, "no_text"));
     }
     List<Button> buttons = hasCallback ? SlackButton.toButtons(sent) : List.of();
-    if ((sent.has("blocks") || sent.has("attachments"))
+    if (warning == null
+        && (sent.has("blocks") || sent.has("attachments"))
         && database.versions().allows(GatedFeature.SLACK_APPS)) {
       restrictControls(layout, sent, buttons);
       String source = layout.source().toString();
@@ -74,10 +76,11 @@ record WebhookContent(List<String> texts, List<Button> buttons, MessageExtras ex
         return new WebhookContent(
             List.of(layout.markdown()),
             buttons,
-            MessageExtras.NONE.withSource(source).withBlocks(blocks));
+            MessageExtras.NONE.withSource(source).withBlocks(blocks),
+            null);
       }
     }
-    return new WebhookContent(texts, buttons, MessageExtras.NONE);
+    return new WebhookContent(texts, buttons, MessageExtras.NONE, warning);
   }
 
   /** Bots read these fields back, so the lists must be arrays of objects. */

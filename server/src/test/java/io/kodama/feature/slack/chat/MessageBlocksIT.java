@@ -150,6 +150,21 @@ class MessageBlocksIT extends ChatFixture {
     assertThat(callWebhook("{blocks:[{}]}").text("detail")).contains("invalid_blocks", "/blocks/0");
   }
 
+  @Test
+  void shouldPostTheTextOfAWebhookWhoseBlocksExceedALimit() {
+    String title = "a".repeat(151);
+
+    TestResponse response =
+        callWebhook(
+            "{blocks:[{type:'header',text:{type:'plain_text',text:'%s'}}]}".formatted(title));
+
+    assertThat(response.body()).isEqualTo("ok");
+    assertThat(response.headers().firstValue("Kodama-Warning").orElseThrow())
+        .contains("invalid_blocks", "/blocks/0/text");
+    assertThat(awaitMessage(1).get("content").asText()).contains(title);
+    assertThat(shown(1).has("blocks")).isFalse();
+  }
+
   private TestResponse callWebhook(String payload) {
     String url = ann.post("/rooms/" + room + "/webhooks", Map.of("name", "Alerts")).text("url");
     return ann.post(url.substring(url.indexOf("/webhooks/")), json(payload));
