@@ -5,7 +5,7 @@
 SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
 FROM room_members m CROSS JOIN LATERAL (
   SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-    admins_only, events_from, has_details, expired_seq, state_rev, coalesce(last_message_at, created_at) AS activity,
+    admins_only, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
     direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
   FROM rooms WHERE room_id = m.room_id OFFSET 0) r
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -91,8 +91,17 @@ f.file_id, f.name, f.content_type, f.size, f.width, f.height, f.duration_ms, f.p
 
 -- name: skipped
 -- How many messages of the room "r" after the read_seq of :user_id do not count as unread: that user's own, expired, deleted and
--- silent ones, and thread replies. The function skipped_messages computes the second term, but starts an executor for each call.
-(CASE WHEN read_seq < r.last_seq THEN own_messages(r.room_id, :user_id, read_seq, r.last_seq) ELSE 0 END +
+-- silent ones, and thread replies. The functions own_messages and skipped_messages compute the two terms, but start executors for each
+-- call, which more than doubles the cost of a room list. So only a long range or an external store needs the first one.
+(CASE WHEN read_seq >= r.last_seq THEN 0
+WHEN r.last_seq - read_seq > 20 OR EXISTS (SELECT FROM remote_authors) THEN own_messages(r.room_id, :user_id, read_seq, r.last_seq)
+ELSE (
+  SELECT count(*) FROM (
+    SELECT seq, accepted_at FROM messages
+    WHERE room_id = r.room_id AND seq > greatest(read_seq, r.expired_seq) AND seq <= r.last_seq AND user_id + 0 = :user_id ORDER BY seq) own
+  WHERE own.accepted_at >= coalesce(r.own_unread_until, '-infinity') AND (NOT r.has_details OR NOT EXISTS (
+    SELECT FROM message_changes WHERE room_id = r.room_id AND seq = own.seq AND (deleted OR skipped IS NOT NULL) OFFSET 0))
+) END +
 CASE WHEN r.has_details AND read_seq < r.last_seq THEN
   greatest(0, r.expired_seq - read_seq)
   + coalesce((
