@@ -5027,6 +5027,7 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
@@ -6528,6 +6529,7 @@ paths:
           description: The plain text `ok`.
           headers:
             Kodama-Warning:
+              required: false
               description: The violations of invalid blocks, whose text was posted without their layout.
               schema: {type: string}
           content:

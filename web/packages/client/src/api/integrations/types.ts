@@ -2,7 +2,6 @@ import type { CallOptions } from "../../http/types.js";
 import type { Block } from "../blocks/types.js";
 import type { MessageButton, Placement } from "../messages/types.js";
 
-
 /** An event that could not be delivered within a day. `rev` is 0 for a new message. */
 export interface FailedDelivery {
   readonly seq: number;
