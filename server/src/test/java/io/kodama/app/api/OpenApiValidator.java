@@ -178,6 +178,9 @@ public final class OpenApiValidator {
 
   private void checkHeader(String context, Map.Entry<String, JsonNode> header, TestResponse reply) {
     Optional<String> value = reply.headers().firstValue(header.getKey());
+    if (value.isEmpty() && !header.getValue().path("required").asBoolean(true)) {
+      return;
+    }
     assertThat(value).as(context + ": " + header.getKey()).isPresent();
     JsonNode schema = responses.resolve(header.getValue()).get("schema");
     assertThat(responses.validate(schema, parameter(schema, value.get()))).as(context).isEmpty();
