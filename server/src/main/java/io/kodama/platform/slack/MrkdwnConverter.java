@@ -39,6 +39,10 @@ final class MrkdwnConverter {
 
   private static final Pattern LINK_IN_CODE =
       Pattern.compile("<(" + URL + "[^\\s<>|]*+)(?:\\|([^<>\n]*+))?>", Pattern.CASE_INSENSITIVE);
+
+  /** Unlike Slack, Kodama needs a space after the mark of a quote. */
+  private static final Pattern QUOTE_WITHOUT_SPACE = Pattern.compile("(?md)^>(?=[^\\s>])");
+
   private static final Pattern OUTER_LINE_BREAK = Pattern.compile("^\n|\n$");
   private static final Pattern SCHEME = Pattern.compile("(?i)[a-z][a-z0-9+-]*+:");
   private static final Pattern SAFE_SCHEME = Pattern.compile("(?i)https?://|mailto:|tel:");
@@ -71,7 +75,8 @@ final class MrkdwnConverter {
                   pieces.add(found.group());
                   return String.valueOf(PIECE_MARK);
                 });
-    String converted = emphasize(Shortcodes.replace(unescape(withoutPieces), resolver::emoji));
+    String quoted = QUOTE_WITHOUT_SPACE.matcher(unescape(withoutPieces)).replaceAll("> ");
+    String converted = emphasize(Shortcodes.replace(quoted, resolver::emoji));
     StringBuilder result = new StringBuilder();
     var next = pieces.iterator();
     for (int at = 0; at < converted.length(); at++) {

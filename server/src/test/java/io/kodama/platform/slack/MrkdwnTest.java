@@ -44,6 +44,7 @@ class MrkdwnTest {
         "&lt;https://x.test/a&gt; <|label> → <https://x.test/a> label",
         ":tada::rocket: 完了:tada: :+1::skin-tone-2: → 🎉🚀 完了🎉 👍🏻",
         "'a ```@all``` b ```c```' → 'a \n```\n@all\n```\n b \n```\nc\n```'",
+        "'>a >b\n&gt;*c*\n```\n>d```' → '> a >b\n> **c**\n```\n>d\n```'",
         "'&gt; ```a```' → '> ```\n> a\n> ```'"
       })
   void shouldConvertMrkdwnToMarkdown(String mrkdwn, String markdown) {
