@@ -47,6 +47,11 @@ record StreamEvents(LiveEventBus bus, InstantSource clock) {
     publish(List.of(event(bot, EventName.STATUS, status)));
   }
 
+  /** Does not wait: the answer is already stored, and a status also expires in the client. */
+  void clearStatus(Membership bot, @Nullable Long threadSeq) {
+    var _ = bus.publish(List.of(event(bot, EventName.STATUS, new Status("", threadSeq))));
+  }
+
   void publishAgentChange(Membership bot, long threadSeq) {
     publish(List.of(event(bot, EventName.AGENT, Map.of("thread_seq", threadSeq))));
   }

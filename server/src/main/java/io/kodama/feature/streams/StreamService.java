@@ -231,6 +231,13 @@ public final class StreamService {
         .publishSignal(new RoomSignal.Typing(bot.room().roomId(), bot.userId(), !text.isEmpty()));
   }
 
+  /** Clears the status after an answer, regardless of the rate limit. */
+  public void clearStatus(Membership bot, @Nullable Long threadSeq) {
+    events.clearStatus(bot, threadSeq);
+    api.roomChanges()
+        .publishSignal(new RoomSignal.Typing(bot.room().roomId(), bot.userId(), false));
+  }
+
   /**
    * Makes watching members reload the title, status and prompts of a thread, or with 0 of the room.
    */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@code markdown_text} and {@code chunks} of a call.
  *
- * @param status the title of the last plan or running task, "" after any other task, or null
+ * @param status the title of the last plan or running task, "" after a finished task, or null
  */
 record StreamChunks(String markdown, @Nullable String status) {
 
@@ -40,8 +40,16 @@ record StreamChunks(String markdown, @Nullable String status) {
           }
         }
         case "plan_update" -> status = text(chunk, "title");
-        case "task_update" ->
-            status = text(chunk, "status").equals("in_progress") ? text(chunk, "title") : "";
+        case "task_update" -> {
+          switch (text(chunk, "status")) {
+            case "in_progress" -> {
+              status = text(chunk, "title");
+              endParagraph(markdown);
+            }
+            case "pending" -> {}
+            default -> status = "";
+          }
+        }
         default -> {}
       }
     }
@@ -49,6 +57,13 @@ record StreamChunks(String markdown, @Nullable String status) {
       throw invalid("A title must not contain a NUL character or a lone surrogate.");
     }
     return new StreamChunks(markdown.toString(), status);
+  }
+
+  /** In Slack, the card of a task separates the text before it from the text after it. */
+  private static void endParagraph(StringBuilder markdown) {
+    if (!markdown.isEmpty() && markdown.charAt(markdown.length() - 1) != '\n') {
+      markdown.append("\n\n");
+    }
   }
 
   static ArrayNode blocks(JsonNode value) {

@@ -118,6 +118,9 @@ public record StreamMethods(
     SlackContent content = convert(bot, fields);
     Message finished =
         streams.finish(bot, message, content.markdown(), content.buttons(), content.extras());
+    if (!"processing".equals(status)) {
+      streams.clearStatus(bot, message.placement().threadSeq());
+    }
     agents.streamStopped(bot, message.placement().threadSeq(), status);
     SlackMessageJson json =
         new SlackMessageJson(core.stores(), api.urls().baseUrl(request.http()), request.viewer());

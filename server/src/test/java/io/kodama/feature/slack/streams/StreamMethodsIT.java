@@ -1,17 +1,20 @@
 package io.kodama.feature.slack.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.live.StreamBuffers.StreamKey;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.streams.TestStream;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +93,23 @@ class StreamMethodsIT {
 
     assertThat(call("chat.appendStream", "chunks", others)).isEmpty();
     assertThat(stream.text().strip()).isEqualTo("**Found**");
+  }
+
+  @Test
+  void shouldStartAParagraphAfterATaskAndClearItsStatus() {
+    String task =
+        """
+        [{"type":"markdown_text","text":"Wait."},
+         {"type":"task_update","id":"1","title":"Searching","status":"in_progress"}]""";
+
+    call("chat.appendStream", "chunks", task);
+    call("chat.stopStream", "markdown_text", "Found.");
+
+    assertThat(stream.text()).isEqualTo("Wait.\n\nFound.");
+    var stopped =
+        new RoomSignal.Typing(
+            room, UserId.parse(stream.message().get("user_id").asText()).orElseThrow(), false);
+    await().until(() -> api.deliveries.signalsOf(room).contains(stopped));
   }
 
   @Test
