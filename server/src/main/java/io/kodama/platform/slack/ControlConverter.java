@@ -43,6 +43,7 @@ final class ControlConverter {
           entry("timepicker", "time"),
           entry("datetimepicker", "datetime"),
           entry("plain_text_input", "text_input"),
+          entry("rich_text_input", "text_input"),
           entry("email_text_input", "text_input"),
           entry("url_text_input", "text_input"),
           entry("number_input", "text_input"));
@@ -226,7 +227,12 @@ final class ControlConverter {
   }
 
   private void textInput(boolean dispatches) {
+    String initial = element.path("initial_value").asText("");
     switch (type) {
+      case "rich_text_input" -> {
+        wire.put("multiline", true);
+        initial = RichTextConverter.toPlainText(element.path("initial_value"), texts.names());
+      }
       case "email_text_input" -> wire.put("format", "email");
       case "url_text_input" -> wire.put("format", "url");
       case "number_input" ->
@@ -234,9 +240,7 @@ final class ControlConverter {
               "format", element.path("is_decimal_allowed").asBoolean() ? "decimal" : "integer");
       default -> putFlag("multiline", element.path("multiline").asBoolean());
     }
-    putList(
-        "initial",
-        Stream.of(element.path("initial_value").asText("")).filter(text -> !text.isEmpty()));
+    putList("initial", Stream.of(initial).filter(text -> !text.isEmpty()));
     for (String bound : List.of("min", "max")) {
       putCount(bound + "_length", element.path(bound + "_length"));
       String number = element.path(bound + "_value").asText();

@@ -3,6 +3,7 @@ package io.kodama.platform.slack;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.model.summary.PlainText;
 import java.time.Instant;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,20 @@ final class RichTextConverter {
       text.append(next);
     }
     return text.toString().stripTrailing();
+  }
+
+  /** Returns the text without styles, with a line for each section and list item. */
+  static String toPlainText(JsonNode node, SlackMentionResolver resolver) {
+    Stream<String> parts =
+        node.path("elements").valueStream().map(part -> toPlainText(part, resolver));
+    return switch (node.path("type").asText()) {
+      case "rich_text", "rich_text_list" ->
+          Fragment.joinText("\n", parts.map(String::stripTrailing));
+      case "rich_text_section", "rich_text_quote", "rich_text_preformatted" ->
+          parts.collect(Collectors.joining());
+      case "text" -> node.path("text").asText();
+      default -> resolver.finish(convertElement(node, resolver));
+    };
   }
 
   private static String convertPart(JsonNode part, SlackMentionResolver resolver) {

@@ -67,6 +67,7 @@ final class ControlJson {
           case "datepicker" -> "selected_date";
           case "timepicker" -> "selected_time";
           case "datetimepicker" -> "selected_date_time";
+          case "rich_text_input" -> "rich_text_value";
           default -> "value";
         };
     ObjectNode json = SlackJson.object().put("type", type);
@@ -75,6 +76,7 @@ final class ControlJson {
       switch (field) {
         case "selected_option" -> items.add(option(control, value));
         case "selected_date_time" -> items.add(Long.parseLong(value));
+        case "rich_text_value" -> items.add(richText(control, value));
         default -> items.add(value);
       }
     }
@@ -84,6 +86,17 @@ final class ControlJson {
     return ValueRules.isMultiple(control)
         ? json.set(field + "s", items)
         : json.set(field, items.get(0));
+  }
+
+  /** Users edit rich text as plain text, so only an unchanged value keeps its formatting. */
+  private static JsonNode richText(SlackControl control, String text) {
+    if (text.equals(control.wire().at("/initial/0").textValue())) {
+      return control.element().path("initial_value");
+    }
+    ObjectNode block = SlackJson.object().put("type", "rich_text");
+    ObjectNode section = block.putArray("elements").addObject().put("type", "rich_text_section");
+    section.putArray("elements").addObject().put("type", "text").put("text", text);
+    return block;
   }
 
   private static JsonNode option(SlackControl control, String value) {

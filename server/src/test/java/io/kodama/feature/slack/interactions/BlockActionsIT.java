@@ -129,6 +129,19 @@ class BlockActionsIT {
   }
 
   @Test
+  void shouldEditRichTextAsPlainText() {
+    String block =
+        "{'type':'rich_text','elements':[{'type':'rich_text_section','elements':[{'type':'text',%s}]}]}";
+    String initial = block.formatted("'text':'*a*','style':{'bold':true}");
+    post("blocks", input("b", true, "'type':'rich_text_input','initial_value':" + initial));
+
+    assertThat(blocks.at("/0/element/initial")).isEqualTo(json("['*a*']"));
+    assertState("rich_text_value", initial, "*a*");
+    assertState("rich_text_value", block.formatted("'text':'b'"), "b");
+    assertState("rich_text_value", "null", "");
+  }
+
+  @Test
   void shouldAcceptOnlyUsersThatTheCallerCanSee() {
     ApiUser stranger = api.createUser();
     String id = "'" + SlackIds.user(stranger.userId()) + "'";
