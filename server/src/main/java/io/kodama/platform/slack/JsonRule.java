@@ -1,6 +1,7 @@
 package io.kodama.platform.slack;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -66,6 +67,22 @@ interface JsonRule {
             that(
                 value -> value.asText().codePoints().count() <= maxLength,
                 "must be less than " + (maxLength + 1) + " characters"));
+  }
+
+  /**
+   * Like {@link #string}, but an ID counts as 11 characters, as in Slack. Kodama's are longer, and
+   * apps fill short values with IDs up to the limit.
+   */
+  static JsonRule stringWithIds(int maxLength) {
+    Pattern id = Pattern.compile("(?<![0-9A-Z])([UBCDFS][0-9A-Z]{10})[0-9A-Z]{1,3}(?![0-9A-Z])");
+    JsonRule rule = string(maxLength);
+    return (value, pointer, report) ->
+        rule.check(
+            value.isTextual()
+                ? TextNode.valueOf(id.matcher(value.asText()).replaceAll("$1"))
+                : value,
+            pointer,
+            report);
   }
 
   static JsonRule matching(String regex) {

@@ -32,6 +32,8 @@ class BlockKitValidatorTest {
           {type:'actions',elements:[…]} → {type:'datepicker'} → 25 → /blocks/0/elements
           {type:'actions',elements:[{type:'button',text:{text:'a'},value:'…'}]} → a → 2000 → /blocks/0/elements/0/value
           {type:'actions',elements:[{type:'static_select',options:[…]}]} → {text:{text:'a'}} → 100 → /blocks/0/elements/0/options
+          {type:'actions',elements:[{type:'static_select',options:[{text:{text:'a'},value:'…'}]}]} → U → 150 → /blocks/0/elements/0/options/0/value
+          {type:'actions',elements:[{type:'static_select',options:[{text:{text:'a'},value:'U1085LW4UPQF4_…'}]}]} → U → 138 → /blocks/0/elements/0/options/0/value
           {type:'container',child_blocks:[{type:'context',elements:[…]}]} → {type:'mrkdwn',text:'a'} → 10 → /blocks/0/child_blocks/0/elements
           """)
   void shouldAcceptEachLimitAndRejectMore(String template, String item, int limit, String pointer) {
