@@ -110,6 +110,11 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
+  public void onEphemeral(EphemeralMessage message) {
+    onEphemeral(message, List.of());
+  }
+
+  @Override
   public void onEphemeral(EphemeralMessage message, List<Block> blocks) {
     buffered.add(handler -> handler.onEphemeral(message, blocks));
   }

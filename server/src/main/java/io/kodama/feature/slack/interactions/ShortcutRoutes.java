@@ -84,9 +84,9 @@ public record ShortcutRoutes(
   }
 
   private ApiResponse run(ApiRequest request) {
-    Bot bot = interactions.requireUsable(request.userId(), request.userInPath());
     RunRequest body = request.body(RunRequest.class);
     String callbackId = RequestFields.required(body.callbackId(), "callback_id");
+    Bot bot = interactions.requireUsable(request.userId(), request.userInPath());
     ShortcutType type = body.seq() == null ? ShortcutType.GLOBAL : ShortcutType.MESSAGE;
     if (bot.features().shortcuts().stream()
         .noneMatch(one -> one.type() == type && one.callbackId().equals(callbackId))) {
