@@ -33,6 +33,7 @@ enum MessageKind {
   CALL(SampleScripts::call, "0.3.0", Before.SKIPPED),
   GROUP_MENTION(SampleScripts::groupMention, "0.3.0", Before.SKIPPED),
   LINK_PREVIEW(SampleScripts::linkPreview, "0.3.0", Before.SKIPPED),
+  SLACK_BLOCKS(SampleScripts::slackBlocks, "0.4.0", Before.SKIPPED),
   MEMBERSHIP_SOURCE(
       s -> s.inRoom(s.room.author, "PUT", "/direct-members/" + s.room.reader.userId(), ""),
       "0.4.0",

@@ -89,6 +89,11 @@ final class SampleScripts {
     s.expect(s.key(), "user_id: '%s', buttons: [{label: 'OK'}]".formatted(s.room.bot.userId()));
   }
 
+  static void slackBlocks(Sample s) throws IOException {
+    slackBot(s);
+    s.expect(s.key(), "blocks: [{type: 'section'}, {type: 'actions', elements: [{label: 'OK'}]}]");
+  }
+
   static void edit(Sample s) throws IOException {
     s.change(
         s.room.author, file(s), "PATCH", "content: 'Edited'", "content: 'Edited', edited_at: '*'");
