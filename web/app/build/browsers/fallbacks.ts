@@ -34,6 +34,7 @@ const OPTIONAL = new Set([
   // Appearance.
   "::selection",
   "@starting-style",
+  "float: inline-end",
   "font-family",
   "mask-composite",
   "print-color-adjust",

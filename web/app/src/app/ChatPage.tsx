@@ -97,7 +97,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
     <div onClick={handleInternalLink} className="flex h-full flex-col">
       <a
         href="#main"
-        className="sr-only z-50 rounded-lg bg-accent px-4 py-2 font-semibold text-accent-ink focus:not-sr-only focus:fixed focus:top-2 focus:left-2"
+        className="sr-only z-50 rounded-lg bg-accent px-4 py-2 font-semibold text-accent-ink focus:not-sr-only focus:fixed focus:top-2 focus:inset-s-2"
       >
         {t("app.skip")}
       </a>

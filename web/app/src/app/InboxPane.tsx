@@ -72,7 +72,7 @@ export default function InboxPane({
           key={`${room.roomId}/${context.root}`}
           data-part="panel"
           aria-label={t(context.root ? "thread.title" : "inbox.context")}
-          className="flex flex-col border-line [--around:var(--paper)] max-md:absolute max-md:inset-0 max-md:z-30 max-md:bg-paper md:w-1/2 md:max-w-column md:border-l"
+          className="flex flex-col border-line [--around:var(--paper)] max-md:absolute max-md:inset-0 max-md:z-30 max-md:bg-paper md:w-1/2 md:max-w-column md:border-s"
         >
           <Suspense fallback={<Loading onClose={closeContext} />}>
             {context.root ? (

@@ -40,7 +40,7 @@ export function OwnAvatar({
           size={16}
           role="img"
           aria-label={t("footer.paused")}
-          className="absolute top-0 left-6 rounded-full bg-(--around) p-0.5"
+          className="absolute top-0 inset-s-6 rounded-full bg-(--around) p-0.5"
         />
       )}
     </button>

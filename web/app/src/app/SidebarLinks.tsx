@@ -77,7 +77,7 @@ function SidebarLink({
         </span>
       )}
       {count > 0 && rail && isNew && (
-        <span className="absolute top-1 right-1.5 size-1.75 rounded-full bg-ink">
+        <span className="absolute top-1 inset-e-1.5 size-1.75 rounded-full bg-ink">
           <span className="sr-only">{t("inbox.new", { count })}</span>
         </span>
       )}

@@ -26,7 +26,7 @@ export function Toasts() {
       onPointerLeave={() => setHeld(false)}
       onFocus={() => setHeld(true)}
       onBlur={() => setHeld(false)}
-      className="fixed bottom-20 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2"
+      className="fixed inset-x-0 bottom-20 z-60 mx-auto w-max max-w-[90vw]"
     >
       {notice && (
         <p

@@ -22,7 +22,7 @@ function RichBlock({ block }: { readonly block: Exclude<Block, { kind: "paragrap
       return <CodeBlock language={block.language} text={block.text} />;
     case "quote":
       return (
-        <blockquote className="border-l-3 border-current/30 pl-3 not-first:mt-2">
+        <blockquote className="border-s-3 border-current/30 ps-3 not-first:mt-2">
           {block.children.map(renderBlock)}
         </blockquote>
       );
@@ -32,13 +32,13 @@ function RichBlock({ block }: { readonly block: Exclude<Block, { kind: "paragrap
       ) : (
         <ul
           className={cx(
-            "typed pl-5 not-first:mt-1 [:is(ul,ol)+&]:pt-[1lh]",
+            "typed ps-5 not-first:mt-1 [:is(ul,ol)+&]:pt-[1lh]",
             block.items[0]?.marker === "*" ? "list-disc" : "list-['-_']",
           )}
         >
           {block.items.map((item, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: a message's text never changes order
-            <li key={i} className={item.task && "list-none *:first:-ml-5"}>
+            <li key={i} className={item.task && "list-none *:first:-ms-5"}>
               {renderItem(item)}
             </li>
           ))}
@@ -83,7 +83,7 @@ function OrderedList({ items }: { readonly items: readonly Item[] }) {
       start={start}
       // A collapsed text clips overflowing markers.
       style={widest > 2 ? { paddingInlineStart: `${widest + 0.5}ch` } : undefined}
-      className="list-decimal typed pl-6 not-first:mt-1 [:is(ul,ol)+&]:pt-[1lh]"
+      className="list-decimal typed ps-6 not-first:mt-1 [:is(ul,ol)+&]:pt-[1lh]"
     >
       {items.map((item, i) => (
         <li
@@ -174,7 +174,7 @@ function CodeBlock({ language, text }: { readonly language: string; readonly tex
     >
       <figcaption
         data-aside
-        className="flex h-8 items-center justify-between border-b border-line pr-1 pl-3 font-mono text-xs text-ink-faint"
+        className="flex h-8 items-center justify-between border-b border-line pe-1 ps-3 font-mono text-xs text-ink-faint"
       >
         <span className="truncate">{language}</span>
         <CopyButton text={text} />

@@ -15,12 +15,12 @@ const SIZES = {
 } as const;
 
 const DOTS = {
-  mini: "-right-0.5 -bottom-0.5 size-1.75",
-  tiny: "-right-0.5 -bottom-0.5 size-1.75",
-  small: "-right-px -bottom-px size-2",
-  bubble: "-right-px -bottom-px size-2",
-  medium: "-right-px -bottom-px size-2",
-  large: "right-0.5 bottom-0.5 size-4",
+  mini: "-inset-e-0.5 -bottom-0.5 size-1.75",
+  tiny: "-inset-e-0.5 -bottom-0.5 size-1.75",
+  small: "-inset-e-px -bottom-px size-2",
+  bubble: "-inset-e-px -bottom-px size-2",
+  medium: "-inset-e-px -bottom-px size-2",
+  large: "inset-e-0.5 bottom-0.5 size-4",
 } as const;
 
 /**

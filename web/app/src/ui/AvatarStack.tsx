@@ -22,13 +22,13 @@ export function AvatarStack({
       {users.slice(0, max).map(({ userId, displayName }) => (
         <span
           key={userId}
-          className="-ml-px flex rounded-full ring-[1.5px] ring-(--around,var(--paper)) first:ml-0"
+          className="-ms-px flex rounded-full ring-[1.5px] ring-(--around,var(--paper)) first:ms-0"
         >
           <Avatar id={userId} name={displayName} size={size} />
         </span>
       ))}
       {more > 0 && (
-        <span translate="no" className="tabular ml-1 text-xs font-semibold text-ink-soft">
+        <span translate="no" className="tabular ms-1 text-xs font-semibold text-ink-soft">
           {`+${more}`}
         </span>
       )}

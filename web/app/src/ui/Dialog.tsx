@@ -103,7 +103,7 @@ export function Dialog({
                 )}
               </div>
               <Radix.Close asChild>
-                <IconButton label={t("app.close")} className="-mr-2">
+                <IconButton label={t("app.close")} className="-me-2">
                   <X size={18} aria-hidden="true" />
                 </IconButton>
               </Radix.Close>

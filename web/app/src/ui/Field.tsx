@@ -30,11 +30,11 @@ export function Field({ label, hint, error, trailing, className, ...rest }: Fiel
           className={cx(
             "h-11 w-full rounded-lg border bg-surface px-3 text-base text-ink placeholder:text-ink-faint",
             error === undefined ? "border-line-strong" : "border-danger",
-            trailing !== undefined && "pr-12",
+            trailing !== undefined && "pe-12",
           )}
         />
         {trailing !== undefined && (
-          <div className="absolute inset-y-0 right-1 flex items-center">{trailing}</div>
+          <div className="absolute inset-y-0 inset-e-1 flex items-center">{trailing}</div>
         )}
       </div>
       {note !== undefined && (

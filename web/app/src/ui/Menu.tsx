@@ -23,7 +23,7 @@ const MenuContext = createContext({
 });
 
 const ITEM =
-  "flex min-h-11 w-full items-center gap-3 rounded-lg px-3 text-left outline-offset-[-2px] hover:bg-wash focus:bg-wash md:min-h-8.5 md:px-2.5";
+  "flex min-h-11 w-full items-center gap-3 rounded-lg px-3 text-start outline-offset-[-2px] hover:bg-wash focus:bg-wash md:min-h-8.5 md:px-2.5";
 
 /**
  * A dropdown menu. Arrow keys, Home, End and initial letters move through it, and Escape and Tab

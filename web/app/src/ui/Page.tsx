@@ -44,8 +44,8 @@ export function Page({
             <ArrowLeft size={20} aria-hidden="true" />
           </Link>
         )}
-        <h1 className="flex-1 truncate text-base font-bold max-md:first:pl-3">{title}</h1>
-        <div className="flex shrink-0 items-center gap-1 pr-2 md:pr-0">{actionsSlot}</div>
+        <h1 className="flex-1 truncate text-base font-bold max-md:first:ps-3">{title}</h1>
+        <div className="flex shrink-0 items-center gap-1 pe-2 md:pe-0">{actionsSlot}</div>
       </header>
       <div data-scroller className="quiet-scroll min-h-0 flex-1 overflow-y-auto">
         <div className={cx("mx-auto w-full px-4 pb-10 md:px-5", !wide && "max-w-[42rem]")}>

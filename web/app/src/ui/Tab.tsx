@@ -34,7 +34,7 @@ export function Tab({
       {children}
       <span className="max-w-full truncate">{label}</span>
       {badge && (
-        <span className="tabular absolute top-0.5 left-1/2 ml-1 min-w-4.5 rounded-full bg-ink px-1 text-center text-xs leading-4.5 font-bold text-paper">
+        <span className="tabular absolute top-0.5 inset-s-1/2 ms-1 min-w-4.5 rounded-full bg-ink px-1 text-center text-xs leading-4.5 font-bold text-paper">
           <span aria-hidden="true">{badge.count > 99 ? "99+" : badge.count}</span>
           <span className="sr-only">{badge.label}</span>
         </span>

@@ -73,7 +73,7 @@ export default function ImageViewer({
           onKeyDown={onKeyDown}
           className="fade fixed inset-0 z-50 flex flex-col bg-black/90 text-white outline-none"
         >
-          <header className="flex items-center gap-1 p-2 pl-4">
+          <header className="flex items-center gap-1 p-2 ps-4">
             <Dialog.Title className="min-w-0 text-sm font-semibold">
               <FileName name={file.name} />
             </Dialog.Title>

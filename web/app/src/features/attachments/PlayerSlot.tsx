@@ -99,7 +99,7 @@ function FloatingPanel({ file, element }: PlayerProps) {
   return (
     <section
       aria-label={t("file.playing")}
-      className="fixed top-20 right-3 z-30 flex max-w-[min(21rem,100vw-1.5rem)] items-start rounded-xl bg-raise p-1 shadow-lift print:hidden"
+      className="fixed top-20 inset-e-3 z-30 flex max-w-[min(21rem,100vw-1.5rem)] items-start rounded-xl bg-raise p-1 shadow-lift print:hidden"
     >
       <div ref={adopt} className="min-w-0 [&_video]:max-h-36" />
       <IconButton label={t("file.stop")} onClick={close}>

@@ -38,7 +38,7 @@ export function IncomingCalls() {
         data-part="ringing"
         onPointerDown={(event) => event.stopPropagation()}
         className={cx(
-          "pointer-events-auto fixed inset-x-3 z-60 flex flex-col gap-2 md:right-6 md:left-auto md:w-80 print:hidden",
+          "pointer-events-auto fixed inset-x-3 z-60 flex flex-col gap-2 md:inset-e-6 md:inset-s-auto md:w-80 print:hidden",
           own || failure ? "bottom-24" : "top-16 md:top-20",
         )}
       >

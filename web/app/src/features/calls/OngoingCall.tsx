@@ -31,7 +31,7 @@ export default function OngoingCall({ room }: { readonly room: Room }) {
     <section
       ref={restoreFocus}
       aria-label={t("call.ongoing")}
-      className="flex shrink-0 items-center gap-3 border-b border-line px-3 py-2 md:pl-5 print:hidden"
+      className="flex shrink-0 items-center gap-3 border-b border-line px-3 py-2 md:ps-5 print:hidden"
     >
       <AvatarStack users={users} size="small" />
       <div className="min-w-0 flex-1 text-fine leading-snug">

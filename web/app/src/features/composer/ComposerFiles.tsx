@@ -68,7 +68,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
       {!attachment && !failure && (
         <span
           aria-hidden="true"
-          className="absolute bottom-0 left-0 h-0.5 bg-accent transition-[width]"
+          className="absolute bottom-0 inset-s-0 h-0.5 bg-accent transition-[width]"
           style={{ width: `${part * 100}%` }}
         />
       )}

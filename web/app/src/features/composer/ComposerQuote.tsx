@@ -18,10 +18,10 @@ export default function ComposerQuote({
   const t = useT();
   const message = useCachedMessage(roomId, seq);
   return (
-    <div className="flex items-center gap-1 pt-1.5 pr-1 pl-3">
+    <div className="flex items-center gap-1 pt-1.5 pe-1 ps-3">
       <p
         {...(message && userColor(message.userId))}
-        className="flex min-w-0 flex-1 border-l-3 border-name/60 pl-2.5 text-fine"
+        className="flex min-w-0 flex-1 border-s-3 border-name/60 ps-2.5 text-fine"
       >
         <span className="sr-only">{t("message.quoted")}</span>
         {message === undefined ? <span>{t("drafts.quote")}</span> : <Excerpt message={message} />}

@@ -73,7 +73,7 @@ function SuggestionList({
       // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: a list of choices
       role="listbox"
       aria-label={t(LABELS[items[0]?.kind ?? "person"])}
-      className="rise quiet-scroll absolute bottom-full left-0 z-20 mb-2 max-h-[min(22rem,50dvh)] w-max min-w-[min(22rem,100%)] max-w-full overflow-y-auto rounded-xl bg-raise p-1.5 shadow-lift"
+      className="rise quiet-scroll absolute bottom-full inset-s-0 z-20 mb-2 max-h-[min(22rem,50dvh)] w-max min-w-[min(22rem,100%)] max-w-full overflow-y-auto rounded-xl bg-raise p-1.5 shadow-lift"
     >
       {items.map((item, index) => (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the field has the keys
@@ -93,7 +93,7 @@ function SuggestionList({
         >
           <Option item={item} othersCount={othersCount} t={t} />
           {index === active && (
-            <kbd className="ml-auto hidden font-sans text-xs text-ink-faint md:block">Enter</kbd>
+            <kbd className="ms-auto hidden font-sans text-xs text-ink-faint md:block">Enter</kbd>
           )}
         </li>
       ))}

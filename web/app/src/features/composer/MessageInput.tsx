@@ -204,7 +204,7 @@ export function MessageInput({
           }}
           onKeyDown={handleKey}
           onPaste={onPaste}
-          className="quiet-scroll field-sizing-content max-h-55 min-h-10 min-w-0 flex-1 resize-none bg-transparent py-2 text-base leading-6 outline-none placeholder:truncate placeholder:text-ink-faint first:pl-2 md:text-body"
+          className="quiet-scroll field-sizing-content max-h-55 min-h-10 min-w-0 flex-1 resize-none bg-transparent py-2 text-base leading-6 outline-none placeholder:truncate placeholder:text-ink-faint first:ps-2 md:text-body"
         />
         <IconButton
           label={t("composer.format")}

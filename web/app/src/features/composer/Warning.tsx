@@ -20,7 +20,7 @@ export function Warning({
   const t = useT();
   return (
     <div role="note" className="mx-auto w-full max-w-column px-3 pb-1.5 md:px-4">
-      <div className="flex items-center gap-2.5 rounded-xl bg-warn-soft py-1 pr-1 pl-3 text-sm text-warn-ink">
+      <div className="flex items-center gap-2.5 rounded-xl bg-warn-soft py-1 pe-1 ps-3 text-sm text-warn-ink">
         <TriangleAlert size={17} aria-hidden="true" className="shrink-0" />
         <div className="flex min-w-0 flex-1 flex-wrap items-center gap-x-3 gap-y-1.5 py-1 wrap-anywhere">
           <Sentence text={text} />

@@ -81,7 +81,7 @@ function Item({ draftKey }: { readonly draftKey: string }) {
           {preview}
         </p>
       </div>
-      <div className="-ml-2.5 flex flex-wrap">
+      <div className="-ms-2.5 flex flex-wrap">
         {typed !== "" && (
           <Button kind="quiet" size="small" aria-describedby={textId} onClick={copy}>
             {t("message.copy")}

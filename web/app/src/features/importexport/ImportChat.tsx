@@ -117,7 +117,7 @@ function Row({
 }) {
   return (
     <tr>
-      <th scope="row" className="py-1 pr-3 text-start font-normal">
+      <th scope="row" className="py-1 pe-3 text-start font-normal">
         {label}
       </th>
       {OUTCOMES.map((end) => (

@@ -208,7 +208,7 @@ function CardHeader({
     timestamp && dates.brief(new Date(timestamp), today),
   ];
   return (
-    <div className="flex items-center gap-1 py-1.5 pr-1.5 pl-4">
+    <div className="flex items-center gap-1 py-1.5 pe-1.5 ps-4">
       <h2 id={id} className="flex min-w-0 flex-1 flex-wrap items-center gap-x-2">
         <Link
           to={{ page: "room", roomId: room.roomId }}

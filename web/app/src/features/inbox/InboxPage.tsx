@@ -82,7 +82,7 @@ export function InboxPage({
       tabIndex={-1}
       className="flex min-w-0 flex-1 flex-col outline-none [--around:var(--paper)]"
     >
-      <header className="flex min-h-13 shrink-0 items-center gap-1 pr-2 pl-4 md:min-h-14 md:px-5">
+      <header className="flex min-h-13 shrink-0 items-center gap-1 pe-2 ps-4 md:min-h-14 md:px-5">
         <h1 className="flex-1 truncate text-base font-bold">{t("inbox.title")}</h1>
         {filter !== "drafts" && (filter === "all" ? isUnread : counts[filter] > 0) && (
           <Button kind="quiet" size="small" onClick={() => markAll(filter)}>

@@ -19,7 +19,7 @@ export function RoomPanel({
   const title = useRoomTitle(room);
   return (
     <>
-      <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 md:min-h-14 md:pr-3 md:pl-5">
+      <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 md:min-h-14 md:pe-3 md:ps-5">
         <IconButton label={t("inbox.back")} onClick={closeContext} className="size-11 md:hidden">
           <ArrowLeft size={20} aria-hidden="true" />
         </IconButton>

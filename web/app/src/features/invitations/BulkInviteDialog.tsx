@@ -130,7 +130,7 @@ function UserRows({
     <ul className="quiet-scroll my-2 max-h-72 divide-y divide-line overflow-y-auto border-y border-line text-sm">
       {users.map((person) => (
         <li key={person.line} className="flex items-baseline gap-3 py-2">
-          <span className="w-8 shrink-0 text-right text-fine text-ink-faint">{person.line}</span>
+          <span className="w-8 shrink-0 text-end text-fine text-ink-faint">{person.line}</span>
           <span translate="no" className="min-w-0 flex-1 wrap-anywhere">
             <bdi className="block font-semibold">{person.name}</bdi>
             {person.email !== undefined && <bdi className="text-ink-soft">{person.email}</bdi>}

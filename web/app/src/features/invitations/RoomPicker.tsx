@@ -28,7 +28,7 @@ export function RoomPicker({
   }
   return (
     <fieldset className="py-2">
-      <legend className="float-left mb-1 w-full">{t("invite.rooms")}</legend>
+      <legend className="float-left w-full mb-1">{t("invite.rooms")}</legend>
       <ul className="quiet-scroll clear-both max-h-48 overflow-y-auto">
         {rooms.map((room) => (
           <li key={room.roomId}>

@@ -53,7 +53,7 @@ export function MessageListItem({
           <time
             dateTime={timestamp}
             title={dates.full(at)}
-            className="tabular ml-auto shrink-0 text-xs text-ink-faint"
+            className="tabular ms-auto shrink-0 text-xs text-ink-faint"
           >
             {dates.brief(at, today)}
           </time>

@@ -15,7 +15,7 @@ import { isWritable } from "./permissions";
 import { reactionName } from "./Reactions";
 import { type MessageInRoom, useMessageShortcuts } from "./useMessageShortcuts";
 
-const ROW = "flex min-h-11 w-full items-center gap-4 rounded-lg px-2 text-left";
+const ROW = "flex min-h-11 w-full items-center gap-4 rounded-lg px-2 text-start";
 
 /** The message actions sheet that a long press opens on phones. */
 export default function MessageSheet({
@@ -43,7 +43,7 @@ export default function MessageSheet({
   };
   return (
     <Dialog open onClose={onClose} title={t("message.actions")}>
-      <p className="mx-5 mb-1 flex border-l-3 border-line-strong pl-2.5 text-sm">
+      <p className="mx-5 mb-1 flex border-s-3 border-line-strong ps-2.5 text-sm">
         <Excerpt message={message} />
       </p>
       <DialogBody>

@@ -126,7 +126,7 @@ function Toolbar({
       role="toolbar"
       aria-label={t("message.actions")}
       className={cx(
-        "absolute right-2 z-10 flex items-center rounded-lg bg-raise p-0.5 shadow-lift print:hidden",
+        "absolute inset-e-2 z-10 flex items-center rounded-lg bg-raise p-0.5 shadow-lift print:hidden",
         isHigh ? "top-0" : "bottom-full -mb-3",
       )}
     >
@@ -158,7 +158,7 @@ function Toolbar({
               })
             }
           </Popover>
-          <span className="mx-0.5 h-4 border-l border-line" />
+          <span className="mx-0.5 h-4 border-s border-line" />
         </>
       )}
       {actions

@@ -56,7 +56,7 @@ function PinLine({
       type="button"
       onClick={onPress}
       title={t("pins.go")}
-      className="flex min-h-9 w-full shrink-0 items-center gap-2 border-b border-line px-4 text-left text-fine text-ink-soft hover:bg-wash max-md:min-h-11 md:px-5 print:hidden"
+      className="flex min-h-9 w-full shrink-0 items-center gap-2 border-b border-line px-4 text-start text-fine text-ink-soft hover:bg-wash max-md:min-h-11 md:px-5 print:hidden"
     >
       <Pin size={15} aria-hidden="true" className="shrink-0" />
       <span className="sr-only">{t("pins.title")}</span>

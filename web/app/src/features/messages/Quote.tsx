@@ -19,7 +19,7 @@ export default function Quote({ roomId, seq }: { readonly roomId: string; readon
       disabled={message === null}
       onClick={() => (message && !isInRoom(message) ? navigate(routeOf(message)) : go(roomId, seq))}
       {...userColor(message?.userId ?? "")}
-      className="mb-0.5 flex h-6 max-w-full items-center border-l-3 border-name/60 pr-1 pl-2.5 text-left text-fine enabled:hover:bg-wash max-md:min-h-8"
+      className="mb-0.5 flex h-6 max-w-full items-center border-s-3 border-name/60 pe-1 ps-2.5 text-start text-fine enabled:hover:bg-wash max-md:min-h-8"
     >
       <span className="sr-only">{t("message.quoted")}</span>
       {message !== undefined && <Excerpt message={message} />}

@@ -38,7 +38,7 @@ export default function ReportDialog({
     >
       <blockquote
         dir="auto"
-        className="line-clamp-3 border-l-3 border-line-strong pl-3 text-sm wrap-anywhere text-ink-soft"
+        className="line-clamp-3 border-s-3 border-line-strong ps-3 text-sm wrap-anywhere text-ink-soft"
       >
         {summary}
       </blockquote>

@@ -35,7 +35,7 @@ export function NotificationPrompt() {
   return (
     <section
       aria-label={text}
-      className="mt-1 grid grid-cols-[auto_minmax(0,1fr)_auto_auto] items-center gap-x-2 rounded-xl bg-wash py-1.5 pr-1 pl-2.5 leading-snug md:grid-cols-[auto_minmax(0,1fr)_auto] md:gap-y-1 md:pb-2.5"
+      className="mt-1 grid grid-cols-[auto_minmax(0,1fr)_auto_auto] items-center gap-x-2 rounded-xl bg-wash py-1.5 pe-1 ps-2.5 leading-snug md:grid-cols-[auto_minmax(0,1fr)_auto] md:gap-y-1 md:pb-2.5"
     >
       <Bell size={17} strokeWidth={1.75} aria-hidden="true" className="text-ink-faint" />
       <p className="phrases text-fine">{turning.error ?? text}</p>

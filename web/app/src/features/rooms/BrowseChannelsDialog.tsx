@@ -78,7 +78,7 @@ export default function BrowseChannelsDialog({
           ) : (
             <>
               {mayCreateChannels && (
-                <Button kind="quiet" onClick={onCreate} className="-ml-3.25">
+                <Button kind="quiet" onClick={onCreate} className="-ms-3.25">
                   <Plus size={18} aria-hidden="true" />
                   <span>{t("sidebar.new.channel")}</span>
                 </Button>

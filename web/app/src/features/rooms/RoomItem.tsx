@@ -23,7 +23,7 @@ const MAX_MEMBERS_FOR_AUTHOR_LOOKUP = INCLUDED_MEMBERS;
 
 /** The row style of the list: compact on desktops, with a larger touch target on phones. */
 export const ROW_CLASSES =
-  "relative flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base outline-offset-[-2px] md:min-h-8 md:gap-2 md:px-2 md:text-sm";
+  "relative flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-start text-base outline-offset-[-2px] md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /**
  * A room in the sidebar: its icon, its name, and the latest mention's author or the unread count.
@@ -214,7 +214,7 @@ function MentionAvatar({
       {...userColor(userId)}
       className={cx(
         "tabular inline-flex shrink-0 items-center gap-1 rounded-full bg-face text-xs leading-none font-bold text-white",
-        rail ? "absolute right-0 bottom-0" : "py-0.5 pr-1.75 pl-0.5",
+        rail ? "absolute inset-e-0 bottom-0" : "py-0.5 pe-1.75 ps-0.5",
       )}
     >
       <Avatar
@@ -235,7 +235,7 @@ function Unread({ count, rail }: { readonly count: number; readonly rail: boolea
     <span
       className={cx(
         "tabular shrink-0 text-center text-fine font-semibold text-ink-soft md:text-xs",
-        rail ? "absolute top-1 right-0.5 size-1.75 rounded-full bg-ink" : "min-w-4",
+        rail ? "absolute top-1 inset-e-0.5 size-1.75 rounded-full bg-ink" : "min-w-4",
       )}
     >
       {!rail && <span aria-hidden="true">{count > 999 ? "999+" : count}</span>}

@@ -79,7 +79,7 @@ export default function SharePage() {
                   </bdi>
                   <span
                     translate="no"
-                    className="ml-auto truncate text-xs text-ink-faint"
+                    className="ms-auto truncate text-xs text-ink-faint"
                   >{`@${user.username}`}</span>
                 </button>
               )

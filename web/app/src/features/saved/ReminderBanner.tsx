@@ -28,7 +28,7 @@ export default function ReminderBanner({ message }: { readonly message: Message 
   return (
     <section
       aria-label={t("reminder.title")}
-      className="mx-auto flex w-full max-w-3xl shrink-0 items-center justify-center gap-1 pr-1 pl-4 text-fine print:hidden"
+      className="mx-auto flex w-full max-w-3xl shrink-0 items-center justify-center gap-1 pe-1 ps-4 text-fine print:hidden"
     >
       <p role="alert" className="flex min-w-0 items-center gap-2.5">
         <span className="shrink-0 font-semibold text-accent-text">

@@ -52,7 +52,7 @@ export function ScheduledItem({
       {state === "failed" && (
         <p className="text-fine text-danger">{`${t("message.refused")} · ${t(reasonKey(reason))}`}</p>
       )}
-      <div className="-ml-2.5 flex flex-wrap">
+      <div className="-ms-2.5 flex flex-wrap">
         {ACTIONS.map(([action, label]) => (
           <Button
             key={action}

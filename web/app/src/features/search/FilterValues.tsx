@@ -204,14 +204,14 @@ function Value({
         {...LIST_ITEM}
         type="button"
         onClick={onChoose}
-        className="flex min-h-11 w-full items-center gap-3 rounded-lg px-2 text-left text-sm outline-offset-[-2px] hover:bg-press md:min-h-9"
+        className="flex min-h-11 w-full items-center gap-3 rounded-lg px-2 text-start text-sm outline-offset-[-2px] hover:bg-press md:min-h-9"
       >
         <span aria-hidden="true" className="flex w-6 shrink-0 justify-center text-ink-faint">
           {icon}
         </span>
         <span className="truncate">{children}</span>
         {note !== undefined && (
-          <span translate="no" className="ml-auto shrink-0 truncate text-xs text-ink-faint">
+          <span translate="no" className="ms-auto shrink-0 truncate text-xs text-ink-faint">
             {note}
           </span>
         )}

@@ -28,7 +28,7 @@ export function RecentSearches({ onChoose }: { readonly onChoose: (text: string)
                   {...LIST_ITEM}
                   type="button"
                   onClick={() => onChoose(text)}
-                  className="flex min-h-11 min-w-0 flex-1 items-center gap-3 rounded-lg px-2 text-left text-sm outline-offset-[-2px] md:min-h-9"
+                  className="flex min-h-11 min-w-0 flex-1 items-center gap-3 rounded-lg px-2 text-start text-sm outline-offset-[-2px] md:min-h-9"
                 >
                   <History size={17} aria-hidden="true" className="shrink-0 text-ink-faint" />
                   <bdi translate="no" className="truncate">

@@ -24,7 +24,7 @@ export type RoomSlot = ComponentType<{
 }>;
 
 export const ROW_CLASSES =
-  "flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-left text-base text-ink-soft outline-offset-[-2px] hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm";
+  "flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-start text-base text-ink-soft outline-offset-[-2px] hover:bg-wash md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /** The number of rows shown initially, so that message results are visible too. */
 const COLLAPSED_COUNT = 5;

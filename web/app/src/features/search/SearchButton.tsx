@@ -28,7 +28,7 @@ export function SearchButton({ folded }: { readonly folded: boolean }) {
       )}
     >
       <Search aria-hidden="true" strokeWidth={1.75} className="size-4.5 shrink-0" />
-      <span className={folded ? "sr-only" : "min-w-0 flex-1 truncate text-left"}>
+      <span className={folded ? "sr-only" : "min-w-0 flex-1 truncate text-start"}>
         {t("search.title")}
       </span>
       {!folded && (

@@ -74,7 +74,7 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
         <time
           dateTime={timestamp}
           title={dates.full(at)}
-          className="tabular ml-auto shrink-0 text-xs"
+          className="tabular ms-auto shrink-0 text-xs"
         >
           {dates.brief(at, today)}
         </time>

@@ -52,7 +52,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
       tabIndex={-1}
       className="flex min-w-0 flex-1 flex-col outline-none [--around:var(--paper)]"
     >
-      <search className="mx-auto flex w-full max-w-[46rem] shrink-0 items-center gap-1 px-1 pt-1 pr-3 md:px-5 md:pt-4">
+      <search className="mx-auto flex w-full max-w-[46rem] shrink-0 items-center gap-1 px-1 pt-1 pe-3 md:px-5 md:pt-4">
         <h1 className="sr-only">{t("search.title")}</h1>
         <button
           type="button"
@@ -66,7 +66,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
           <Search
             aria-hidden="true"
             strokeWidth={1.75}
-            className="pointer-events-none absolute top-1/2 left-3.5 size-5 -translate-y-1/2 text-ink-faint"
+            className="pointer-events-none absolute top-1/2 inset-s-3.5 size-5 -translate-y-1/2 text-ink-faint"
           />
           <input
             ref={field}
@@ -96,7 +96,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
                 }
               }
             }}
-            className="h-12 w-full rounded-2xl border border-edge bg-raise pr-11 pl-11 text-base text-ellipsis outline-none placeholder:text-ink-faint focus:border-ink focus:shadow-[inset_0_0_0_1px_var(--ink)] [&::-webkit-search-cancel-button]:hidden"
+            className="h-12 w-full rounded-2xl border border-edge bg-raise pe-11 ps-11 text-base text-ellipsis outline-none placeholder:text-ink-faint focus:border-ink focus:shadow-[inset_0_0_0_1px_var(--ink)] [&::-webkit-search-cancel-button]:hidden"
           />
           {text !== "" && (
             <button
@@ -104,7 +104,7 @@ export function SearchPage({ Room }: { readonly Room: RoomSlot }) {
               aria-label={t("search.clear")}
               title={t("search.clear")}
               onClick={() => write("")}
-              className="absolute top-1/2 right-1.5 flex size-9 -translate-y-1/2 items-center justify-center rounded-lg text-ink-faint hover:text-ink"
+              className="absolute top-1/2 inset-e-1.5 flex size-9 -translate-y-1/2 items-center justify-center rounded-lg text-ink-faint hover:text-ink"
             >
               <X size={18} aria-hidden="true" />
             </button>

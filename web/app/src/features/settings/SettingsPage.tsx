@@ -29,7 +29,7 @@ import { AccountDialog } from "./AccountDialog";
 import { EmailVerification } from "./EmailVerification";
 import ShortcutsDialog from "./ShortcutsDialog";
 
-const ROW = "flex min-h-13 w-full items-center justify-between gap-4 text-left hover:text-ink-soft";
+const ROW = "flex min-h-13 w-full items-center justify-between gap-4 text-start hover:text-ink-soft";
 
 /** The user's profile and preferences. Each change applies immediately. */
 export default function SettingsPage({
@@ -145,7 +145,7 @@ function SignOut() {
   };
   return (
     <div className="flex min-h-13 items-center">
-      <Button kind="quietDanger" size="small" onClick={signOut} className="-ml-2.5">
+      <Button kind="quietDanger" size="small" onClick={signOut} className="-ms-2.5">
         {t("profile.signOut")}
       </Button>
       {unsent > 0 && (

@@ -26,7 +26,7 @@ export function AuthLayout({
           />
           <p translate="no" className="text-2xl font-bold tracking-tight">
             <span>{"Kodama "}</span>
-            <span lang="ja" className="ml-1 text-lg font-normal text-ink-soft">
+            <span lang="ja" className="ms-1 text-lg font-normal text-ink-soft">
               木霊
             </span>
           </p>

@@ -17,7 +17,7 @@ export default function ThreadLabel({
   return (
     <Link
       to={{ page: "room", roomId, panel: "thread", root: rootSeq }}
-      className="mb-0.5 flex h-6 w-fit max-w-full items-center gap-2 rounded-md pr-1.5 text-fine text-ink-faint hover:bg-wash max-md:min-h-8"
+      className="mb-0.5 flex h-6 w-fit max-w-full items-center gap-2 rounded-md pe-1.5 text-fine text-ink-faint hover:bg-wash max-md:min-h-8"
     >
       <MessagesSquare size={14} aria-hidden="true" className="shrink-0" />
       <span className="shrink-0">{t("thread.title")}</span>

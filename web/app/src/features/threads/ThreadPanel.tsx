@@ -35,7 +35,7 @@ export default function ThreadPanel({
   );
   return (
     <>
-      <header className="flex min-h-13 shrink-0 items-center gap-1 py-1.5 pr-1 pl-1 md:min-h-14 md:pr-3 md:pl-5">
+      <header className="flex min-h-13 shrink-0 items-center gap-1 py-1.5 pe-1 ps-1 md:min-h-14 md:pe-3 md:ps-5">
         <IconButton label={t("thread.back")} onClick={onClose} className="size-11 md:hidden">
           <ArrowLeft size={20} aria-hidden="true" />
         </IconButton>

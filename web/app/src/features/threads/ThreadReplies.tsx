@@ -157,7 +157,7 @@ export function ThreadReplies({
           onClick={goToEnd}
           aria-label={t("thread.latest")}
           title={t("thread.latest")}
-          className="rise absolute right-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-md:size-11"
+          className="rise absolute inset-e-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-md:size-11"
         >
           <ArrowDown size={18} aria-hidden="true" />
         </button>

@@ -36,7 +36,7 @@ function Line({
   return (
     <Link
       to={{ page: "room", roomId, panel: "thread", root: seq }}
-      className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pr-2 text-fine hover:bg-wash max-md:min-h-11"
+      className="mt-0.5 flex min-h-7 w-fit max-w-full items-center gap-2 rounded-lg pe-2 text-fine hover:bg-wash max-md:min-h-11"
     >
       <AvatarStack users={users} size="tiny" />
       <span className="shrink-0 font-semibold text-accent-text">

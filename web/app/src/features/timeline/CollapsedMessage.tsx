@@ -11,7 +11,7 @@ export function CollapsedMessage({
 }) {
   const t = useT();
   return (
-    <p className="flex items-center gap-1 py-0.5 pr-2 pl-12 text-fine text-ink-faint md:pl-14">
+    <p className="flex items-center gap-1 py-0.5 pe-2 ps-12 text-fine text-ink-faint md:ps-14">
       <span id={id}>{t("message.blocked")}</span>
       <Button
         kind="quiet"

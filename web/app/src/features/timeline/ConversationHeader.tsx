@@ -34,7 +34,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
   const kind = t(room.roomType === "channel" ? "room.channel" : "room.group");
   const members = t("room.members", { count: room.membersCount });
   return (
-    <header className="flex min-h-13 shrink-0 items-center gap-2 border-b border-line py-1.5 pr-1 pl-1 [--around:var(--paper)] md:min-h-14 md:gap-2.5 md:pr-3 md:pl-5">
+    <header className="flex min-h-13 shrink-0 items-center gap-2 border-b border-line py-1.5 pe-1 ps-1 [--around:var(--paper)] md:min-h-14 md:gap-2.5 md:pe-3 md:ps-5">
       <Link
         to={{ page: isFound ? "search" : "home" }}
         how="up"

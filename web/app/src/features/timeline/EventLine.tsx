@@ -15,7 +15,7 @@ export function EventLine({ events }: { readonly events: readonly RoomEvent[] })
   return (
     <p
       title={dates.full(new Date(event.timestamp))}
-      className="flex items-center gap-2 py-1.5 pr-2 pl-4 text-fine leading-5 text-ink-faint max-md:pl-3.5"
+      className="flex items-center gap-2 py-1.5 pe-2 ps-4 text-fine leading-5 text-ink-faint max-md:ps-3.5"
     >
       <EventAvatar userId={event.userId} />
       {next ? (
@@ -28,7 +28,7 @@ export function EventLine({ events }: { readonly events: readonly RoomEvent[] })
 }
 
 function EventAvatar({ userId }: { readonly userId: string }) {
-  return <Avatar id={userId} name={useName(userId)} size="tiny" className="mr-2.5" />;
+  return <Avatar id={userId} name={useName(userId)} size="tiny" className="me-2.5" />;
 }
 
 function SingleEvent({ event }: { readonly event: RoomEvent }) {

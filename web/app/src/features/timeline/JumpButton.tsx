@@ -29,7 +29,7 @@ export const JumpButton = memo(function JumpButton({
       type="button"
       onClick={onJump}
       title={t("history.jump", { count })}
-      className="rise absolute right-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-sm:size-11 lg:right-[max(0.75rem,calc(50%-23rem))]"
+      className="rise absolute inset-e-3 bottom-2 z-10 inline-flex size-9 items-center justify-center rounded-full bg-surface text-ink shadow-raised hover:bg-hover max-sm:size-11 lg:inset-e-[max(0.75rem,calc(50%-23rem))]"
     >
       <ArrowDown size={18} role="img" aria-label={t("history.jump", { count })} />
       {count > 0 && (

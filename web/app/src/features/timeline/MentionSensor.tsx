@@ -31,5 +31,5 @@ export function MentionSensor({ message }: { readonly message: Message }) {
     observer.observe(middle.current);
     return () => observer.disconnect();
   }, [reads, message, attended, isUnread]);
-  return <span ref={middle} className="absolute inset-y-[min(50%,4rem)] left-0" />;
+  return <span ref={middle} className="absolute inset-y-[min(50%,4rem)] inset-s-0" />;
 }

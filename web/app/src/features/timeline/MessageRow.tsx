@@ -83,12 +83,12 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
       )}
       {message && (isMention || hasGroupMention(message)) && <MentionSensor message={message} />}
       {delivery === "queued" && isDiskFull(row.bubble.pending?.busyReason) && (
-        <DiskFullNotice className={layout === "column" ? "pl-14" : "text-right"} />
+        <DiskFullNotice className={layout === "column" ? "ps-14" : "text-end"} />
       )}
       {delivery === "refused" && row.bubble.pending && (
         <SendFailure
           entry={row.bubble.pending}
-          className={layout === "column" ? "pl-14" : "justify-end"}
+          className={layout === "column" ? "ps-14" : "justify-end"}
         />
       )}
       {delivery && (
@@ -126,7 +126,7 @@ function ColumnLayout({
   return (
     <div
       className={cx(
-        "grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-lg pr-14 pl-2",
+        "grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-lg pe-14 ps-2",
         isMention ? "bg-tint/60" : "hover:bg-wash",
         first ? "pt-1.75" : "pt-0.5",
         row.last ? "pb-1.75" : "pb-0.5",
@@ -138,7 +138,7 @@ function ColumnLayout({
         <Time
           at={bubble.at}
           narrow
-          className="self-start pt-1 text-right opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
+          className="self-start pt-1 text-end opacity-0 group-focus-within:opacity-100 group-hover:opacity-100"
         />
       )}
       <div className="min-w-0">
@@ -160,7 +160,7 @@ function ColumnLayout({
         <Footer row={row} awaitsReply={awaitsReply} />
         {!first && <Edited row={row} />}
       </div>
-      <span className="absolute right-2 bottom-2 flex">
+      <span className="absolute inset-e-2 bottom-2 flex">
         {readers.length > 0 ? <ReadBy readers={readers} /> : deliverySlot}
       </span>
     </div>
@@ -176,12 +176,12 @@ function BubbleLayout(props: LayoutProps) {
   return (
     <div className={cx("px-2", first ? "pt-1.5" : "pt-0.5", row.last ? "pb-1" : "pb-0.5")}>
       {first && !mine && layout === "group" && (
-        <p className="mb-0.5 flex items-baseline gap-1.5 pl-10 leading-4.5">
+        <p className="mb-0.5 flex items-baseline gap-1.5 ps-10 leading-4.5">
           <Name name={name} className="text-fine" />
           <AccountBadge userId={row.bubble.userId} />
         </p>
       )}
-      <MessageContext row={row} className={mine ? "items-end pl-16" : "items-start pr-16 pl-10"} />
+      <MessageContext row={row} className={mine ? "items-end ps-16" : "items-start pe-16 ps-10"} />
       <div className={cx("flex items-end gap-2", mine && "flex-row-reverse")}>
         {!mine && (
           <span className="w-8 shrink-0 self-start">
@@ -218,7 +218,7 @@ function BubbleLayout(props: LayoutProps) {
           {row.showTime && <Time at={bubble.at} className="pb-0.75" />}
         </span>
       </div>
-      <div className={mine ? "flex flex-col items-end pl-16" : "pl-10"}>
+      <div className={mine ? "flex flex-col items-end ps-16" : "ps-10"}>
         <Footer row={row} awaitsReply={awaitsReply} />
       </div>
       {layout === "group" && readers.length > 0 && (

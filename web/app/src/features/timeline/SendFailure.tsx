@@ -21,7 +21,7 @@ export function SendFailure({
   const recover = () => chat.attempt(async () => (await loadRecovery()).recoverEntry(chat, entry));
   return (
     <div className={cx("flex flex-wrap items-center gap-x-1 px-2 pb-1.5 text-fine", className)}>
-      <span role="alert" className="mr-1 text-danger">
+      <span role="alert" className="me-1 text-danger">
         {t(rejectionKey(entry.refusal))}
       </span>
       <Button kind="quiet" className={SMALL_BUTTON} onClick={() => client.retry(entry.clientId)}>

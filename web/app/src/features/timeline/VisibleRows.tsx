@@ -90,7 +90,7 @@ export function VisibleRows({
               key={item.key}
               ref={virtualizer.measureElement}
               data-index={item.index}
-              className="absolute left-0 w-full px-4 contain-layout max-md:px-2"
+              className="absolute inset-s-0 w-full px-4 contain-layout max-md:px-2"
             >
               {show(row)}
             </div>

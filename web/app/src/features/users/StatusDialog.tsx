@@ -60,7 +60,7 @@ export function StatusDialog({
     <Dialog open onClose={onClose} title={t("status.title")}>
       <form onSubmit={save} className="flex min-h-0 flex-col">
         <DialogBody>
-          <div className="flex h-11 items-center rounded-lg border border-line-strong bg-surface pl-1">
+          <div className="flex h-11 items-center rounded-lg border border-line-strong bg-surface ps-1">
             <Popover
               label={t("status.emoji")}
               className="w-80 max-w-[calc(100vw-2rem)] p-2"
@@ -102,7 +102,7 @@ export function StatusDialog({
                     setText(t(`status.${word}`));
                     setUntil(usually);
                   }}
-                  className="flex min-h-10 w-full items-center gap-2.5 rounded-lg px-2.5 text-left hover:bg-wash"
+                  className="flex min-h-10 w-full items-center gap-2.5 rounded-lg px-2.5 text-start hover:bg-wash"
                 >
                   <span aria-hidden="true">{emoji}</span>
                   <span>{t(`status.${word}`)}</span>

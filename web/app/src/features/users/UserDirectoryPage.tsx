@@ -97,7 +97,7 @@ function UserItem({ user, onChoose }: { readonly user: User; readonly onChoose: 
       type="button"
       disabled={isSelf}
       onClick={onChoose}
-      className="flex min-h-15 w-full items-center gap-3 rounded-lg px-2.5 text-left enabled:hover:bg-wash disabled:cursor-default"
+      className="flex min-h-15 w-full items-center gap-3 rounded-lg px-2.5 text-start enabled:hover:bg-wash disabled:cursor-default"
     >
       <Avatar id={user.userId} name={user.displayName} online={online} />
       <span className="min-w-0 flex-1">

@@ -83,7 +83,7 @@ export function UserPicker({
           {chosen.map((user) => (
             <li
               key={user.userId}
-              className="inline-flex max-w-full items-center gap-1 rounded-full bg-selected py-0.5 pr-1 pl-3 text-sm"
+              className="inline-flex max-w-full items-center gap-1 rounded-full bg-selected py-0.5 pe-1 ps-3 text-sm"
             >
               <span translate="no" className="truncate">
                 {labelOf(user)}
@@ -143,7 +143,7 @@ export function UserPicker({
                     aria-pressed={single ? undefined : isChosen(user)}
                     onClick={() => !member && toggle(user)}
                     className={cx(
-                      "flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-left hover:bg-hover",
+                      "flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-start hover:bg-hover",
                       isChosen(user) && "bg-selected",
                       member && "cursor-default opacity-60 hover:bg-transparent",
                     )}
@@ -164,7 +164,7 @@ export function UserPicker({
                       </span>
                     </span>
                     {isChosen(user) && (
-                      <Check size={17} aria-hidden="true" className="mr-1 text-accent-text" />
+                      <Check size={17} aria-hidden="true" className="me-1 text-accent-text" />
                     )}
                   </button>
                 </li>

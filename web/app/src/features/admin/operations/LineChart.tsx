@@ -67,7 +67,7 @@ export function LineChart({
         </span>
       </figcaption>
       <div className="relative">
-        <span className="tabular absolute -top-1.5 left-0 rounded bg-surface/80 pr-1 text-xs text-ink-faint">
+        <span className="tabular absolute -top-1.5 inset-s-0 rounded bg-surface/80 pe-1 text-xs text-ink-faint">
           {format(top)}
         </span>
         <svg

@@ -122,7 +122,7 @@ function Card({
       <dd className="mt-0.5">
         <p className="tabular">
           <span className="text-base font-bold">{value}</span>
-          {detail && <span className="ml-2 text-xs">{detail}</span>}
+          {detail && <span className="ms-2 text-xs">{detail}</span>}
         </p>
         {!well && advice && <p className="phrases mt-1 text-fine">{advice}</p>}
       </dd>

@@ -48,7 +48,7 @@ function Freshness({ watched, now }: { readonly watched: MetricsState; readonly 
   return (
     <p
       className={cx(
-        "absolute top-0 right-0 inline-flex items-center gap-2 rounded-full px-3 py-1 text-xs",
+        "absolute top-0 inset-e-0 inline-flex items-center gap-2 rounded-full px-3 py-1 text-xs",
         stale ? "bg-warn-soft text-warn-ink" : "text-ink-soft",
       )}
     >

@@ -174,7 +174,7 @@ function Flow({
           <p className="text-xs text-ink-soft">{t(`ops.hop.${hop}`)}</p>
           <p className="tabular text-xs leading-snug text-ink-faint">
             {(["p50", "p95", "p99"] as const).map((name) => (
-              <span key={name} className="mr-2 inline-block whitespace-nowrap wide:mr-0 wide:block">
+              <span key={name} className="me-2 inline-block whitespace-nowrap wide:me-0 wide:block">
                 <span>{`${name} `}</span>
                 <span className="font-semibold text-ink">
                   {times ? formatMilliseconds(times[name]) : "–"}

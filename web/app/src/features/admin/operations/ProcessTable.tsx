@@ -19,9 +19,9 @@ export function ProcessTable({
 }) {
   const t = useT();
   const dates = useDates();
-  const head = "px-3 py-2 text-left text-xs font-semibold text-ink-faint whitespace-nowrap";
+  const head = "px-3 py-2 text-start text-xs font-semibold text-ink-faint whitespace-nowrap";
   const cell = "px-3 py-2.5 whitespace-nowrap";
-  const figure = cx(cell, "tabular text-right");
+  const figure = cx(cell, "tabular text-end");
   return (
     <section
       // biome-ignore lint/a11y/noNoninteractiveTabindex: who has no mouse must be able to scroll it
@@ -41,25 +41,25 @@ export function ProcessTable({
             <th scope="col" className={head}>
               {t("ops.roles")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.connections")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.rooms")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.partitions")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.outbox")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.cpu")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.heap")}
             </th>
-            <th scope="col" className={cx(head, "text-right")}>
+            <th scope="col" className={cx(head, "text-end")}>
               {t("ops.up")}
             </th>
           </tr>
@@ -67,7 +67,7 @@ export function ProcessTable({
         <tbody className="divide-y divide-line">
           {processes.map((process) => (
             <tr key={process.id}>
-              <th scope="row" className={cx(cell, "text-left font-semibold")}>
+              <th scope="row" className={cx(cell, "text-start font-semibold")}>
                 <span translate="no">{process.id}</span>
                 <span translate="no" className="block text-xs font-normal text-ink-faint">
                   {[process.host, process.version].filter(Boolean).join(" · ")}

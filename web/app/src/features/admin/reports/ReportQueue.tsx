@@ -120,7 +120,7 @@ function ReportItem({
       <blockquote
         id={id}
         dir="auto"
-        className="border-l-3 border-line-strong pl-3 text-body whitespace-pre-wrap wrap-anywhere"
+        className="border-s-3 border-line-strong ps-3 text-body whitespace-pre-wrap wrap-anywhere"
       >
         <span>{report.content}</span>
         {report.message && <ReportedParts message={report.message} />}

@@ -67,7 +67,7 @@ export function ChangeOwnerDialog({
                 type="button"
                 disabled={choosing.busy}
                 onClick={() => void choose(user.userId)}
-                className="flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-left hover:bg-hover"
+                className="flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-start hover:bg-hover"
               >
                 <Avatar id={user.userId} name={user.displayName} />
                 <span translate="no" className="min-w-0 flex-1">

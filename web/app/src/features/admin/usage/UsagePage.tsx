@@ -106,7 +106,7 @@ function Statistics({ days, activeUsers, complete }: UsageStatistics) {
                 {t("statistics.date")}
               </th>
               {METRICS.map((metric) => (
-                <th key={metric} scope="col" className="py-1.5 pl-2">
+                <th key={metric} scope="col" className="py-1.5 ps-2">
                   {t(`statistics.${metric}`)}
                 </th>
               ))}

@@ -33,7 +33,7 @@ export function BulkActions({
     <>
       <Menu
         trigger={
-          <Button size="small" disabled={users.length === 0} className="ml-auto">
+          <Button size="small" disabled={users.length === 0} className="ms-auto">
             <span>{t("bulk.open")}</span>
             <ChevronDown size={15} aria-hidden="true" />
           </Button>

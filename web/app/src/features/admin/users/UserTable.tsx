@@ -132,7 +132,7 @@ function Checkbox({
   readonly onChange: (checked: boolean) => void;
 }) {
   return (
-    <label className="flex h-11 w-9 items-center pl-1">
+    <label className="flex h-11 w-9 items-center ps-1">
       <input
         type="checkbox"
         aria-label={label}

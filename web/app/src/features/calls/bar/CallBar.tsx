@@ -52,7 +52,7 @@ export function CallBar({
         tabIndex={-1}
         className="flex flex-wrap items-center gap-x-5 gap-y-2 outline-none"
       >
-        <div className="min-w-28 flex-1 pl-2">
+        <div className="min-w-28 flex-1 ps-2">
           {room && (
             <Link
               to={{ page: "room", roomId }}

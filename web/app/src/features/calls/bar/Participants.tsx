@@ -41,7 +41,7 @@ function ParticipantAvatar({ participant }: { readonly participant: Participant 
       <span translate="no" className="sr-only">
         {name}
       </span>
-      <span className="absolute -right-1.5 -bottom-1 rounded-full bg-paper p-0.5 text-ink-soft empty:hidden">
+      <span className="absolute -inset-e-1.5 -bottom-1 rounded-full bg-paper p-0.5 text-ink-soft empty:hidden">
         <StateIcon participant={participant} />
       </span>
     </li>
@@ -98,7 +98,7 @@ function Tile({
       {camera && (
         <StreamVideo stream={camera} className={cx("object-cover", isSelf && "-scale-x-100")} />
       )}
-      <p className="absolute bottom-1.5 left-1.5 flex max-w-[calc(100%-0.75rem)] items-center gap-1.5 rounded-md bg-black/70 px-2 py-0.5 text-xs font-medium text-white">
+      <p className="absolute bottom-1.5 inset-s-1.5 flex max-w-[calc(100%-0.75rem)] items-center gap-1.5 rounded-md bg-black/70 px-2 py-0.5 text-xs font-medium text-white">
         <bdi translate="no" className="truncate">
           {name}
         </bdi>

@@ -54,11 +54,11 @@ export function SharedScreen({
         aria-label={label}
         title={label}
         onClick={() => void chat.attempt(toggle)}
-        className="absolute right-1.5 bottom-1.5 flex size-11 items-center justify-center rounded-lg bg-black/70 -outline-offset-4 outline-white hover:bg-black md:size-9"
+        className="absolute inset-e-1.5 bottom-1.5 flex size-11 items-center justify-center rounded-lg bg-black/70 -outline-offset-4 outline-white hover:bg-black md:size-9"
       >
         <Icon size={18} aria-hidden="true" />
       </button>
-      <figcaption className="absolute bottom-1.5 left-1.5 max-w-2/3 truncate rounded-md bg-black/70 px-2 py-0.5 text-xs font-medium">
+      <figcaption className="absolute bottom-1.5 inset-s-1.5 max-w-2/3 truncate rounded-md bg-black/70 px-2 py-0.5 text-xs font-medium">
         {t("call.screen.of", { name })}
       </figcaption>
     </figure>

@@ -24,7 +24,7 @@ export function EphemeralMessage({
     </div>
   );
   return (
-    <div className="my-1 flex w-fit max-w-full items-start gap-2 rounded-xl border border-dashed border-edge py-1.5 pr-1 pl-3">
+    <div className="my-1 flex w-fit max-w-full items-start gap-2 rounded-xl border border-dashed border-edge py-1.5 pe-1 ps-3">
       <div className="min-w-0 flex-1 pb-0.5">
         <p className="text-xs leading-5 text-ink-faint">{t("bots.onlyYou")}</p>
         <Suspense fallback={textSlot}>{blocksSlot || textSlot}</Suspense>

@@ -49,7 +49,7 @@ export default function ForwardDialog({ message, onClose }: MessageDialogProps) 
       onSubmit={forward}
       onClose={onClose}
     >
-      <p className="flex border-l-3 border-line-strong pl-2.5 text-sm">
+      <p className="flex border-s-3 border-line-strong ps-2.5 text-sm">
         <Excerpt message={message} />
       </p>
       <Field
@@ -78,7 +78,7 @@ export default function ForwardDialog({ message, onClose }: MessageDialogProps) 
             {user && (
               <span
                 translate="no"
-                className="ml-auto truncate text-xs text-ink-faint"
+                className="ms-auto truncate text-xs text-ink-faint"
               >{`@${user.username}`}</span>
             )}
           </label>

@@ -34,7 +34,7 @@ export default function RoomDetails({
   const closeButton = useFocusWithin();
   return (
     <>
-      <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 py-1.5 md:min-h-14 md:gap-2 md:pr-3 md:pl-5">
+      <header className="flex min-h-13 shrink-0 items-center gap-1 px-1 py-1.5 md:min-h-14 md:gap-2 md:pe-3 md:ps-5">
         <div className="min-w-0 flex-1">
           <h2 translate="no" className="truncate text-base leading-snug font-bold">
             <bdi>{name}</bdi>

@@ -74,14 +74,14 @@ export function RoomSection({
       className={cx("group/section", rail && "mt-1.5 border-t border-line pt-1.5")}
     >
       {!rail && (
-        <div className="mt-2 flex items-center pr-0.5 text-ink-faint">
+        <div className="mt-2 flex items-center pe-0.5 text-ink-faint">
           <h2 className="min-w-0 flex-1">
             <button
               {...LIST_ITEM}
               type="button"
               aria-expanded={!collapsed}
               onClick={toggleCollapsed}
-              className="flex min-h-9 w-full items-center gap-1 rounded-md pr-1.5 pl-2.5 text-fine font-semibold tracking-wide outline-offset-[-2px] hover:text-ink md:min-h-7 md:pl-2 md:text-xs"
+              className="flex min-h-9 w-full items-center gap-1 rounded-md pe-1.5 ps-2.5 text-fine font-semibold tracking-wide outline-offset-[-2px] hover:text-ink md:min-h-7 md:ps-2 md:text-xs"
             >
               <span translate={isCustom ? "no" : undefined} className="truncate">
                 {title}
@@ -126,7 +126,7 @@ export function RoomSection({
           onClick={toggleAll}
           className={cx(ROW_CLASSES, "text-ink-faint hover:bg-wash")}
         >
-          <span className="truncate pl-10 md:pl-7">
+          <span className="truncate ps-10 md:ps-7">
             {showsAll ? t("sidebar.showFewer") : t("sidebar.showMore", { count: hidden.length })}
           </span>
           {kind !== "unreads" && <UnreadRooms rooms={hidden} />}
@@ -141,7 +141,7 @@ function UnreadRooms({ rooms }: { readonly rooms: readonly Room[] }) {
   const count = rooms.filter((room) => hasUnread(room)).length;
   return (
     count > 0 && (
-      <span className="tabular ml-auto shrink-0 text-xs font-semibold text-ink">
+      <span className="tabular ms-auto shrink-0 text-xs font-semibold text-ink">
         {t("sidebar.unreadRooms", { count })}
       </span>
     )

@@ -90,7 +90,7 @@ export function Sidebar({
         <div
           className={cx(
             "flex min-h-13 items-center gap-2 md:min-h-10",
-            rail ? "justify-center" : "pl-1.5",
+            rail ? "justify-center" : "ps-1.5",
           )}
         >
           <img src={`${BASE}/icons/kodama.svg`} alt="" className="size-8 md:size-6.5" />

@@ -55,7 +55,7 @@ export function ExternalIdentities() {
         <Button
           key={provider.providerId}
           busy={busy}
-          className="mt-2 mr-2"
+          className="mt-2 me-2"
           onClick={() =>
             void run(() =>
               redirectToProvider(api, provider.providerId, { purpose: "link", path: "/settings" }),

@@ -30,7 +30,7 @@ export function Confirmation({
   );
   const count = confirmations.count + Number(mine) - Number(stored);
   return (
-    <div className="flex flex-wrap items-center gap-x-2 gap-y-1 rounded-lg border border-line bg-raise py-1.5 pr-1.5 pl-3">
+    <div className="flex flex-wrap items-center gap-x-2 gap-y-1 rounded-lg border border-line bg-raise py-1.5 pe-1.5 ps-3">
       <span className="flex-auto text-fine font-semibold">{t("confirmations.request")}</span>
       <Button
         kind="quiet"

@@ -116,7 +116,7 @@ function Option({
         )}
       >
         <span
-          className="absolute inset-y-0 left-0 -z-1 bg-press"
+          className="absolute inset-y-0 inset-s-0 -z-1 bg-press"
           style={{ width: `${share * 100}%` }}
         />
         <Icon
