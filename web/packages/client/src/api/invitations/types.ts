@@ -36,7 +36,7 @@ export interface Invite extends GuestInviteOptions {
 export interface EmailInviteRequest extends GuestInviteOptions {
   /** Up to 200 addresses. */
   readonly emails: readonly string[];
-  readonly language?: "en" | "ja" | undefined;
+  readonly language?: string | undefined;
   readonly roomIds?: readonly string[] | undefined;
   /** The lifetime in seconds. At most 30 days; default 7 days. */
   readonly expiresIn?: number | undefined;

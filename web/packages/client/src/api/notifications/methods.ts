@@ -105,7 +105,7 @@ export abstract class NotificationMethods extends ApiBase {
   }
 
   /** Reports this device's language and IANA time zone, for email and Slack bots. */
-  setLocale(language: "en" | "ja", timeZone: string, options?: CallOptions): Promise<void> {
+  setLocale(language: string, timeZone: string, options?: CallOptions): Promise<void> {
     return this.http.put("/users/me/locale", { language, time_zone: timeZone }, options);
   }
 

@@ -25,7 +25,7 @@ export interface PushRequest {
     | PushSubscriptionJSON
     | { readonly token: string; readonly payload?: "notification" | "data" | undefined }
     | undefined;
-  readonly language?: "en" | "ja" | undefined;
+  readonly language?: string | undefined;
 }
 
 /** `mentions` covers direct messages and messages that mention the user as `@username`. */

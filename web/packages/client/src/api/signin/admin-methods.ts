@@ -38,7 +38,7 @@ export abstract class AdminSignInMethods extends ApiBase {
   /** Creates a password reset link for a user. The link is valid for a day. */
   resetPassword(
     userId: string,
-    options: CallOptions & { readonly language?: "en" | "ja" | undefined } = {},
+    options: CallOptions & { readonly language?: string | undefined } = {},
   ): Promise<ResetLink> {
     const { language } = options;
     const path = withQuery(`${adminUserPath(userId)}/reset`, { language });

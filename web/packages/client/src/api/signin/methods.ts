@@ -44,12 +44,12 @@ export abstract class SignInMethods extends ApiBase {
    * Requests a password reset email for a username or email address. The response does not reveal
    * whether the account exists.
    */
-  askForReset(name: string, language?: "en" | "ja", options?: CallOptions): Promise<void> {
+  askForReset(name: string, language?: string, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/forgotten", toWire({ name, language }), options);
   }
 
   /** Requests a registration link by email, if `server()` reports `emailDomains`. */
-  askToJoin(email: string, language?: "en" | "ja", options?: CallOptions): Promise<void> {
+  askToJoin(email: string, language?: string, options?: CallOptions): Promise<void> {
     return this.http.post("/auth/register/letter", toWire({ email, language }), options);
   }
 

@@ -88,7 +88,7 @@ export interface EmailAddressChange {
   /** An empty string removes the address. */
   readonly email: string;
   /** The language of the emails. */
-  readonly language?: "en" | "ja" | undefined;
+  readonly language?: string | undefined;
 }
 
 export interface ChangedProfiles {
