@@ -1,5 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { texts } from "./app/build/texts/plugin.ts";
 import { SOURCES } from "./e2e/src/sources.ts";
 import { TierJUnitReporter } from "./junit-reporter.ts";
 
@@ -85,6 +86,7 @@ export default defineConfig({
       app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
       {
         ...SOURCES,
+        plugins: [texts()],
         root: `${import.meta.dirname}/e2e`,
         test: {
           ...COMMON,

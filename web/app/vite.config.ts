@@ -7,12 +7,12 @@ import { compressed } from "./build/compressed.ts";
 import { early } from "./build/early.ts";
 import { emoji } from "./build/emoji.ts";
 import { icons } from "./build/icons.ts";
-import { checkInitialTexts } from "./build/initial-texts.ts";
 import { lazyAdminApi } from "./build/lazy-admin-api.ts";
 import { manual } from "./build/manual.ts";
 import { minifyAgain } from "./build/minify-again.ts";
 import { selectors } from "./build/selectors.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
+import { textChunks, texts } from "./build/texts/plugin.ts";
 
 /** The backend to which the dev server proxies API and WebSocket requests. */
 const backend = process.env["KODAMA_URL"] ?? "http://127.0.0.1:8080";
@@ -25,12 +25,13 @@ export default defineConfig({
     emoji(),
     manual(),
     early(),
-    checkInitialTexts(),
+    texts(),
+    textChunks(),
     selectors(),
     icons(),
     lazyAdminApi(),
     checkBrowserSupport(),
-    shellPrecache([checkBrowserSupport("service-worker/tsconfig.json")]),
+    shellPrecache([checkBrowserSupport("service-worker/tsconfig.json"), texts("serviceWorker.")]),
     minifyAgain(["early", "index", "Conversation", "InboxPane"]),
     compressed(),
   ],

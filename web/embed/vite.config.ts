@@ -3,11 +3,12 @@ import { defineConfig } from "vite";
 import { checkBrowserSupport } from "../app/build/browsers/plugin.ts";
 import { BUILD_TARGET } from "../app/build/browsers/versions.ts";
 import { compressed } from "../app/build/compressed.ts";
+import { texts } from "../app/build/texts/plugin.ts";
 
 /** Builds into the web app's output folder, which the server serves. Build the web app first. */
 export default defineConfig({
   base: "./",
-  plugins: [checkBrowserSupport(), compressed()],
+  plugins: [texts("widget."), checkBrowserSupport(), compressed()],
   resolve: { conditions: ["@kodama/source", "module", "browser", "development|production"] },
   build: {
     target: BUILD_TARGET,

@@ -7,15 +7,14 @@ import { BUILD_TARGET } from "./browsers/versions.ts";
 /** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
 
+/** The styles and the texts. The worker selects those of its language. */
+const PRECACHED_ASSET = /\.css$|\/texts-.*-(initial|lazy)-/;
+
 /**
- * The chunks that `src/early.ts` loads (translations and sign-in), plus those that mentions,
+ * The chunks that `src/early.ts` loads (sign-in), plus those that mentions,
  * reading, editing, uploads and settings need offline.
  */
 const PRECACHED_CHUNKS = [
-  "en",
-  "enLazy",
-  "ja",
-  "jaLazy",
   "AuthPage",
   "copy",
   "recovery",
@@ -71,7 +70,7 @@ export function shellPrecache(workerPlugins: Plugin[]): Plugin {
         digest.update(file.fileName);
         if (file.type === "chunk" && (file.isEntry || PRECACHED_CHUNKS.includes(file.name))) {
           addWithImports(file.fileName);
-        } else if (file.type === "asset" && file.fileName.endsWith(".css")) {
+        } else if (file.type === "asset" && PRECACHED_ASSET.test(file.fileName)) {
           shell.add(`/${file.fileName}`);
         }
       }

@@ -1,5 +1,5 @@
 import { BASE, worker } from "./scope";
-import { loadTexts } from "./texts";
+import { loadTranslator } from "./texts";
 
 /** The message to which a notification's actions apply, and its recipient. */
 export interface Target {
@@ -40,14 +40,14 @@ export async function show(
     vibrate?: number[];
   },
 ): Promise<void> {
-  const texts = await loadTexts();
+  const t = await loadTranslator();
   const actions = [
-    { action: "reply", type: "text", title: texts.reply },
-    { action: "read", title: texts.read },
+    { action: "reply", type: "text", title: t("serviceWorker.reply") },
+    { action: "read", title: t("serviceWorker.read") },
   ];
   const callActions = [
-    { action: "answer", title: texts.answer },
-    { action: "decline", title: texts.decline },
+    { action: "answer", title: t("serviceWorker.answer") },
+    { action: "decline", title: t("serviceWorker.decline") },
   ];
   await worker.registration.showNotification(title, {
     ...options,

@@ -9,7 +9,7 @@ import {
 import { closeNotifications, messagePath, show, type Target } from "./notifications";
 import { retryWhenOnline, worker } from "./scope";
 import { withSession } from "./session";
-import { loadTexts } from "./texts";
+import { loadTranslator } from "./texts";
 
 /*
  * A reply is written to the pages' outbox before it is sent. If the worker cannot send it, the next
@@ -90,7 +90,8 @@ function refusalOf(error: unknown): Refusal | undefined {
 }
 
 async function report(entry: StoredEntry, state: "queued" | "failed"): Promise<void> {
-  await show((await loadTexts())[state], {
+  const t = await loadTranslator();
+  await show(t(`serviceWorker.${state}`), {
     body: entry.content,
     tag: tagOf(entry),
     data: { path: messagePath(entry.roomId, entry.threadSeq) },

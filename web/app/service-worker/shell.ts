@@ -1,3 +1,4 @@
+import { matchLanguage } from "../src/i18n/languages";
 import { BASE, worker } from "./scope";
 
 /** Defined by `build/shell-precache.ts`. */
@@ -5,12 +6,21 @@ declare const PRECACHE: { version: string; shell: string[]; rest: string[] };
 
 const { version, shell, rest } = PRECACHE;
 const CACHE = `kodama-shell-${version}`;
-const SHELL = shell.map((path) => BASE + path);
+/** The page registers the worker with its language as the query. */
+const LANGUAGE = matchLanguage(worker.location.search.slice(1), worker.navigator.language);
+const SHELL = urlsOf(shell);
 /** The lazily loaded scripts that are not in the shell. */
-const REST = rest.map((path) => BASE + path);
+const REST = urlsOf(rest);
 /** Caching them waits this long, so that it does not slow down the first page load. */
 const REST_DELAY_MS = 20_000;
 let isCachingRest = false;
+
+/** Adds the base path, and omits the texts of other languages. */
+function urlsOf(paths: readonly string[]): string[] {
+  return paths
+    .filter((path) => (/\/texts-(.+)-\w+-\w+\.js$/.exec(path)?.[1] ?? LANGUAGE) === LANGUAGE)
+    .map((path) => BASE + path);
+}
 
 /** Caches the app shell (HTML, scripts, styles, icons), so that the app opens offline. */
 export async function installShell(): Promise<void> {

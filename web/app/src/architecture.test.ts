@@ -96,8 +96,8 @@ const FEATURES: Dependencies = {
   views: ["blocks"],
 };
 
-/** The catalogs merge the texts of all features, so that a language loads in one request. */
-const CATALOG = /^i18n\/(en|ja)(Lazy|Admin)?\.ts$/;
+/** The language list and the key types that are generated from the catalogs. */
+const LOCALE_DATA = /\/(locales\/languages\.json|generated\/keys)$/;
 
 const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
   (file) => /\.tsx?$/.test(file) && !/\.test\./.test(file),
@@ -125,7 +125,7 @@ function mayImport(file: string, target: string): boolean {
     from === "app" ||
     (from in FEATURES && to in SHARED) ||
     (FEATURES[from] ?? SHARED[from] ?? []).includes(to) ||
-    (CATALOG.test(file) && target.includes("/texts/"))
+    LOCALE_DATA.test(target)
   );
 }
 

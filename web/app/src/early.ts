@@ -1,14 +1,20 @@
+import { importTexts } from "virtual:texts";
 import { firstPage, KodamaApi, Session } from "@kodama/client";
 import { SERVER } from "./browser/base";
 import { currentLease } from "./browser/offlineLease";
 import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";
 import { isAtInbox, parseRoute } from "./browser/router";
+import { readStorage } from "./browser/storage";
 import { openingPage } from "./chat/openingPage";
+import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "./i18n/languages";
 
 /*
  * This small, separate script runs while the other scripts are still loading. It restores the
  * session and prefetches the data that the app needs first.
  */
+
+const language = matchLanguage(readStorage(LANGUAGE_KEY), ...navigator.languages);
+applyLanguage(language);
 
 export const session = new Session({ baseUrl: SERVER, fetch: fetchOrUsePrefetched });
 
@@ -48,7 +54,7 @@ async function prefetchChat(): Promise<void> {
 /** Prefetches the sign-in page, the server information and the identity providers. */
 async function prefetchSignIn(): Promise<void> {
   void import("./features/signin/AuthPage");
-  void (document.documentElement.lang === "ja" ? import("./i18n/jaLazy") : import("./i18n/enLazy"));
+  void importTexts(language, "lazy");
   const api = new KodamaApi({ baseUrl: SERVER, fetch: prefetch });
   await Promise.allSettled([api.server(), api.access.providers()]);
 }
@@ -63,7 +69,6 @@ void session.restore();
 if (parseRoute(location.pathname).page === "room") {
   import("./features/timeline/Conversation").catch(() => undefined);
 }
-// Prefetch the translations for the language that `boot.js` selected.
-void (document.documentElement.lang === "ja" ? import("./i18n/ja") : import("./i18n/en"));
+void importTexts(language, "initial");
 // Warm up date formatting while idle: the first call takes 20 ms or more.
-new Intl.DateTimeFormat(document.documentElement.lang).format();
+new Intl.DateTimeFormat(language).format();

@@ -48,8 +48,11 @@ void loadLanguage(useLanguage.getState().language).then(() =>
 );
 
 if (import.meta.env.PROD && "serviceWorker" in navigator) {
-  addEventListener("load", () => {
-    // The app works without the service worker, except offline.
-    navigator.serviceWorker.register(`${BASE}/sw.js`).catch(() => undefined);
-  });
+  // The app works without the service worker, except offline. It caches only this language.
+  const register = () =>
+    navigator.serviceWorker
+      .register(`${BASE}/sw.js?${useLanguage.getState().language}`)
+      .catch(() => undefined);
+  addEventListener("load", register);
+  useLanguage.subscribe(register);
 }

@@ -6,10 +6,11 @@ interface Card {
   close(): void;
 }
 
+const OWN_TEXTS = "/assets/texts-zh-Hant-admin-1.js";
 const origin = "https://chat.example";
 const listeners = new Map<string, (event: object) => void>();
 const scope = {
-  location: { origin, pathname: "/sw.js" },
+  location: { origin, pathname: "/sw.js", search: "?zh-Hant" },
   navigator: { language: "en" },
   addEventListener: listeners.set.bind(listeners),
   registration: {},
@@ -20,7 +21,7 @@ beforeAll(async () => {
   vi.stubGlobal("PRECACHE", {
     version: "1",
     shell: [],
-    rest: ["/assets/used.js", "/assets/unused.js"],
+    rest: ["/assets/used.js", "/assets/unused.js", OWN_TEXTS, "/assets/texts-zh-Hans-admin-1.js"],
   });
   await import("../service-worker/index");
 });
@@ -140,5 +141,5 @@ test("unused scripts are cached after a delay, and again after a failure", async
   request();
   await vi.runAllTimersAsync();
 
-  expect(cached).toEqual(["/assets/used.js", "/assets/unused.js"]);
+  expect(cached).toEqual(["/assets/used.js", "/assets/unused.js", OWN_TEXTS]);
 });

@@ -65,7 +65,7 @@ test("explains notifications to the user, and without content to an administrato
   expect(JSON.parse(service.decrypt((await service.next()).body))).toMatchObject({ kind: "test" });
   await page.getByText("The push service accepted the notification.").waitFor();
   await checkScreen(page, "test-notification");
-  await page.getByRole("radio", { name: "日本語" }).click();
+  await page.getByRole("combobox", { name: "Language" }).selectOption("日本語");
   await expect.poll(() => ann.api.emailNotificationSettings()).toMatchObject({ language: "ja" });
 
   const manage = await open(admin, "/manage", { baseURL });

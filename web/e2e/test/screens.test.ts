@@ -260,7 +260,7 @@ test("uses Japanese if the browser does", { tags: "journey" }, async () => {
 
   await page.getByRole("button", { name: "ログイン" }).waitFor();
   expect(await page.locator("html").getAttribute("lang")).toBe("ja");
-  await page.getByRole("button", { name: "English" }).click();
+  await page.getByRole("combobox", { name: "言語" }).selectOption("English");
   await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
   expect(await page.locator("html").getAttribute("lang")).toBe("en");
   await page.reload();

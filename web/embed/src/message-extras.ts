@@ -2,7 +2,7 @@ import type { Confirmations, Forwarded, LinkPreview, Message, Poll, User } from 
 import { fileNames, forwardedText, hostOf } from "../../app/src/content/parts";
 import { element, externalLink } from "./dom";
 import { textView } from "./text";
-import { LANGUAGE, texts } from "./texts";
+import { LANGUAGE, t } from "./texts";
 
 const DATE = new Intl.DateTimeFormat(LANGUAGE, { dateStyle: "medium", timeStyle: "short" });
 
@@ -31,7 +31,7 @@ export function messageExtras(message: Message, context: ExtrasContext): HTMLEle
 function forwardedView(forwarded: Forwarded, context: ExtrasContext) {
   const { userId, timestamp } = forwarded;
   const source = [
-    texts.forwarded,
+    t("widget.forwarded"),
     userId && context.users.get(userId)?.displayName,
     DATE.format(new Date(timestamp)),
   ];
@@ -56,7 +56,7 @@ function pollView(message: Message, poll: Poll, context: ExtrasContext) {
       "button",
       {
         id: `vote-${message.seq}-${index}`,
-        ariaLabel: `${text}, ${texts.votes.replace("{count}", `${count}`)}`,
+        ariaLabel: `${text}, ${t("widget.votes", { count })}`,
         ariaPressed: `${mine}`,
         disabled: poll.closed === true,
         onclick: () => context.onVote(message, index),
@@ -68,8 +68,12 @@ function pollView(message: Message, poll: Poll, context: ExtrasContext) {
     return [button, ...view.querySelectorAll("a")];
   });
   const rules = caption([
-    poll.closed ? texts.pollClosed : poll.multiple ? texts.chooseSeveral : texts.chooseOne,
-    poll.anonymous ? texts.anonymous : texts.votersVisible,
+    poll.closed
+      ? t("widget.pollClosed")
+      : poll.multiple
+        ? t("widget.chooseSeveral")
+        : t("widget.chooseOne"),
+    poll.anonymous ? t("widget.anonymous") : t("widget.votersVisible"),
   ]);
   return element(
     "div",
@@ -110,7 +114,7 @@ function confirmationsView(
   const view = element(
     "div",
     { className: "confirmations" },
-    caption([texts.confirmations.replace("{count}", `${count}`)]),
+    caption([t("widget.confirmations", { count })]),
   );
   if (message.userId !== context.selfId) {
     view.prepend(
@@ -118,11 +122,11 @@ function confirmationsView(
         "button",
         {
           id: `confirm-${message.seq}`,
-          ariaLabel: texts.confirm,
+          ariaLabel: t("widget.confirm"),
           ariaPressed: `${mine}`,
           onclick: () => context.onConfirm(message, !mine),
         },
-        texts.confirm,
+        t("widget.confirm"),
       ),
     );
   }

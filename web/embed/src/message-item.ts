@@ -3,7 +3,7 @@ import { ownText } from "../../app/src/content/parts";
 import { element } from "./dom";
 import { type ExtrasContext, messageExtras } from "./message-extras";
 import { textView } from "./text";
-import { LANGUAGE, texts } from "./texts";
+import { LANGUAGE, t } from "./texts";
 
 const TIME = new Intl.DateTimeFormat(LANGUAGE, { hour: "2-digit", minute: "2-digit" });
 
@@ -21,14 +21,14 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
   const isPending = "createdAtMs" in message;
   const userId = isPending ? context.selfId : message.userId;
   const user = context.users.get(userId);
-  const author = user?.displayName ?? texts.unknownUser;
+  const author = user?.displayName ?? t("widget.unknownUser");
   const time = TIME.format(isPending ? message.createdAtMs : new Date(message.timestamp));
   const header = element(
     "header",
     {},
     element("bdi", {}, author),
     " ",
-    ...(user?.guest ? [element("span", { className: "badge" }, texts.guest), " "] : []),
+    ...(user?.guest ? [element("span", { className: "badge" }, t("widget.guest")), " "] : []),
     element("time", {}, time),
   );
   const content = isPending ? message.content : displayedText(message);
@@ -43,7 +43,7 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
         element(
           "button",
           { id: `edit-${message.clientId}`, onclick: () => context.onEdit(message) },
-          texts.edit,
+          t("widget.edit"),
         ),
       );
     }
@@ -53,8 +53,8 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
         "button",
         {
           id: actionsId(message),
-          title: texts.actions,
-          ariaLabel: `${texts.actions}: ${author}, ${time}`,
+          title: t("widget.actions"),
+          ariaLabel: `${t("widget.actions")}: ${author}, ${time}`,
           onclick: () => context.onModerate(message, author),
         },
         "⋯",
@@ -62,11 +62,11 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
     );
     if (context.isCollapsed(message)) {
       text.replaceChildren(
-        element("small", {}, texts.blocked),
+        element("small", {}, t("widget.blocked")),
         element(
           "button",
           { id: `show-${message.seq}`, onclick: () => context.onShow(message) },
-          texts.show,
+          t("widget.show"),
         ),
       );
     }
@@ -83,10 +83,8 @@ export function messageItem(message: Message | OutboxEntry, context: ItemContext
 /** Replaces the content of a call message, which the server writes in English. */
 function describeCall({ missed, durationS }: CallSummary): string {
   return missed
-    ? texts.missedCall
-    : texts.callEnded
-        .replace("{minutes}", String(Math.floor(durationS / 60)))
-        .replace("{seconds}", String(durationS % 60));
+    ? t("widget.missedCall")
+    : t("widget.callEnded", { minutes: Math.floor(durationS / 60), seconds: durationS % 60 });
 }
 
 /** Returns the element ID of a message's actions button. */
@@ -97,15 +95,14 @@ export function actionsId({ seq }: Message): string {
 /** Some reasons share their error code. Only the server's text distinguishes them. */
 export function describeRejection({ refusal, createdAtMs }: OutboxEntry): string {
   if (refusal?.code === "not_allowed" && refusal.retryAfterMs) {
-    return texts.slowMode.replace(
-      "{time}",
-      new Date(createdAtMs + refusal.retryAfterMs + 1_000).toLocaleTimeString(LANGUAGE),
-    );
+    return t("widget.slowMode", {
+      time: new Date(createdAtMs + refusal.retryAfterMs + 1_000).toLocaleTimeString(LANGUAGE),
+    });
   }
   if (refusal?.message.includes("blocked")) {
-    return refusal.code === "not_allowed" ? texts.blockedRoom : texts.blockedWord;
+    return refusal.code === "not_allowed" ? t("widget.blockedRoom") : t("widget.blockedWord");
   }
-  return texts.refused;
+  return t("widget.refused");
 }
 
 /** Translates the texts that the server writes, and marks an incomplete answer. */
@@ -116,7 +113,7 @@ function displayedText(message: Message): string {
     return describeCall(call);
   }
   if (streaming) {
-    return texts.writing;
+    return t("widget.writing");
   }
-  return interrupted ? `${content}\n\n${texts.interrupted}` : content;
+  return interrupted ? `${content}\n\n${t("widget.interrupted")}` : content;
 }

@@ -1,6 +1,6 @@
 import type { KodamaApi, Message } from "@kodama/client";
 import { element } from "./dom";
-import { texts } from "./texts";
+import { t } from "./texts";
 
 /**
  * Opens the dialog that reports a message, or blocks or unblocks its author, and updates `blocked`.
@@ -15,21 +15,21 @@ export function moderate(
   const isBlocked = blocked.has(userId);
   const reason = element("textarea", { required: true, maxLength: 1_000, dir: "auto" });
   const error = element("p", { role: "alert" });
-  const block = element("button", {}, isBlocked ? texts.unblock : texts.block);
-  const close = element("button", { onclick: (): void => dialog.close() }, texts.close);
+  const block = element("button", {}, isBlocked ? t("widget.unblock") : t("widget.block"));
+  const close = element("button", { onclick: (): void => dialog.close() }, t("widget.close"));
   const form = element(
     "form",
     {},
-    element("label", {}, texts.reason, reason),
-    element("button", {}, texts.report),
+    element("label", {}, t("widget.reason"), reason),
+    element("button", {}, t("widget.report")),
   );
   const dialog = element(
     "dialog",
-    { ariaLabel: `${texts.actions}: ${author}` },
+    { ariaLabel: `${t("widget.actions")}: ${author}` },
     element("h2", { dir: "auto" }, author),
     form,
     error,
-    element("small", {}, texts.blockHint),
+    element("small", {}, t("widget.blockHint")),
     element("footer", {}, block, close),
   );
 
@@ -37,14 +37,14 @@ export function moderate(
     error.textContent = "";
     request.then(
       () => dialog.close(confirmation),
-      () => error.replaceChildren(texts.failed),
+      () => error.replaceChildren(t("widget.failed")),
     );
   };
   form.onsubmit = (event) => {
     event.preventDefault();
     reason.value = reason.value.trim();
     if (form.reportValidity()) {
-      finish(moderation.report(roomId, seq, reason.value), texts.reported);
+      finish(moderation.report(roomId, seq, reason.value), t("widget.reported"));
     }
   };
   block.onclick = () =>

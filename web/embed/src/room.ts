@@ -7,12 +7,13 @@ import {
   TokenSession,
   UnauthenticatedError,
 } from "@kodama/client";
+import { applyLanguage } from "../../app/src/i18n/languages";
 import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
 import { moderate } from "./moderation-dialog";
 import { Profiles } from "./profiles";
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 import { responseHandlers } from "./responses";
-import { LANGUAGE, texts } from "./texts";
+import { LANGUAGE, t } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
 const scroller = get("conversation");
@@ -96,7 +97,7 @@ function watchPostingRights(client: KodamaClient, roomId: string): void {
     if (room && request === latest) {
       postsFrom = room.postsFrom;
       form.hidden = postsFrom === "admins" && room.role === "member";
-      get("read-only").textContent = form.hidden ? texts.adminsOnly : "";
+      get("read-only").textContent = form.hidden ? t("widget.adminsOnly") : "";
     }
   };
   client.on("welcome", refresh);
@@ -124,7 +125,9 @@ function itemContext(client: KodamaClient, { users }: Profiles, update: () => vo
   return {
     selfId: client.userId,
     users,
-    ...responseHandlers(client.api.changes, (isStored) => showNotice(isStored ? "" : texts.failed)),
+    ...responseHandlers(client.api.changes, (isStored) =>
+      showNotice(isStored ? "" : t("widget.failed")),
+    ),
     isCollapsed: ({ userId, seq }) => blocked.has(userId) && !revealed.has(seq),
     onShow: (message) => {
       revealed.add(message.seq);
@@ -174,7 +177,7 @@ function markRead(client: KodamaClient, timeline: Timeline): void {
 }
 
 async function open(): Promise<void> {
-  showNotice(texts.connecting);
+  showNotice(t("widget.connecting"));
   const first = await requestToken();
   applyTheme(first.look);
   let initialToken: string | undefined = first.token;
@@ -214,7 +217,7 @@ async function open(): Promise<void> {
   });
   client.connection.subscribe(() => {
     const { status } = client.connection.get();
-    showNotice(status === "online" || status === "connecting" ? "" : texts.offline);
+    showNotice(status === "online" || status === "connecting" ? "" : t("widget.offline"));
   });
   earlier.onclick = () => void timeline.loadBefore();
   form.onsubmit = (event) => {
@@ -240,11 +243,11 @@ async function open(): Promise<void> {
   update();
 }
 
-document.documentElement.lang = LANGUAGE;
-earlier.textContent = texts.earlier;
-text.placeholder = texts.write;
-text.setAttribute("aria-label", texts.write);
-send.textContent = texts.send;
+applyLanguage(LANGUAGE);
+earlier.textContent = t("widget.earlier");
+text.placeholder = t("widget.write");
+text.setAttribute("aria-label", t("widget.write"));
+send.textContent = t("widget.send");
 open().catch((error: unknown) => {
-  showNotice(error instanceof UnauthenticatedError ? texts.signedOut : texts.missing);
+  showNotice(error instanceof UnauthenticatedError ? t("widget.signedOut") : t("widget.missing"));
 });

@@ -34,7 +34,7 @@ function waiting(inMs: number): ConnectionState & { readonly status: "waiting" }
 }
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   vi.useFakeTimers();
 });
 

@@ -12,7 +12,7 @@ const SHARE_KEY = "/share";
 export interface PushDevice {
   readonly userId: string;
   readonly deviceId: string;
-  readonly language: "en" | "ja";
+  readonly language: string;
 }
 
 export async function storePushDevice(device: PushDevice): Promise<void> {

@@ -11,7 +11,7 @@ export function isolateName(name: string): string {
 export function Sentence({ text }: { readonly text: string }) {
   return (
     <span>
-      {text.split(/[\u2068\u2069]/).map((part, i) => {
+      {text.split(/[\u2068\u2069]+/).map((part, i) => {
         // Names are at odd indexes, and keep their indexes when the sentence changes.
         const key = i;
         return i % 2 === 1 ? (

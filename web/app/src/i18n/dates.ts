@@ -22,15 +22,15 @@ export interface Dates {
 }
 
 /**
- * Names of days and months are in the language of the app. In English, the order of a date and the
- * clock follow the browser's region; a browser in another language gets day, month and 24 hours.
+ * Names of days and months are in the language of the app. If the browser has that language too, its
+ * region decides the order of a date and the clock. Otherwise, English gets day, month and 24 hours.
  */
 export function dates(language: Language, t: Translate): Dates {
   const isJapanese = language === "ja";
   // Some browsers report tags that Intl rejects, such as en-US@posix.
-  const locale = isJapanese
-    ? "ja"
-    : (/^en\b(-[a-z]{2}\b)?/i.exec(navigator.language)?.[0] ?? "en-GB");
+  const regional = new RegExp(`^${language}\\b(-[a-z]{2}\\b)?`, "i").exec(navigator.language)?.[0];
+  // Date fields and search filters use this calendar and these digits in every language.
+  const locale = `${regional ?? (language === "en" ? "en-GB" : language)}-u-ca-gregory-nu-latn`;
   const format = (options: Intl.DateTimeFormatOptions) =>
     once(() => new Intl.DateTimeFormat(locale, options));
   const time = format(isJapanese ? { hour: "2-digit", minute: "2-digit" } : { timeStyle: "short" });

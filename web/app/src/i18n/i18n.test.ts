@@ -1,77 +1,33 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { afterEach, describe, expect, it } from "vitest";
 import { dates, daysBetween } from "./dates";
-import { en as first } from "./en";
-import { enAdmin } from "./enAdmin";
-import { enLazy } from "./enLazy";
-import { browserLanguage, translator } from "./i18n";
-import { ja as firstInJapanese } from "./ja";
-import { jaAdmin } from "./jaAdmin";
-import { jaLazy } from "./jaLazy";
+import { createTranslator } from "./format";
+import { chooseLanguage, translator, useLanguage } from "./i18n";
+import { LANGUAGE_KEY, matchLanguage } from "./languages";
 
-const en = { ...first, ...enLazy, ...enAdmin };
-const ja = { ...firstInJapanese, ...jaLazy, ...jaAdmin };
+afterEach(() => chooseLanguage(null));
 
-type Entry = string | { readonly one?: string; readonly other: string };
+it("keeps the last chosen language if an earlier one loads later", async () => {
+  await Promise.all([chooseLanguage("vi"), chooseLanguage("ja")]);
 
-const marks = (entry: Entry): string[] =>
-  [...new Set((typeof entry === "string" ? entry : entry.other).match(/\{\w+\}/g))].sort();
-
-describe("the dictionaries", () => {
-  it("have the same keys", () => {
-    expect(Object.keys(firstInJapanese).sort()).toEqual(Object.keys(first).sort());
-    expect(Object.keys(jaLazy).sort()).toEqual(Object.keys(enLazy).sort());
-    expect(Object.keys(first).filter((key) => key in enLazy)).toEqual([]);
-  });
-
-  it("include each feature's texts, and no key twice", () => {
-    const modules = import.meta.glob<object>("../**/texts/en*.ts", {
-      eager: true,
-      import: "texts",
-    });
-    const keys = Object.values(modules).flatMap((texts) => Object.keys(texts));
-    expect(keys.sort()).toEqual(Object.keys(en).sort());
-  });
-
-  it("keep the administration texts out of other features, which do not load them", () => {
-    const root = join(import.meta.dirname, "..");
-    const used = readdirSync(root, { recursive: true, encoding: "utf8" })
-      .filter(
-        (file) =>
-          /(?<!\.test)\.tsx?$/.test(file) &&
-          !/texts.(en|ja)Admin|^features.(admin|importexport|compliance.LegalHold|integrations.bots.(Bots|BotDialog|BotFields|ManifestDialog|botSecrets))/.test(
-            file,
-          ),
-      )
-      .flatMap((file) => readFileSync(join(root, file), "utf8").match(/(?<=")[\w.]+(?=")/g) ?? []);
-    expect(used).toContain("app.name");
-    expect(used.filter((key) => Object.hasOwn(enAdmin, key))).toEqual([]);
-  });
-
-  it("use the same placeholders", () => {
-    for (const [key, entry] of Object.entries(en)) {
-      expect(marks(ja[key as keyof typeof ja]), key).toEqual(marks(entry));
-    }
-  });
-
-  it("have no empty text", () => {
-    for (const entry of [...Object.values(en), ...Object.values(ja)] as Entry[]) {
-      const forms = typeof entry === "string" ? [entry] : Object.values(entry);
-      expect(forms.every((form) => form.trim() !== "")).toBe(true);
-    }
-  });
-
-  it("are fully translated into Japanese", () => {
-    const sameInBoth = new Set(["app.name", "ops.cpu"]);
-    for (const [key, entry] of Object.entries(ja)) {
-      const text = typeof entry === "string" ? entry : entry.other;
-      expect(sameInBoth.has(key) || /[ぁ-んァ-ヶ一-龠、：]/.test(text), key).toBe(true);
-    }
-  });
+  expect(useLanguage.getState().language).toBe("ja");
+  expect(localStorage.getItem(LANGUAGE_KEY)).toBe("ja");
 });
 
 describe("translator", () => {
+  it.each([
+    ["pl", "many one few few many few many"],
+    ["ar", "zero one two few many many other"],
+    ["fr", "one one other other other other other"],
+  ] as const)("follows the CLDR plural rules of %s", (language, expected) => {
+    const forms = Object.fromEntries(
+      ["zero", "one", "two", "few", "many", "other"].map((form) => [form, form]),
+    );
+    const t = createTranslator(language, { "room.members": forms });
+    expect([0, 1, 2, 3, 12, 22, 100].map((count) => t("room.members", { count })).join(" ")).toBe(
+      expected,
+    );
+  });
+
   it("selects the plural form", () => {
     expect(translator("en")("room.members", { count: 1 })).toBe("1 member");
     expect(translator("en")("room.members", { count: 1234 })).toBe("1,234 members");
@@ -83,12 +39,21 @@ describe("translator", () => {
   });
 });
 
-describe("browserLanguage", () => {
-  it("picks the first supported language", () => {
-    expect(browserLanguage(["fr-FR", "ja-JP", "en"])).toBe("ja");
-    expect(browserLanguage(["en-US", "ja"])).toBe("en");
-    expect(browserLanguage(["de"])).toBe("en");
-  });
+it.each([
+  ["fi-FI ja-JP en", "ja"],
+  ["en-US ja", "en"],
+  ["fi", "en"],
+  ["DE-at", "de"],
+  ["zh", "zh-Hans"],
+  ["zh-CN", "zh-Hans"],
+  ["zh-HK", "zh-Hant"],
+  ["zh-Hans-HK", "zh-Hans"],
+  ["zh-Hant-CN", "zh-Hant"],
+  ["pt-PT", "pt-BR"],
+  ["kok", "en"],
+  ["constructor - ko", "ko"],
+])("matches the tags %s to %s", (tags, expected) => {
+  expect(matchLanguage(...tags.split(" "))).toBe(expected);
 });
 
 describe("dates", () => {

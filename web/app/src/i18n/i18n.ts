@@ -1,142 +1,73 @@
+import { importTexts } from "virtual:texts";
 import { createContext, createElement, type ReactNode, use } from "react";
 import { create } from "zustand";
 import { readStorage, writeStorage } from "../browser/storage";
-import type { Dictionary, Key, Plural, Text } from "./dictionary";
-import { once } from "./once";
+import { createTranslator, type Language, type Texts, type Translate } from "./format";
+import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "./languages";
 
-export type Language = "en" | "ja";
+export type { Key, Language, Translate } from "./format";
 
-/** The placeholder names of a text, all of which must be supplied. */
-type Placeholders<T> = T extends string
-  ? T extends `${string}{${infer Name}}${infer Rest}`
-    ? Name | Placeholders<Rest>
-    : never
-  : T extends { readonly other: infer Other }
-    ? "count" | Placeholders<Other>
-    : never;
-type Values<K extends Key> = { readonly [N in Placeholders<Text<K>>]: string | number };
-type Arguments<K extends Key> = [Placeholders<Text<K>>] extends [never] ? [] : [Values<K>];
+const loaded: { [L in Language]?: Texts } = {};
+const translators: { [L in Language]?: Translate } = {};
+/** The parts that the page has needed so far. */
+const parts = new Set<"initial" | "lazy" | "admin">(["initial"]);
 
-/** Translates a key into one language. */
-export type Translate = <K extends Key>(key: K, ...values: Arguments<K>) => string;
+function textsOf(language: Language): Texts {
+  loaded[language] ??= {};
+  return loaded[language];
+}
 
-const KEY = "kodama.language";
-const dictionaries = new Map<Language, Dictionary>();
-/** Set once a component has requested the lazily loaded texts. */
-let lazyTextsLoading: Promise<void> | undefined;
-let needsAdminTexts = false;
-
-/** Loads the texts of a language. Until then, another loaded language is the fallback. */
+/** Loads the texts that the page needs in a language, including parts requested meanwhile. */
 export async function loadLanguage(language: Language): Promise<void> {
-  const first = async () =>
-    language === "ja" ? (await import("./ja")).ja : (await import("./en")).en;
-  const more = async () =>
-    language === "ja" ? (await import("./jaLazy")).jaLazy : (await import("./enLazy")).enLazy;
-  const admin = async () =>
-    language === "ja" ? (await import("./jaAdmin")).jaAdmin : (await import("./enAdmin")).enAdmin;
-  const texts = await Promise.all([
-    first(),
-    lazyTextsLoading ? more() : undefined,
-    needsAdminTexts ? admin() : undefined,
-  ]);
-  dictionaries.set(language, {
-    ...dictionaries.get(language),
-    ...texts[0],
-    ...texts[1],
-    ...texts[2],
-  });
-}
-
-/** Also loads the lazy texts, for the current language and for any selected later. */
-export function loadLazyTexts(): Promise<void> {
-  lazyTextsLoading ??= Promise.resolve()
-    .then(() => loadLanguage(useLanguage.getState().language))
-    .catch((failure: unknown) => {
-      lazyTextsLoading = undefined; // The next call retries.
-      throw failure;
-    });
-  return lazyTextsLoading;
-}
-
-/** Also loads the texts of the administration pages, which most users never need. */
-export async function loadAdminTexts(): Promise<void> {
-  needsAdminTexts = true;
-  try {
-    await loadLanguage(useLanguage.getState().language);
-  } catch (failure) {
-    needsAdminTexts = false; // The other texts must still load.
-    throw failure;
+  for (const part of parts) {
+    Object.assign(textsOf(language), (await importTexts(language, part)).default);
   }
 }
 
-function dictionaryOf(language: Language): Dictionary {
-  const dictionary = dictionaries.get(language) ?? [...dictionaries.values()][0];
-  if (dictionary === undefined) {
-    throw new Error("no language is loaded");
-  }
-  return dictionary;
+/** Loads another part of the texts, for the current language and for any selected later. */
+export async function loadTexts(part: "lazy" | "admin"): Promise<void> {
+  parts.add(part);
+  const { language } = useLanguage.getState();
+  Object.assign(textsOf(language), (await importTexts(language, part)).default);
 }
 
+/** Returns the translator for a language that has been loaded. */
 export function translator(language: Language): Translate {
-  const plural = once(() => new Intl.PluralRules(language));
-  const number = once(() => new Intl.NumberFormat(language));
-  return (key, ...values) => {
-    const given = values[0] as Record<string, string | number> | undefined;
-    const entry: string | Plural | undefined = dictionaryOf(language)[key];
-    if (entry === undefined) {
-      return ""; // Lazily loaded components wait for their texts.
-    }
-    const text =
-      typeof entry === "string"
-        ? entry
-        : ((plural().select(Number(given?.["count"])) === "one" ? entry.one : undefined) ??
-          entry.other);
-    return text.replace(/\{(\w+)\}/g, (mark, name: string) => {
-      const value = given?.[name];
-      return value === undefined
-        ? mark
-        : typeof value === "number"
-          ? number().format(value)
-          : value;
-    });
-  };
-}
-
-/** Returns the first of the browser's languages that has a dictionary. */
-export function browserLanguage(languages: readonly string[] = navigator.languages): Language {
-  for (const tag of languages) {
-    const language = parse(tag.slice(0, 2).toLowerCase());
-    if (language) {
-      return language;
-    }
-  }
-  return "en";
+  translators[language] ??= createTranslator(language, textsOf(language));
+  return translators[language];
 }
 
 interface LanguageState {
   /** The user's choice, or null to follow the browser. */
-  readonly chosen: Language | null;
+  readonly chosen: string | null;
   readonly language: Language;
-  choose(language: Language | null): void;
 }
 
-export const useLanguage = create<LanguageState>((set) => {
-  const chosen = parse(readStorage(KEY));
-  return {
-    chosen,
-    language: chosen ?? browserLanguage(),
-    choose: (chosen) => {
-      writeStorage(KEY, chosen);
-      const language = chosen ?? browserLanguage();
-      void loadLanguage(language).then(() => set({ chosen, language }));
-    },
-  };
-});
+function stateOf(chosen: string | null): LanguageState {
+  return { chosen, language: matchLanguage(chosen, ...navigator.languages) };
+}
 
-const translators: { readonly [L in Language]: Translate } = {
-  en: translator("en"),
-  ja: translator("ja"),
-};
+export const useLanguage = create(() => stateOf(readStorage(LANGUAGE_KEY)));
+
+let latest: LanguageState | undefined;
+
+/** Returns false if a later choice replaced this one while its texts were loading. */
+async function switchTo(chosen: string | null): Promise<boolean> {
+  const state = stateOf(chosen);
+  latest = state;
+  await loadLanguage(state.language);
+  if (latest === state) {
+    useLanguage.setState(state);
+  }
+  return latest === state;
+}
+
+/** Switches the language and saves the choice. Changes nothing if the texts cannot be loaded. */
+export async function chooseLanguage(chosen: string | null): Promise<void> {
+  if (await switchTo(chosen)) {
+    writeStorage(LANGUAGE_KEY, chosen);
+  }
+}
 
 const LanguageContext = createContext<Language | null>(null);
 
@@ -156,30 +87,20 @@ export function useCurrentLanguage(): Language {
 
 /** Returns the translator for the current language. */
 export function useT(): Translate {
-  return translators[useCurrentLanguage()];
+  return translator(useCurrentLanguage());
 }
 
 /** Returns the translator for the current language, outside components. */
 export function currentTranslator(): Translate {
-  return translators[useLanguage.getState().language];
+  return translator(useLanguage.getState().language);
 }
 
 /** Keeps `<html lang>` in sync with the language, across tabs. Call once. */
 export function syncLanguage(): void {
-  const apply = () => {
-    document.documentElement.lang = useLanguage.getState().language;
-  };
-  useLanguage.subscribe(apply);
-  addEventListener("storage", (event) => {
-    if (event.key === KEY) {
-      const chosen = parse(event.newValue);
-      const language = chosen ?? browserLanguage();
-      void loadLanguage(language).then(() => useLanguage.setState({ chosen, language }));
+  useLanguage.subscribe(({ language }) => applyLanguage(language));
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key === LANGUAGE_KEY) {
+      switchTo(newValue).catch(() => undefined);
     }
   });
-  apply();
-}
-
-function parse(text: string | null): Language | null {
-  return text === "ja" || text === "en" ? text : null;
 }

@@ -13,7 +13,7 @@ function Day() {
 }
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   vi.useFakeTimers({ now: EVENING });
   drawn = 0;
   render(<Day />);

@@ -34,7 +34,6 @@ export function SegmentedControl<T extends string>({
   readonly options: readonly {
     readonly value: T;
     readonly label: string;
-    readonly lang?: string;
   }[];
   /** Shows the label only to screen readers. Otherwise the group renders as a settings row. */
   readonly compact?: boolean;
@@ -58,8 +57,6 @@ export function SegmentedControl<T extends string>({
           aria-checked={option.value === value}
           tabIndex={option === tabStop ? 0 : -1}
           onClick={() => option.value !== value && onChange(option.value)}
-          lang={option.lang}
-          translate={option.lang === undefined ? undefined : "no"}
           className={cx(
             "rounded-lg text-fine leading-tight font-semibold whitespace-nowrap text-ink-soft hover:text-ink aria-checked:bg-raise aria-checked:text-ink aria-checked:shadow-[0_0_0_1px_var(--edge)]",
             compact ? "min-h-7 px-2.5" : "min-h-9 px-3 md:min-h-7",

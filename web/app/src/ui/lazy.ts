@@ -8,7 +8,7 @@ import {
 } from "react";
 import { BASE } from "../browser/base";
 import { readStorage, writeStorage } from "../browser/storage";
-import { loadAdminTexts, loadLazyTexts } from "../i18n/i18n";
+import { loadTexts } from "../i18n/i18n";
 import { Unavailable, UnavailableDialog, useFailedLoads } from "./Loading";
 
 const KEY = "kodama.reloaded";
@@ -20,7 +20,8 @@ const RETRY_DELAY_MS = 3_000;
  * appears once the server is reachable. Until then the loading fallback explains the failure, and a
  * component with an `onClose` property is replaced by a dialog that does so.
  *
- * A component that every conversation loads uses only startup texts and sets `lazyTexts` to false.
+ * A component that every conversation loads sets `lazyTexts` to false, which puts its texts in the
+ * initial part.
  */
 // biome-ignore lint/suspicious/noExplicitAny: React's own bound; the properties stay those of the part
 export function lazyComponent<T extends ComponentType<any>>(
@@ -47,14 +48,14 @@ export function lazyComponent<T extends ComponentType<any>>(
 /** Loads a module together with the lazily loaded translations. */
 export function withTexts<T>(load: () => Promise<T>): () => Promise<T> {
   return async () => {
-    const [part] = await Promise.all([load(), loadLazyTexts()]);
+    const [part] = await Promise.all([load(), loadTexts("lazy")]);
     return part;
   };
 }
 
 /** Loads a module together with the texts of the administration pages. */
 export function withAdminTexts<T>(load: () => Promise<T>): () => Promise<T> {
-  return async () => (await Promise.all([load(), loadAdminTexts()]))[0];
+  return async () => (await Promise.all([load(), loadTexts("admin")]))[0];
 }
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { en } from "../i18n/en";
+import en from "../../../../locales/catalogs/en.json";
 import { onShortcuts, SHORTCUTS } from "./shortcuts";
 
 test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (setting) => {

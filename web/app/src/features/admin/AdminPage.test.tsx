@@ -141,7 +141,7 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
   return { api, choose };
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 describe("user administration", () => {
   it("is available only to administrators", () => {

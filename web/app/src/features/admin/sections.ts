@@ -1,8 +1,8 @@
 import type { ComponentType } from "react";
+import type { Key } from "../../i18n/i18n";
 import { lazyComponent } from "../../ui/lazy";
-import type { texts } from "./texts/enSections";
 
-type IdOf<Key> = Key extends `section.${infer Id}` ? Id : never;
+type IdOf<K> = K extends `section.${infer Id}` ? Id : never;
 
 interface Options {
   /** Whether user managers may open it. By default, only administrators may. */
@@ -13,7 +13,7 @@ interface Options {
 
 /** The page at `/manage/ID`. Its title is the text `section.ID`. */
 export interface Section extends Options {
-  readonly id: IdOf<keyof typeof texts>;
+  readonly id: Exclude<IdOf<Key>, "actions" | "remove">;
   readonly Content: ComponentType;
 }
 

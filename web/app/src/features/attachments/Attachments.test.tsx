@@ -49,7 +49,7 @@ const advance = (ms = 10) => act(() => vi.advanceTimersByTimeAsync(ms));
 const image = () => document.querySelector("img") as HTMLImageElement;
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   vi.useFakeTimers();
 });
 afterEach(() => {

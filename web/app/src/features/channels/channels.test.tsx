@@ -32,7 +32,7 @@ function show(children: ReactNode) {
 const click = async (name: string | RegExp) =>
   userEvent.click(await screen.findByRole("button", { name }));
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 test.each([
   ["see #gen", "gen"],

@@ -46,7 +46,7 @@ function setUp(roomId = "r1") {
 }
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
 });
 
 describe("Composer", () => {

@@ -39,7 +39,7 @@ function show(shown: Room, members = [member(SELF), KEN]) {
   return { send };
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 const direct = (peer = KEN) => room({ roomType: "direct", name: null, peer });
 

@@ -59,7 +59,7 @@ function setUp(commands: () => Promise<readonly RoomCommand[]> = async () => [DE
   };
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 test("suggests and runs a command and shows its ephemeral response", async () => {
   const { run, send, store, box } = setUp();

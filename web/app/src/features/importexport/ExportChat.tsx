@@ -53,9 +53,9 @@ export default function ExportChat() {
       {run !== undefined && (
         <p role="status" className="mt-3 text-sm">
           {t(`export.${run.state}`, {
-            rooms: run.rooms.toLocaleString(),
-            all: run.allRooms.toLocaleString(),
-            messages: run.messages.toLocaleString(),
+            rooms: run.rooms,
+            all: run.allRooms,
+            messages: run.messages,
           })}
         </p>
       )}

@@ -1,7 +1,7 @@
 import type { Import, ImportCounts } from "@kodama/client";
 import { useRef, useState } from "react";
 import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
+import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
@@ -115,6 +115,7 @@ function Row({
   readonly label: string;
   readonly counted?: ImportCounts | undefined;
 }) {
+  const language = useCurrentLanguage();
   return (
     <tr>
       <th scope="row" className="py-1 pe-3 text-start font-normal">
@@ -122,7 +123,7 @@ function Row({
       </th>
       {OUTCOMES.map((end) => (
         <td key={end} className="px-2 py-1 text-end">
-          {(counted?.[end] ?? 0).toLocaleString()}
+          {(counted?.[end] ?? 0).toLocaleString(language)}
         </td>
       ))}
     </tr>

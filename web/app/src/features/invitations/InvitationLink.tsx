@@ -1,9 +1,10 @@
 import { useState } from "react";
 import { useDates } from "../../i18n/dates";
 import { type Language, loadLanguage, useLanguage, useT } from "../../i18n/i18n";
+import { matchLanguage } from "../../i18n/languages";
 import { CopyField } from "../../ui/CopyField";
+import { LanguageSelect } from "../../ui/LanguageSelect";
 import { QrCode } from "../../ui/QrCode";
-import { SegmentedControl } from "../../ui/SegmentedControl";
 import { invitationText, type ShareableInvitation } from "./invitations";
 
 /** Shows an invitation as a QR code, a link to copy, and a ready-made message. */
@@ -31,15 +32,13 @@ export function InvitationLink({ invitation }: { readonly invitation: ShareableI
           lang={language}
         />
         <div className="mt-2">
-          <SegmentedControl<Language>
-            compact
-            label={t("profile.language")}
+          <LanguageSelect
             value={language}
-            options={[
-              { value: "ja", label: "日本語", lang: "ja" },
-              { value: "en", label: "English", lang: "en" },
-            ]}
-            onChange={(next) => void loadLanguage(next).then(() => setLanguage(next))}
+            onChange={async (tag) => {
+              const next = matchLanguage(tag);
+              await loadLanguage(next);
+              setLanguage(next);
+            }}
           />
         </div>
       </div>

@@ -39,7 +39,7 @@ function chat(rooms: readonly ReturnType<typeof room>[], fixed: readonly string[
   return { api, value: { client: { api }, store, users } as unknown as Chat };
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 describe("an invitation", () => {
   it("is created with an expiry, a use limit and rooms", async () => {
@@ -61,7 +61,7 @@ describe("an invitation", () => {
     expect(await screen.findByLabelText("Invite link")).toHaveValue(URL);
     expect(screen.getByRole("img", { name: /QR/ })).toBeVisible();
     expect(api.invite).toHaveBeenCalledWith({ expiresIn: 86_400, uses: 10, roomIds: ["mine"] });
-    await userEvent.click(screen.getByRole("radio", { name: "日本語" }));
+    await userEvent.selectOptions(screen.getByRole("combobox", { name: "Language" }), "日本語");
     expect(screen.getByLabelText("Invitation message")).toHaveTextContent(
       "SelfさんからMorinoへの招待です",
     );

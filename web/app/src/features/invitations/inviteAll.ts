@@ -9,7 +9,7 @@ export interface ManualInvitation {
 }
 
 export interface InviteOptions {
-  readonly language: "en" | "ja";
+  readonly language: string;
   readonly roomIds: readonly string[];
   readonly expiresIn: number;
 }

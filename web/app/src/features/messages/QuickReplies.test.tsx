@@ -13,7 +13,7 @@ const question = message(1);
 
 beforeEach(() => {
   vi.clearAllMocks();
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   const chat = {
     client: { changes: { react } },
     saved: { has: () => false, toggle },

@@ -1,4 +1,4 @@
-import type { Key } from "../../i18n/dictionary";
+import type { Key } from "../../i18n/i18n";
 import { type Filter, formatFilter, QUOTE } from "./query";
 import { KINDS, type QueryTerm } from "./queryParser";
 

@@ -5,16 +5,17 @@ import { useWidth } from "../../browser/page";
 import { setPreferences, usePreferences } from "../../browser/preferences";
 import { useCanAdminister, useChat, useChatState } from "../../chat/context";
 import { usePlainText } from "../../content/useSummary";
-import { type Language, useLanguage, useT } from "../../i18n/i18n";
+import { chooseLanguage, useLanguage, useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { type Theme, useTheme } from "../../theme/theme";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { hasKeyboard } from "../../ui/focus";
+import { LanguageSelect } from "../../ui/LanguageSelect";
 import { Link } from "../../ui/Link";
 import { Page } from "../../ui/Page";
 import { SegmentedControl } from "../../ui/SegmentedControl";
-import { SettingGroup } from "../../ui/Setting";
+import { Setting, SettingGroup } from "../../ui/Setting";
 import { StorageUsage } from "../attachments/StorageUsage";
 import { AccountArchiveButton } from "../compliance/AccountArchiveButton";
 import { CustomEmojiSetting } from "../emoji/CustomEmojiSetting";
@@ -29,7 +30,8 @@ import { AccountDialog } from "./AccountDialog";
 import { EmailVerification } from "./EmailVerification";
 import ShortcutsDialog from "./ShortcutsDialog";
 
-const ROW = "flex min-h-13 w-full items-center justify-between gap-4 text-start hover:text-ink-soft";
+const ROW =
+  "flex min-h-13 w-full items-center justify-between gap-4 text-start hover:text-ink-soft";
 
 /** The user's profile and preferences. Each change applies immediately. */
 export default function SettingsPage({
@@ -179,18 +181,15 @@ function EnterChoice() {
 
 function LanguageChoice() {
   const t = useT();
-  const { chosen, choose } = useLanguage();
+  const { chosen, language } = useLanguage();
   return (
-    <SegmentedControl<Language | "browser">
-      label={t("profile.language")}
-      value={chosen ?? "browser"}
-      options={[
-        { value: "browser", label: t("profile.language.browser") },
-        { value: "ja", label: "日本語", lang: "ja" },
-        { value: "en", label: "English", lang: "en" },
-      ]}
-      onChange={(value) => choose(value === "browser" ? null : value)}
-    />
+    <Setting label={t("profile.language")}>
+      <LanguageSelect
+        hasAutomatic
+        value={chosen ? language : ""}
+        onChange={(tag) => chooseLanguage(tag || null)}
+      />
+    </Setting>
   );
 }
 

@@ -1,8 +1,8 @@
 import { Languages } from "lucide-react";
 import type { ReactNode } from "react";
 import { BASE } from "../../browser/base";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
+import { chooseLanguage, useLanguage, useT } from "../../i18n/i18n";
+import { LanguageSelect } from "../../ui/LanguageSelect";
 
 /** The layout of the signed-out pages: a card with further links below it. */
 export function AuthLayout({
@@ -40,16 +40,12 @@ export function AuthLayout({
   );
 }
 
-/** Switches to the other language, labelled in that language. */
 function LanguageSwitch() {
-  const { language, choose } = useLanguage();
-  const other = language === "ja" ? "en" : "ja";
+  const { language } = useLanguage();
   return (
-    <div className="mt-6 flex justify-center">
-      <Button kind="quiet" lang={other} onClick={() => choose(other)} className="font-normal">
-        <Languages size={16} aria-hidden="true" />
-        <span translate="no">{other === "ja" ? "日本語" : "English"}</span>
-      </Button>
+    <div className="mt-6 flex justify-center gap-2 text-sm text-ink-soft">
+      <Languages size={16} aria-hidden="true" className="h-10 md:h-9" />
+      <LanguageSelect value={language} onChange={chooseLanguage} />
     </div>
   );
 }

@@ -48,7 +48,7 @@ async function comeBack(session: Session, intent: SsoIntent, search = "?state=ab
 }
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   localStorage.clear();
 });
 

@@ -47,7 +47,7 @@ async function fillIn(button: string) {
 }
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   history.replaceState(null, "", "/invite/abc");
 });
 

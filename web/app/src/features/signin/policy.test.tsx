@@ -37,7 +37,7 @@ async function expectOnlySso() {
   expect(screen.queryByLabelText(/password/i)).toBeNull();
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 it.each([
   ["wrong_credentials", "sso_only", /this account must use single sign-on/],

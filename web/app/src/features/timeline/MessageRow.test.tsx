@@ -56,7 +56,7 @@ function show(
 const delivery = () => screen.getByTestId("delivery").dataset["delivery"];
 
 beforeEach(() => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
 });
 
 describe("MessageRow", () => {

@@ -52,7 +52,7 @@ const field = () => screen.getByLabelText("Name");
 beforeEach(() => {
   vi.resetAllMocks();
   sessionStorage.clear();
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   views.list.mockResolvedValue([form]);
   views.close.mockResolvedValue();
 });

@@ -15,7 +15,7 @@ const SHOP = {
 
 /** Renders the page, and opens the dialog of a button. */
 async function open(button: string) {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   const apiKeys = {
     list: async () => ({ apiKeys: [SHOP], maxLifetimeS: 30 * 86_400 }),
     create: vi.fn(async () => ({ key: "kdm_secret" })),

@@ -11,7 +11,7 @@ test.each([
   [{ ok: false, detail: "clamd is not reachable" }, "clamd is not reachable"],
   [{ ok: true, reportsLimits: false }, "AlertExceedsMax yes"],
 ])("tests an unsaved scanner and explains %o", async (result, text) => {
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
   const config = {
     get: async () => ({ settings: [] }),
     testVirusScanner: vi.fn(async () => result),

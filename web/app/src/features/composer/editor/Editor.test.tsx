@@ -103,7 +103,7 @@ function rejectedEdit(code: string, text = ""): PendingChange {
   };
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 afterEach(() => act(endEdit));
 
 describe("the editor", () => {

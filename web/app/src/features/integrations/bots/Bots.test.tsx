@@ -67,7 +67,7 @@ async function choose(item: string) {
   await userEvent.click(screen.getByRole("menuitem", { name: item }));
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 
 test("creates a bot with its commands and shows its token and secret once", async () => {
   const api = show([]);
@@ -166,7 +166,7 @@ test("an update shows changed rights, keeps the URL, and reviews an edited manif
 });
 
 test("shows the line of a syntax error in Japanese too", async () => {
-  await useLanguage.getState().choose("ja");
+  useLanguage.setState({ language: "ja" });
   show([]).previewManifest.mockRejectedValue(new ProblemError(422, "invalid", "line 3", undefined));
   await userEvent.click(await screen.findByRole("button", { name: "Slackアプリを追加" }));
   await write(dialog().getByRole("textbox"), "[");

@@ -41,7 +41,7 @@ const button = (name: string) => screen.getByRole("button", { name });
 
 beforeEach(() => {
   press.mockReset();
-  useLanguage.getState().choose("en");
+  useLanguage.setState({ language: "en" });
 });
 
 test("a button is submitted once, and the bot's response can be dismissed", async () => {

@@ -27,7 +27,7 @@ export default function ReadersDialog({
 }: MessageDialogProps & { readonly kind: Kind }) {
   const t = useT();
   const [state, setState] = useState<State>(STATES[kind][0]);
-  const title = t(`${kind}.title`);
+  const title = t(kind === "readers" ? "readers.title" : "confirmations.title");
   return (
     <Dialog
       open

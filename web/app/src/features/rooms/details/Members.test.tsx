@@ -35,7 +35,7 @@ function show(children: React.ReactNode, members = [BUILDS, BEN, GONE]) {
   render(<ChatProvider value={chat}>{children}</ChatProvider>);
 }
 
-beforeEach(() => useLanguage.getState().choose("en"));
+beforeEach(() => useLanguage.setState({ language: "en" }));
 // jsdom has no layout.
 beforeEach(() => {
   vi.spyOn(HTMLElement.prototype, "offsetHeight", "get").mockReturnValue(52);

@@ -1,0 +1,81 @@
+import { createHash } from "node:crypto";
+import type { Plugin } from "vite";
+import { CATALOG_DIRECTORY, RTL_TAGS, TAGS, tagsByPrefix, textsOf } from "./catalogs.ts";
+import { writeKeyTypes } from "./key-types.ts";
+import { APP_PARTS, DIRECT_KEY, findUsage } from "./usage.ts";
+
+const MODULE_ID = "virtual:texts";
+const json = JSON.stringify;
+const LANGUAGE_EXPORTS = `export const TAGS_BY_PREFIX = ${json(tagsByPrefix())};
+export const RTL_TAGS = ${json(RTL_TAGS)};`;
+
+/**
+ * Provides `virtual:texts` with one module per language, which has all keys with the prefix. Serves
+ * the widget, the service worker, tests and the development server.
+ */
+export function texts(prefix = ""): Plugin {
+  return {
+    name: "kodama-texts",
+    configResolved: writeKeyTypes,
+    watchChange: (file) => (file.startsWith(CATALOG_DIRECTORY) ? writeKeyTypes() : undefined),
+    resolveId: (id) => (id.startsWith(MODULE_ID) ? `\0${id}` : undefined),
+    load(id) {
+      const [module, tag] = id.split("/");
+      if (module !== `\0${MODULE_ID}`) {
+        return undefined;
+      }
+      if (tag === undefined) {
+        const loaders = TAGS.map((tag) => `"${tag}": () => import("${MODULE_ID}/${tag}")`);
+        return `${LANGUAGE_EXPORTS} export const importTexts = (tag) => ({${loaders}})[tag]();`;
+      }
+      this.addWatchFile(`${CATALOG_DIRECTORY}/${tag.startsWith("en") ? "en" : tag}.json`);
+      const entries = Object.entries(textsOf(tag)).filter(([key]) => key.startsWith(prefix));
+      return `export default ${json(Object.fromEntries(entries))};`;
+    },
+  };
+}
+
+/**
+ * Overrides `virtual:texts` in the app's build with one file per language and part. To keep the
+ * first load small, the files share one hash, and array indexes replace most keys of the initial
+ * part.
+ */
+export function textChunks(): Plugin {
+  let indexed: string[] = [];
+  let hash = "";
+  return {
+    name: "kodama-text-chunks",
+    apply: "build",
+    enforce: "pre",
+    buildStart() {
+      const usage = findUsage(Object.keys(textsOf("en")));
+      const keysOf = (part: string) => [...usage.keys()].filter((k) => usage.get(k)?.part === part);
+      indexed = keysOf("initial").filter((key) => usage.get(key)?.isDirect);
+      const files = TAGS.flatMap((tag) => {
+        const all = textsOf(tag);
+        return APP_PARTS.map((part) => {
+          const array = part === "initial" ? indexed.map((key) => all[key]) : [];
+          const named = keysOf(part).filter((key) => !indexed.includes(key));
+          const members = named.sort().map((key) => `${json(key)}:${json(all[key])}`);
+          return [`${tag}-${part}`, `export default{...${json(array)},${members}}`] as const;
+        });
+      });
+      hash = createHash("sha256").update(json(files)).digest("hex").slice(0, 8);
+      for (const [name, source] of files) {
+        this.emitFile({ type: "asset", fileName: `assets/texts-${name}-${hash}.js`, source });
+      }
+    },
+    load: (id) =>
+      id === `\0${MODULE_ID}`
+        ? `${LANGUAGE_EXPORTS} export const importTexts = (tag, part) =>
+            import(/* @vite-ignore */ \`./texts-\${tag}-\${part}-${hash}.js\`);`
+        : undefined,
+    transform: {
+      filter: { id: /\/app\/src\/.*\.tsx?$/ },
+      handler: (code) =>
+        code.replace(DIRECT_KEY, (literal, key: string) =>
+          indexed.includes(key) ? String(indexed.indexOf(key)) : literal,
+        ),
+    },
+  };
+}

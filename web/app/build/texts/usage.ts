@@ -1,0 +1,85 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+/** The app's text chunks. Code can use the texts of its own part and of the earlier ones. */
+export const APP_PARTS = ["initial", "lazy", "admin"] as const;
+export type AppPart = (typeof APP_PARTS)[number];
+
+const SOURCE = join(import.meta.dirname, "../../src");
+const STATIC_IMPORT = /^(?:import|export) (?!type )(?:[^;"]*? from )?"(\.[^"]+)";/gm;
+const DYNAMIC_IMPORT =
+  /(?:(\w+)\(\s*\(\) =>\s*)?(?<!typeof )\bimport\("(\.[^"]+)"\)(,\s*\{\s*lazyTexts)?/g;
+/** The functions of `ui/lazy.ts` that load texts together with a module. */
+const LOADERS: Readonly<Record<string, AppPart>> = {
+  lazyComponent: "lazy",
+  withTexts: "lazy",
+  withAdminTexts: "admin",
+};
+/** A key that is passed directly to the translator. */
+export const DIRECT_KEY = /(?<=(?<![\w.])t\(\s*)"([\w.-]+)"(?=\s*[,)])/g;
+
+export interface Usage {
+  /** The first part whose code can use the key. */
+  readonly part: AppPart;
+  /** Whether every use matches `DIRECT_KEY`, so that the build can replace the key. */
+  readonly isDirect: boolean;
+}
+
+/**
+ * Finds the keys in the app's source, in order of their first use. A template such as
+ * `role.${role}` uses every key that it can produce. Unused keys are absent.
+ */
+export function findUsage(keys: readonly string[]): Map<string, Usage> {
+  const known = new Set(keys);
+  const usage = new Map<string, Usage>();
+  for (const [part, code] of modulesInLoadOrder()) {
+    const add = (key: string, isDirect: boolean) => {
+      const first = usage.get(key) ?? { part, isDirect };
+      usage.set(key, { part: first.part, isDirect: first.isDirect && isDirect });
+    };
+    const direct = new Set([...code.matchAll(DIRECT_KEY)].map(({ index }) => index));
+    for (const { 1: key = "", index } of code.matchAll(/"([\w.-]+)"/g)) {
+      if (known.has(key)) {
+        add(key, direct.has(index));
+      }
+    }
+    for (const [, template = ""] of code.matchAll(/`(\w+\.[\w.-]*\$\{[^`]*)`/g)) {
+      const fixed = template.split(/\$\{.*?\}/s).map((text) => text.replace(/\W/g, "\\$&"));
+      const pattern = new RegExp(`^${fixed.join(".+")}$`);
+      for (const key of keys.filter((key) => pattern.test(key))) {
+        add(key, false);
+      }
+    }
+  }
+  return usage;
+}
+
+/** Follows the imports from the entry point. A module is in its importer's part by default. */
+function* modulesInLoadOrder(): Generator<[AppPart, string]> {
+  const queues: Record<AppPart, string[]> = {
+    initial: [join(SOURCE, "main")],
+    lazy: [],
+    admin: [],
+  };
+  const seen = new Set<string>();
+  for (const part of APP_PARTS) {
+    for (const path of queues[part]) {
+      const file = [".ts", ".tsx", "/index.ts"].map((end) => path + end).find(existsSync);
+      if (file === undefined || seen.has(file)) {
+        continue;
+      }
+      seen.add(file);
+      const code = readFileSync(file, "utf8");
+      yield [part, code];
+      for (const [, target = ""] of code.matchAll(STATIC_IMPORT)) {
+        queues[part].push(join(dirname(file), target));
+      }
+      // The early script only prefetches modules.
+      const imports = file === join(SOURCE, "early.ts") ? [] : code.matchAll(DYNAMIC_IMPORT);
+      for (const [, loader = "", target = "", withoutTexts] of imports) {
+        const next = part === "admin" || withoutTexts ? part : (LOADERS[loader] ?? part);
+        queues[next].push(join(dirname(file), target));
+      }
+    }
+  }
+}

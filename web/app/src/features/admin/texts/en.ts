@@ -1,3 +1,0 @@
-export const texts = {
-  "admin.title": "Administration",
-} as const;

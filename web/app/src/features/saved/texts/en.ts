@@ -1,3 +1,0 @@
-export const texts = {
-  "saved.title": "Later",
-} as const;
