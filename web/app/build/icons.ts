@@ -1,10 +1,13 @@
+import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
 /**
  * Shrinks Lucide's icons. Each shape has a random React key, which does not compress, and each icon
- * has names for CSS classes that the app does not use.
+ * has names for CSS classes that the app uses only to mirror some icons.
  */
 export function icons(): Plugin {
+  const css = readFileSync(new URL("../src/languages.css", import.meta.url), "utf8");
+  const mirrored = Array.from(css.matchAll(/\.lucide-([\w-]+)/g), ([, name]) => `name: "${name}",`);
   return {
     name: "kodama-icons",
     apply: "build",
@@ -13,7 +16,7 @@ export function icons(): Plugin {
       handler: (code) => ({
         code: code.replace(
           /\b(?:(?:key|name): "[\w-]+"|aliases: \[[^\]]*\]),?|^__iconData\.node;/gm,
-          "",
+          (text) => (mirrored.includes(text) ? text : ""),
         ),
         map: null,
       }),

@@ -26,10 +26,10 @@ export function textView(
         return "\n";
       case "name": {
         const user = users.get(node.userId);
-        return user ? `@${user.displayName}` : node.text;
+        return element("bdi", {}, user ? `@${user.displayName}` : node.text);
       }
       case "code":
-        return element("code", {}, node.text);
+        return element("code", { dir: "ltr" }, node.text);
       case "link":
         return externalLink(node.href, ...node.children.map(render));
       default:

@@ -42,7 +42,7 @@ export function Toasts() {
                 chat.store.setState({ toast: null });
                 notice.action?.run();
               }}
-              className="-my-3 -mr-2 min-h-11 shrink-0 rounded-lg px-2 font-bold underline -outline-offset-4 outline-paper"
+              className="-my-3 -me-2 min-h-11 shrink-0 rounded-lg px-2 font-bold underline -outline-offset-4 outline-paper"
             >
               {notice.action.label}
             </button>

@@ -169,6 +169,7 @@ export function Table({
 function CodeBlock({ language, text }: { readonly language: string; readonly text: string }) {
   return (
     <figure
+      dir="ltr"
       translate="no"
       className="group/code relative my-1.5 overflow-hidden rounded-lg border border-line bg-code text-ink first:mt-0.5 last:mb-0.5"
     >

@@ -36,6 +36,7 @@ export function CopyField({
     id,
     lang,
     value,
+    dir: "auto",
     readOnly: true,
     translate: "no",
     onFocus: (event: { readonly target: { select(): void } }) => event.target.select(),

@@ -23,6 +23,8 @@ export function Field({ label, hint, error, trailing, className, ...rest }: Fiel
       </label>
       <div className="relative">
         <input
+          // The padding for `trailing` must stay on its side.
+          dir={trailing === undefined ? "auto" : undefined}
           {...rest}
           id={id}
           aria-invalid={error !== undefined}

@@ -7,6 +7,7 @@ import {
 } from "react";
 import { createPortal } from "react-dom";
 import { cx } from "./classes";
+import { direction } from "./direction";
 
 const GAP = 6;
 const MARGIN = 8;
@@ -99,7 +100,7 @@ function position(
   const room = { above: top, below: innerHeight - bottom };
   const other = side === "above" ? "below" : "above";
   const fits = height + GAP + MARGIN <= room[side] || room[side] >= room[other];
-  const x = align === "end" ? right - width : left;
+  const x = (align === "end") !== (direction() === "rtl") ? right - width : left;
   what.style.left = `${Math.max(MARGIN, Math.min(x, innerWidth - MARGIN - width))}px`;
   const above = (fits ? side : other) === "above";
   what.style.setProperty("--available-height", `${room[fits ? side : other] - GAP - MARGIN}px`);

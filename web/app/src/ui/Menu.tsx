@@ -13,6 +13,7 @@ import {
   useState,
 } from "react";
 import { cx } from "./classes";
+import { logicalKey } from "./direction";
 import { Floating } from "./Floating";
 
 const MenuContext = createContext({
@@ -119,7 +120,7 @@ export function MenuPopup({
       role="menu"
       {...(submenu ? { "aria-label": submenu } : name)}
       onKeyDown={(event) => {
-        if (submenu && ["Escape", "ArrowLeft"].includes(event.key)) {
+        if (submenu && ["Escape", "ArrowLeft"].includes(logicalKey(event))) {
           event.preventDefault();
           show(null);
         } else if (event.key === "Escape") {
@@ -230,7 +231,7 @@ export function Submenu({
         aria-expanded={isOpen}
         tabIndex={-1}
         onClick={() => menu.show(isOpen ? null : label)}
-        onKeyDown={({ key }) => key === "ArrowRight" && menu.show(label)}
+        onKeyDown={(event) => logicalKey(event) === "ArrowRight" && menu.show(label)}
         className={cx(ITEM, isOpen && "font-semibold")}
       >
         <span className="flex w-4.5 justify-center text-ink-soft">

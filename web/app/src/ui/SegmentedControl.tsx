@@ -1,5 +1,6 @@
 import { type KeyboardEvent, useId } from "react";
 import { cx } from "./classes";
+import { logicalKey } from "./direction";
 import { Setting } from "./Setting";
 
 function selectByKey(event: KeyboardEvent<HTMLElement>): void {
@@ -12,7 +13,7 @@ function selectByKey(event: KeyboardEvent<HTMLElement>): void {
     ArrowDown: at + 1,
     Home: 0,
     End: -1,
-  }[event.key];
+  }[logicalKey(event)];
   if (to !== undefined && !event.altKey && !event.ctrlKey && !event.metaKey) {
     event.preventDefault();
     const radio = radios.at(to % radios.length);

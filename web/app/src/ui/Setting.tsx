@@ -64,7 +64,7 @@ export function Switch({
       checked={isOn}
       disabled={disabled}
       onChange={(event) => onChange(event.target.checked)}
-      className="relative h-6 w-10 shrink-0 cursor-pointer appearance-none rounded-full bg-edge transition-colors before:absolute before:top-0.75 before:inset-s-0.75 before:size-4.5 before:rounded-full before:bg-paper before:transition-transform checked:bg-ink checked:before:translate-x-4 disabled:opacity-50 forced-colors:border"
+      className="relative h-6 w-10 shrink-0 cursor-pointer appearance-none rounded-full bg-edge transition-colors before:absolute before:top-0.75 before:inset-s-0.75 before:size-4.5 before:rounded-full before:bg-paper before:transition-transform checked:bg-ink checked:before:translate-x-4 rtl:checked:before:-translate-x-4 disabled:opacity-50 forced-colors:border"
     />
   );
 }

@@ -1,6 +1,6 @@
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { Menu, MenuItem, MenuSeparator, Submenu } from "./Menu";
 
 function show() {
@@ -76,6 +76,17 @@ test.each(["{ArrowLeft}", "{Escape}", "{Home}{Enter}"])(
     expect(button).toHaveFocus();
   },
 );
+
+test("← opens a submenu and → returns in a right-to-left language", async () => {
+  document.dir = "rtl";
+  onTestFinished(() => document.documentElement.removeAttribute("dir"));
+  const { button, item } = show();
+  await userEvent.click(button);
+  await userEvent.keyboard("m{ArrowLeft}");
+  expect(item("Archive")).toHaveFocus();
+  await userEvent.keyboard("{ArrowRight}");
+  expect(item("Move")).toHaveFocus();
+});
 
 test("a click outside closes the menu", async () => {
   const { button } = show();

@@ -7,6 +7,7 @@ import { useT } from "../../i18n/i18n";
 import { useFormatSize } from "../../i18n/size";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
+import { logicalKey } from "../../ui/direction";
 import { FileName } from "../../ui/FileName";
 import { focusPage } from "../../ui/focus";
 import { FileAnchor } from "./FileAnchor";
@@ -48,7 +49,8 @@ export default function ImageViewer({
     setLarge(false);
     setIndex((now) => Math.min(images.length - 1, Math.max(0, now + steps)));
   };
-  const onKeyDown = ({ key }: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
+    const key = logicalKey(event);
     if (key === "ArrowLeft" || key === "ArrowRight") {
       go(key === "ArrowLeft" ? -1 : 1);
     }

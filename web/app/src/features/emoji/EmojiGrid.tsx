@@ -1,6 +1,7 @@
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useCurrentLanguage, useT } from "../../i18n/i18n";
+import { logicalKey } from "../../ui/direction";
 import { EmojiGlyph } from "./EmojiGlyph";
 import type { Emoji } from "./emoji";
 import { withSkinTone } from "./pickerStorage";
@@ -37,7 +38,7 @@ export function EmojiGrid({
   const [activeRow, activeColumn] = rows[cell[0]]?.emoji[cell[1]] ? cell : [1, 0];
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = cellAfter(event.key, [activeRow, activeColumn], rows);
+    const next = cellAfter(logicalKey(event), [activeRow, activeColumn], rows);
     if (next && !event.altKey) {
       event.preventDefault();
       if (event.key === "ArrowUp" && activeRow === 1) {

@@ -60,7 +60,10 @@ export default function SettingsPage({
           <p className="text-base font-bold wrap-anywhere">
             <bdi>{self.displayName}</bdi>
           </p>
-          <p className="text-fine text-ink-faint wrap-anywhere">{`@${self.username}`}</p>
+          <p
+            translate="no"
+            className="text-fine text-ink-faint wrap-anywhere"
+          >{`@${self.username}`}</p>
           <UserBadge user={self} />
         </div>
         <Button onClick={() => setDialog("status")}>

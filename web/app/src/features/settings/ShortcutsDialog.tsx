@@ -72,7 +72,7 @@ function Rows({ lines }: { readonly lines: readonly (readonly [string, readonly 
 
 function KeyCombo({ press }: { readonly press: string }) {
   return (
-    <span className="flex gap-1">
+    <span dir="ltr" className="flex gap-1">
       {press.split("+").map((key) => (
         <kbd
           key={key}

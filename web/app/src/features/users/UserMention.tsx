@@ -25,6 +25,7 @@ export function UserMention({
   return (
     <span
       {...(userId && userColor(userId))}
+      dir="auto"
       translate="no"
       title={name && text}
       data-for={name && text}

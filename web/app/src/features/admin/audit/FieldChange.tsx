@@ -96,11 +96,11 @@ export function FieldChange({
           <span>{": "}</span>
           {before !== undefined && (
             <>
-              <span>{show(before)}</span>
-              <span>{" → "}</span>
+              <bdi>{show(before)}</bdi>
+              <span className="inline-block whitespace-pre rtl:-scale-x-100">{" → "}</span>
             </>
           )}
-          <span className="text-ink">{show(after)}</span>
+          <bdi className="text-ink">{show(after)}</bdi>
         </>
       )}
     </p>

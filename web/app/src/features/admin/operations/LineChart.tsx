@@ -66,7 +66,7 @@ export function LineChart({
           {hovered ? dates.time(new Date(hovered.atMs)) : t("ops.now")}
         </span>
       </figcaption>
-      <div className="relative">
+      <div dir="ltr" className="relative">
         <span className="tabular absolute -top-1.5 inset-s-0 rounded bg-surface/80 pe-1 text-xs text-ink-faint">
           {format(top)}
         </span>
@@ -123,9 +123,15 @@ export function LineChart({
           </p>
         )}
       </div>
-      <div aria-hidden="true" className="tabular mt-1 flex justify-between text-xs text-ink-faint">
+      <div
+        aria-hidden="true"
+        dir="ltr"
+        className="tabular mt-1 flex justify-between text-xs text-ink-faint"
+      >
         {[minutes, (minutes / 3) * 2, minutes / 3].map((count) => (
-          <span key={count}>{t("ops.minutesAgo", { count })}</span>
+          <span key={count} dir="auto">
+            {t("ops.minutesAgo", { count })}
+          </span>
         ))}
         <span>{t("ops.now")}</span>
       </div>

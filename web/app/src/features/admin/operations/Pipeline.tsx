@@ -165,7 +165,7 @@ function Flow({
         viewBox="0 0 96 8"
         preserveAspectRatio="none"
         aria-hidden="true"
-        className="hidden h-2 w-full wide:block"
+        className="hidden h-2 w-full wide:block rtl:-scale-x-100"
       >
         <line x1={0} x2={96} y1={4} y2={4} {...strokes} />
       </svg>

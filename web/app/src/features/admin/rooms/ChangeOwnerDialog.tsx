@@ -72,7 +72,10 @@ export function ChangeOwnerDialog({
                 <Avatar id={user.userId} name={user.displayName} />
                 <span translate="no" className="min-w-0 flex-1">
                   <span className="block truncate text-sm font-medium">{user.displayName}</span>
-                  <span className="block truncate text-xs text-ink-faint">{`@${user.username}`}</span>
+                  <span
+                    translate="no"
+                    className="block truncate text-xs text-ink-faint"
+                  >{`@${user.username}`}</span>
                 </span>
                 <UserBadge user={user} />
               </button>

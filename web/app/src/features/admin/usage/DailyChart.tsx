@@ -35,7 +35,7 @@ export function DailyChart({
           <span className="text-fine text-ink-faint">{shown.label}</span>
         </p>
       </figcaption>
-      <div aria-hidden="true" className="tabular text-xs text-ink-faint">
+      <div aria-hidden="true" dir="ltr" className="tabular text-xs text-ink-faint">
         <p className="text-end">{format(top)}</p>
         <svg
           viewBox={`0 0 ${points.length} 1`}
@@ -58,8 +58,8 @@ export function DailyChart({
           ))}
         </svg>
         <p className="mt-1 flex justify-between">
-          <span>{points[0]?.label}</span>
-          <span>{points.at(-1)?.label}</span>
+          <span dir="auto">{points[0]?.label}</span>
+          <span dir="auto">{points.at(-1)?.label}</span>
         </p>
       </div>
     </figure>

@@ -1,4 +1,5 @@
 import { type KeyboardEvent, useId } from "react";
+import { logicalKey } from "../../../ui/direction";
 import { type ControlProps, useBlocks } from "../context";
 import { OptionText } from "./OptionText";
 
@@ -41,7 +42,7 @@ export function ChoiceGroup({ control, values, attributes, focus }: ControlProps
 
 /** The browser would select, and so send, every radio button that an arrow key passes. */
 function moveFocusOnly(event: KeyboardEvent<HTMLElement>): void {
-  const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
+  const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[logicalKey(event)];
   if (step && !event.altKey) {
     event.preventDefault();
     const radios = [...event.currentTarget.querySelectorAll("input")];

@@ -13,6 +13,7 @@ import {
 import { Toolbar } from "radix-ui";
 import type { RefObject } from "react";
 import { useT } from "../../../i18n/i18n";
+import { direction } from "../../../ui/direction";
 import { FORMAT_SHORTCUTS, IS_APPLE } from "../../../ui/shortcuts";
 import { applyFormat } from "./applyFormat";
 import type { Format } from "./formats";
@@ -45,6 +46,7 @@ export default function FormatToolbar({
   };
   return (
     <Toolbar.Root
+      dir={direction()}
       aria-label={t("composer.format")}
       className="mx-2 flex flex-wrap border-t border-line py-1"
     >

@@ -6,6 +6,7 @@ import { useWidth } from "../../../browser/page";
 import { useRoomName } from "../../../chat/store/names";
 import { useT } from "../../../i18n/i18n";
 import { IconButton } from "../../../ui/Button";
+import { direction } from "../../../ui/direction";
 import { RoomFiles } from "../../attachments/RoomFiles";
 import { type RoomAction, RoomActionDialog } from "../RoomActionDialog";
 import { About } from "./About";
@@ -61,7 +62,7 @@ export default function RoomDetails({
           )}
         </IconButton>
       </header>
-      <Tabs.Root defaultValue="about" className="flex min-h-0 flex-1 flex-col">
+      <Tabs.Root dir={direction()} defaultValue="about" className="flex min-h-0 flex-1 flex-col">
         <Tabs.List
           aria-label={t("room.details")}
           className="flex shrink-0 border-b border-line px-2.5"

@@ -89,7 +89,7 @@ export function RoomSection({
               <ChevronDown
                 size={14}
                 aria-hidden="true"
-                className={cx("shrink-0", collapsed && "-rotate-90")}
+                className={cx("shrink-0", collapsed && "-rotate-90 rtl:rotate-90")}
               />
               {collapsed && <UnreadRooms rooms={hidden} />}
             </button>

@@ -98,7 +98,7 @@ function ConfirmAccount({ session, code }: { readonly session: Session; readonly
               <p className="font-bold">
                 <bdi>{account.displayName}</bdi>
               </p>
-              <p className="text-sm text-ink-soft">{`@${account.username}`}</p>
+              <p translate="no" className="text-sm text-ink-soft">{`@${account.username}`}</p>
             </div>
           )}
           <p className="phrases text-ink-soft">{t("qr.confirm.hint")}</p>

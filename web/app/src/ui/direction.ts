@@ -1,0 +1,11 @@
+/** The text direction of the app's language. */
+export function direction(): "ltr" | "rtl" {
+  return document.dir === "rtl" ? "rtl" : "ltr";
+}
+
+/** Swaps ← and → in a right-to-left language, so that `ArrowRight` always means forward. */
+export function logicalKey({ key }: { readonly key: string }): string {
+  return (
+    (direction() === "rtl" && { ArrowLeft: "ArrowRight", ArrowRight: "ArrowLeft" }[key]) || key
+  );
+}
