@@ -76,8 +76,8 @@ test("the app uses each of its keys, and loads it with the code that needs it", 
   const usage = findUsage(keys);
 
   expect(keys.filter((key) => !usage.has(key))).toEqual([]);
-  expect(usage.get("connection.offline")).toEqual({ part: "initial", isDirect: true });
-  expect(usage.get("error.rate_limited")).toEqual({ part: "initial", isDirect: false });
+  expect(usage.get("connection.offline")).toEqual({ part: "initial" });
+  expect(usage.get("error.rate_limited")).toEqual({ part: "initial", indirectPart: "initial" });
   expect(usage.get("profile.language")?.part).toBe("lazy");
   expect(usage.get("section.audit")?.part).toBe("admin");
 });

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { Plugin } from "vite";
 import { CATALOG_DIRECTORY, RTL_TAGS, TAGS, tagsByPrefix, textsOf } from "./catalogs.ts";
 import { writeKeyTypes } from "./key-types.ts";
-import { APP_PARTS, DIRECT_KEY, findUsage } from "./usage.ts";
+import { APP_PARTS, type AppPart, DIRECT_KEY, findUsage } from "./usage.ts";
 
 const MODULE_ID = "virtual:texts";
 const json = JSON.stringify;
@@ -49,14 +49,24 @@ export function textChunks(): Plugin {
     enforce: "pre",
     buildStart() {
       const usage = findUsage(Object.keys(textsOf("en")));
-      const keysOf = (part: string) => [...usage.keys()].filter((k) => usage.get(k)?.part === part);
-      indexed = keysOf("initial").filter((key) => usage.get(key)?.isDirect);
+      indexed = [];
+      const named: Record<AppPart, string[]> = { initial: [], lazy: [], admin: [] };
+      for (const [key, { part, indirectPart }] of usage) {
+        const isIndexed = part === "initial" && indirectPart !== "initial";
+        const namedIn = isIndexed ? indirectPart : part;
+        if (isIndexed) {
+          indexed.push(key);
+        }
+        if (namedIn) {
+          named[namedIn].push(key);
+        }
+      }
       const files = TAGS.flatMap((tag) => {
         const all = textsOf(tag);
         return APP_PARTS.map((part) => {
           const array = part === "initial" ? indexed.map((key) => all[key]) : [];
-          const named = keysOf(part).filter((key) => !indexed.includes(key));
-          const members = named.sort().map((key) => `${json(key)}:${json(all[key])}`);
+
+          const members = named[part].sort().map((key) => `${json(key)}:${json(all[key])}`);
           return [`${tag}-${part}`, `export default{...${json(array)},${members}}`] as const;
         });
       });

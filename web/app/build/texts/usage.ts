@@ -15,14 +15,14 @@ const LOADERS: Readonly<Record<string, AppPart>> = {
   withTexts: "lazy",
   withAdminTexts: "admin",
 };
-/** A key that is passed directly to the translator. */
-export const DIRECT_KEY = /(?<=(?<![\w.])t\(\s*)"([\w.-]+)"(?=\s*[,)])/g;
+/** A key that is the translator's argument, or a branch of a simple condition there. */
+export const DIRECT_KEY = /"(?<=(?<![\w.])t\((?:[^(){},;]*[?:])?\s*")([\w.-]+)"(?=\s*[,):])/g;
 
 export interface Usage {
   /** The first part whose code can use the key. */
   readonly part: AppPart;
-  /** Whether every use matches `DIRECT_KEY`, so that the build can replace the key. */
-  readonly isDirect: boolean;
+  /** The first part that uses the key in another way than `DIRECT_KEY`, such as in a table. */
+  readonly indirectPart: AppPart | undefined;
 }
 
 /**
@@ -34,8 +34,11 @@ export function findUsage(keys: readonly string[]): Map<string, Usage> {
   const usage = new Map<string, Usage>();
   for (const [part, code] of modulesInLoadOrder()) {
     const add = (key: string, isDirect: boolean) => {
-      const first = usage.get(key) ?? { part, isDirect };
-      usage.set(key, { part: first.part, isDirect: first.isDirect && isDirect });
+      const first = usage.get(key);
+      usage.set(key, {
+        part: first?.part ?? part,
+        indirectPart: first?.indirectPart ?? (isDirect ? undefined : part),
+      });
     };
     const direct = new Set([...code.matchAll(DIRECT_KEY)].map(({ index }) => index));
     for (const { 1: key = "", index } of code.matchAll(/"([\w.-]+)"/g)) {

@@ -394,14 +394,14 @@ export class Uploads {
       return;
     }
     const { roomId, message } = batch;
-    const notify = (reason: "unreadable" | "stuck") => {
+    const notify = (key: "composer.file.unreadable" | "composer.file.stuck") => {
       const name = file.name.replace(/\p{Bidi_C}/gu, "");
-      this.#context.notify(currentTranslator()(`composer.file.${reason}`, { name }));
+      this.#context.notify(currentTranslator()(key, { name }));
     };
     if (error instanceof DOMException) {
       // A folder, or a file that was deleted or changed. The message is sent without it.
       this.remove(draftKey, upload);
-      notify("unreadable");
+      notify("composer.file.unreadable");
       if (this.#all(draftKey).length > 0) {
         this.post(draftKey, message);
       } else if (message?.content) {
@@ -412,7 +412,7 @@ export class Uploads {
     this.#update(draftKey, id, failureOf(error));
     if (message) {
       this.post(draftKey, undefined);
-      notify("stuck");
+      notify("composer.file.stuck");
     }
   }
 }

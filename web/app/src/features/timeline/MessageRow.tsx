@@ -23,6 +23,13 @@ import { DiskFullNotice, SendFailure } from "./SendFailure";
 import { MessageSlotsContext } from "./slots";
 import { useIsMention } from "./useMentions";
 
+const DELIVERY_KEYS = {
+  queued: "message.queued",
+  acked: "message.acked",
+  read: "message.read",
+  refused: "message.refused",
+} as const;
+
 const Embeds = lazyComponent(() => import("./embeds/Embeds"));
 
 export interface MessageRowProps {
@@ -93,7 +100,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
       )}
       {delivery && (
         <span data-testid="delivery" data-delivery={delivery} className="sr-only">
-          {t(`message.${delivery}`)}
+          {t(DELIVERY_KEYS[delivery])}
         </span>
       )}
     </article>
