@@ -78,6 +78,9 @@ describe("ConnectionBanner", () => {
     );
     become(waiting(9_000));
     pass(1_000);
+    expect(client.api.server, "no attempt has failed yet").not.toHaveBeenCalled();
+    become({ status: "connecting", attempt: 1 });
+    become(waiting(9_000));
     await act(async () => {});
     expect(screen.getByTestId("connection")).toHaveTextContent("VPN");
     become({ status: "connecting", attempt: 2 });

@@ -30,12 +30,17 @@ export function ConnectionBanner() {
   const wasShown = useEverTrue(shown);
   const stopped = connection.status === "stopped" && connection.reason === "replaced";
   const isOverDeviceLimit = useDeviceLimitReached(connection);
+  // Whether an attempt has been made since the connection was lost.
+  const [hasTried, setHasTried] = useState(away);
+  if (connection.status !== "waiting" && hasTried !== away) {
+    setHasTried(away);
+  }
   // A browser hides the response to a failed WebSocket handshake, so a request finds the reason.
   const isRefused = useLoad(
     (signal) => chat.client.api.server({ signal }).then(() => false, isNetworkRefused),
     [chat],
     {
-      enabled: shown && hasNetwork && connection.status === "waiting",
+      enabled: shown && hasNetwork && hasTried && connection.status === "waiting",
       keepPrevious: true,
       refresh: false,
     },
