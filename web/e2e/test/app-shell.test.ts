@@ -1,3 +1,4 @@
+import { brotliCompressSync } from "node:zlib";
 import type { Request } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct, sendMany, stored } from "../src/accounts.js";
@@ -42,11 +43,26 @@ async function conversation(options: ContextOptions) {
   return { page, path };
 }
 
+/** Returns the real language whose initial texts are the largest download. */
+async function largestLanguage(): Promise<string> {
+  const worker = await (await fetch(`${url}/sw.js`)).text();
+  const sizes = await Promise.all(
+    [...worker.matchAll(/\/assets\/texts-(?!en-XA)([\w-]+)-initial-\w+\.js/g)].map(
+      async ([path, tag = ""]) => {
+        const texts = await (await fetch(url + path)).text();
+        return { tag, bytes: brotliCompressSync(texts).length };
+      },
+    ),
+  );
+  return sizes.reduce((a, b) => (a.bytes > b.bytes ? a : b)).tag;
+}
+
 test.each([
   ["conversation", "en"],
-  ["conversation", "ja"],
-  ["inbox", "ja"],
-])("loads at most 180 KB of scripts until the %s is usable (%s)", async (screen, language) => {
+  ["conversation", "largest"],
+  ["inbox", "largest"],
+])("loads at most 180 KB of scripts until the %s is usable (%s)", async (screen, choice) => {
+  const language = choice === "largest" ? await largestLanguage() : choice;
   const isInbox = screen === "inbox";
   // Load everything over the network, without the HTTP cache or the service worker.
   const { page, path } = await signedIn(NEW_CONTEXT, isInbox);
