@@ -2,6 +2,7 @@ package io.kodama.feature.integrations.bots;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.rest.ApiException;
+import io.kodama.model.CodePoints;
 import io.kodama.model.VisibleText;
 import java.util.List;
 import java.util.Locale;
@@ -86,13 +87,8 @@ record ManifestField(String path, JsonNode node) {
     String text = node.isArray() ? texts().toString() : text();
     return text.isEmpty()
         ? null
-        : shorten(VisibleText.normalizeName(WHITESPACE.matcher(text).replaceAll(" ")), maxLength);
-  }
-
-  static String shorten(String text, int maxLength) {
-    return text.codePointCount(0, text.length()) <= maxLength
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, maxLength));
+        : CodePoints.truncate(
+            VisibleText.normalizeName(WHITESPACE.matcher(text).replaceAll(" ")), maxLength);
   }
 
   boolean flag(boolean ifAbsent) {
