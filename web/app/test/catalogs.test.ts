@@ -41,16 +41,24 @@ describe.each(tags)("the catalog %s", (tag) => {
     }
   });
 
-  test("has exactly the CLDR plural forms for each text with a count", () => {
+  test("has the CLDR plural forms for each text with a count", () => {
     const plurals = entries
       .filter(([entry, text]) => PLURAL_SUFFIX.test(entry) || text.includes("{{count}}"))
       .map(([entry]) => entry);
-    const expected = plurals.flatMap((entry) =>
-      rules
-        .resolvedOptions()
-        .pluralCategories.map((form) => `${entry.replace(PLURAL_SUFFIX, "")}_${form}`),
-    );
-    expect(plurals.sort()).toEqual([...new Set(expected)].sort());
+    const withForms = (forms: readonly string[]) =>
+      plurals.flatMap((entry) =>
+        forms.map((form) => `${entry.replace(PLURAL_SUFFIX, "")}_${form}`),
+      );
+    const ofIntegers = new Set(Array.from({ length: 200 }, (_, count) => rules.select(count)));
+    const allowed = new Set(withForms(rules.resolvedOptions().pluralCategories));
+    expect(
+      withForms([...ofIntegers]).filter((entry) => !catalog[entry]),
+      "missing",
+    ).toEqual([]);
+    expect(
+      plurals.filter((entry) => !allowed.has(entry)),
+      "unknown",
+    ).toEqual([]);
   });
 
   test("keeps the commands and setting names of English", () => {
@@ -89,6 +97,12 @@ test("a missing or empty text falls back to English", () => {
     b: "B",
     c: "C",
     n: { one: "one", other: "{count} more" },
+  });
+});
+
+test("a Polish plural text needs no form for fractions, as Weblate writes it", () => {
+  expect(compile({ n_one: "1", n_few: "2", n_many: "5" }, { n_other: "n" }, false)).toEqual({
+    n: { one: "1", few: "2", other: "5" },
   });
 });
 

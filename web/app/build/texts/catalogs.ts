@@ -64,9 +64,10 @@ export function compile(catalog: Catalog, english: Catalog, isRtl: boolean): Rec
   const texts: Record<string, Text> = {};
   for (const entry of Object.keys(english)) {
     const key = entry.replace(PLURAL_SUFFIX, "");
-    const main = key === entry ? key : `${key}_other`;
-    const source = catalog[main] ? catalog : english;
-    const other = convert(source[main]);
+    // Weblate omits `other` where only fractions use it, as in Polish.
+    const mainOf = (from: Catalog) => from[key] || from[`${key}_other`] || from[`${key}_many`];
+    const source = mainOf(catalog) ? catalog : english;
+    const other = convert(mainOf(source));
     const forms = ["zero", "one", "two", "few", "many"]
       .map((form) => [form, convert(source[`${key}_${form}`])])
       .filter(([, text]) => text && text !== other);
