@@ -13,7 +13,7 @@ export const TAGS = [...languages.map(({ tag }) => tag), PSEUDO_LOCALE];
 export const RTL_TAGS = languages.filter(({ rtl }) => rtl).map(({ tag }) => tag);
 export const PLURAL_SUFFIX = /_(zero|one|two|few|many|other)$/;
 
-const PLACEHOLDER = /(@?)\{\{(\w+)\}\}/g;
+const PLACEHOLDER = /([@#]?)\{\{(\w+)\}\}/g;
 /** Numbers need no isolation, and values that users copy must not gain invisible characters. */
 const NOT_ISOLATED = ["count", "id", "url"];
 const PSEUDO_GROWTH_PERCENT = 40;
@@ -58,8 +58,8 @@ export function textsOf(tag: string): Record<string, Text> {
  */
 export function compile(catalog: Catalog, english: Catalog, isRtl: boolean): Record<string, Text> {
   const convert = (text = "") =>
-    text.replace(PLACEHOLDER, (_, at: string, name: string) =>
-      isRtl && !NOT_ISOLATED.includes(name) ? `\u2068${at}{${name}}\u2069` : `${at}{${name}}`,
+    text.replace(PLACEHOLDER, (_, sign: string, name: string) =>
+      isRtl && !NOT_ISOLATED.includes(name) ? `\u2068${sign}{${name}}\u2069` : `${sign}{${name}}`,
     );
   const texts: Record<string, Text> = {};
   for (const entry of Object.keys(english)) {
