@@ -17,9 +17,10 @@ export function overflowing(page: Page): Promise<readonly string[]> {
       }
       return false;
     };
-    const wide = [...document.body.querySelectorAll("*")].filter(
-      (element) => element.getBoundingClientRect().right > window.innerWidth + 1 && !cut(element),
-    );
+    const wide = [...document.body.querySelectorAll("*")].filter((element) => {
+      const { left, right } = element.getBoundingClientRect();
+      return (document.dir === "rtl" ? -left : right - window.innerWidth) > 1 && !cut(element);
+    });
     const page = document.documentElement;
     const broken = [...document.querySelectorAll("time")].filter(
       (element) => element.offsetHeight > 24,
@@ -30,6 +31,29 @@ export function overflowing(page: Page): Promise<readonly string[]> {
       ...wide.map((element) => element.outerHTML.slice(0, 200)),
     ];
   });
+}
+
+/**
+ * Returns the controls whose text does not fit, and the containers that cut off their content without
+ * an ellipsis or that unintentionally scroll sideways.
+ */
+export function clipped(page: Page): Promise<readonly string[]> {
+  return page.evaluate(() =>
+    [
+      ...document.body.querySelectorAll(
+        "*:not(input, select, textarea, .overflow-x-auto, .sr-only)",
+      ),
+    ]
+      // Inline and visually hidden elements have no width to exceed.
+      .filter((element) => element.clientWidth > 1 && element.scrollWidth > element.clientWidth + 2)
+      .filter((element) => {
+        const { overflowX, textOverflow } = getComputedStyle(element);
+        return overflowX === "visible"
+          ? element.matches("a, button, label, h1, h2, h3, p") && element.textContent !== ""
+          : textOverflow !== "ellipsis";
+      })
+      .map((element) => `${element.textContent.slice(0, 40)} (${element.className})`),
+  );
 }
 
 /**

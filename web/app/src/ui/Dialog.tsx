@@ -192,5 +192,5 @@ export function DialogBody({
 
 /** The dialog's footer buttons, with the primary action last. */
 export function DialogActions({ children }: { readonly children: ReactNode }) {
-  return <footer className="flex justify-end gap-2 px-5 pt-3 pb-5">{children}</footer>;
+  return <footer className="flex flex-wrap justify-end gap-2 px-5 pt-3 pb-5">{children}</footer>;
 }

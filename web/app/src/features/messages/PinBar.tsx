@@ -63,9 +63,7 @@ function PinLine({
       <bdi translate="no" className="shrink-0 font-semibold">
         {name}
       </bdi>
-      <span dir="auto" className="min-w-0 flex-1 truncate">
-        {text}
-      </span>
+      <bdi className="min-w-0 flex-1 truncate">{text}</bdi>
       <span translate="no" className="tabular shrink-0 text-xs text-ink-faint">
         {position}
       </span>

@@ -251,38 +251,32 @@ function Preview({ room }: { readonly room: Room }) {
   if (message === undefined) {
     return null;
   }
+  const Author = room.membersCount > MAX_MEMBERS_FOR_AUTHOR_LOOKUP ? KnownAuthor : FetchedAuthor;
   return (
-    <span className="block truncate pb-1 text-fine leading-snug font-normal text-ink-soft">
-      {room.roomType === "direct" ? (
-        <span dir="auto">{text}</span>
-      ) : room.membersCount > MAX_MEMBERS_FOR_AUTHOR_LOOKUP ? (
-        <PreviewOfKnownAuthor userId={message.userId} text={text} />
-      ) : (
-        <PreviewOf userId={message.userId} text={text} />
-      )}
+    <span className="flex pb-1 text-fine leading-snug font-normal text-ink-soft">
+      {room.roomType !== "direct" && <Author userId={message.userId} />}
+      <bdi className="truncate">{text}</bdi>
     </span>
   );
 }
 
-function PreviewOf({ userId, text }: { readonly userId: string; readonly text: string }) {
-  const t = useT();
-  const name = useName(userId);
-  return <span>{t("sidebar.said", { name, text })}</span>;
+function FetchedAuthor({ userId }: { readonly userId: string }) {
+  return <AuthorPrefix name={useName(userId)} />;
 }
 
-function PreviewOfKnownAuthor({
-  userId,
-  text,
-}: {
-  readonly userId: string;
-  readonly text: string;
-}) {
+function KnownAuthor({ userId }: { readonly userId: string }) {
+  return <AuthorPrefix name={useChatState((state) => nameOf(state, userId))} />;
+}
+
+/** Separate from the text, which is truncated in its own direction. */
+function AuthorPrefix({ name }: { readonly name: string | undefined }) {
   const t = useT();
-  const name = useChatState((state) => nameOf(state, userId));
-  return name === undefined ? (
-    <span dir="auto">{text}</span>
-  ) : (
-    <span>{t("sidebar.said", { name, text })}</span>
+  return (
+    name !== undefined && (
+      <span className="max-w-2/3 shrink-0 truncate whitespace-pre">
+        {t("sidebar.said", { name, text: "" })}
+      </span>
+    )
   );
 }
 

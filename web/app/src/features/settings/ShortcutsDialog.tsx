@@ -59,7 +59,7 @@ function Rows({ lines }: { readonly lines: readonly (readonly [string, readonly 
       {lines.map(([label, presses]) => (
         <div key={label} className="flex min-h-11 items-center justify-between gap-4 py-2">
           <dt>{label}</dt>
-          <dd className="flex shrink-0 flex-wrap justify-end gap-3">
+          <dd className="flex max-w-3/5 shrink-0 flex-wrap justify-end gap-3">
             {presses.map((press) => (
               <KeyCombo key={press} press={press} />
             ))}

@@ -23,7 +23,7 @@ export function SidebarFooter({
           <Shield size={17} strokeWidth={1.75} aria-hidden="true" />
         </FooterLink>
       )}
-      <div className={cx("flex gap-0.5", rail && "flex-col")}>
+      <div className={cx("flex gap-0.5", rail ? "flex-col" : "flex-wrap")}>
         <FooterLink to={{ page: "people" }} label={t("footer.people")} rail={rail}>
           <UsersRound size={17} strokeWidth={1.75} aria-hidden="true" />
         </FooterLink>
@@ -54,7 +54,7 @@ function FooterLink({
       title={rail ? label : undefined}
       aria-current={here ? "page" : undefined}
       className={cx(
-        "flex min-h-8 min-w-0 flex-1 items-center gap-2 rounded-lg px-2 text-sm",
+        "flex min-h-8 min-w-0 flex-auto items-center gap-2 rounded-lg px-2 text-sm",
         rail && "justify-center",
         here
           ? "bg-raise text-ink shadow-[inset_0_0_0_1px_var(--line)]"

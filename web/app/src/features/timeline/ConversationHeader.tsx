@@ -53,7 +53,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
             <TitleButton roomId={room.roomId} name={label} />
           )}
         </h1>
-        <p className="truncate text-fine leading-snug text-ink-faint">
+        <p className="flex text-fine leading-snug text-ink-faint *:truncate *:whitespace-pre">
           {room.peer?.former || room.peer?.deactivated ? (
             <span>{t(room.peer.former ? "presence.removed" : "presence.deactivated")}</span>
           ) : room.roomType === "direct" ? (
@@ -106,7 +106,7 @@ function TitleButton({ roomId, name }: { readonly roomId: string; readonly name:
       aria-haspopup="menu"
       aria-expanded={isOpen}
       onClick={({ currentTarget }) => (isOpen ? closeRoomMenu() : openRoomMenu(currentTarget))}
-      className="-mx-1 -my-px flex min-h-6 min-w-0 items-center gap-1 rounded-md px-1 hover:bg-wash print:flex!"
+      className="-ms-1 -my-px flex min-h-6 min-w-0 items-center gap-1 rounded-md px-1 hover:bg-wash print:flex!"
     >
       <bdi className="truncate">{name}</bdi>
       <ChevronDown size={15} aria-hidden="true" className="shrink-0 text-ink-faint print:hidden" />
@@ -148,19 +148,17 @@ function MemberAvatars({ room }: { readonly room: Room }) {
 /** The custom status of the peer in a direct room. */
 function PeerStatus({ status }: { readonly status: UserStatus | undefined }) {
   return (
-    status && (
-      <span translate="no">
-        <Detail text={[status.emoji, status.text].filter(Boolean).join(" ")} />
-      </span>
-    )
+    status && <Detail translate="no" text={[status.emoji, status.text].filter(Boolean).join(" ")} />
   );
 }
 
-function Detail({ text }: { readonly text: string }) {
+function Detail({ text, translate }: { readonly text: string; readonly translate?: "no" }) {
   return (
     <>
       <span>{" · "}</span>
-      <InlineText text={text} />
+      <bdi translate={translate} className="flex-1 whitespace-nowrap!">
+        <InlineText text={text} />
+      </bdi>
     </>
   );
 }

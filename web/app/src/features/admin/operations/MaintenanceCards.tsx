@@ -121,8 +121,8 @@ function Card({
       </dt>
       <dd className="mt-0.5">
         <p className="tabular">
-          <span className="text-base font-bold">{value}</span>
-          {detail && <span className="ms-2 text-xs">{detail}</span>}
+          <bdi className="text-base font-bold">{value}</bdi>
+          {detail && <span className="ms-2 inline-block text-xs">{detail}</span>}
         </p>
         {!well && advice && <p className="phrases mt-1 text-fine">{advice}</p>}
       </dd>

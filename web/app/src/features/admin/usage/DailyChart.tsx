@@ -36,7 +36,9 @@ export function DailyChart({
         </p>
       </figcaption>
       <div aria-hidden="true" dir="ltr" className="tabular text-xs text-ink-faint">
-        <p className="text-end">{format(top)}</p>
+        <p className="text-end">
+          <bdi>{format(top)}</bdi>
+        </p>
         <svg
           viewBox={`0 0 ${points.length} 1`}
           preserveAspectRatio="none"

@@ -65,13 +65,13 @@ export default function RoomDetails({
       <Tabs.Root dir={direction()} defaultValue="about" className="flex min-h-0 flex-1 flex-col">
         <Tabs.List
           aria-label={t("room.details")}
-          className="flex shrink-0 border-b border-line px-2.5"
+          className="flex shrink-0 flex-wrap border-b border-line px-2.5"
         >
           {TABS.filter((tab) => tab !== "members" || room.roomType !== "direct").map((tab) => (
             <Tabs.Trigger
               key={tab}
               value={tab}
-              className="-mb-px min-h-11 flex-auto truncate border-b-2 border-transparent px-2 font-semibold text-ink-faint outline-offset-[-2px] hover:text-ink aria-selected:border-ink aria-selected:text-ink md:min-h-9"
+              className="-mb-px min-h-11 flex-auto truncate border-b-2 border-transparent px-1 font-semibold text-ink-faint outline-offset-[-2px] hover:text-ink aria-selected:border-ink aria-selected:text-ink md:min-h-9"
             >
               {t(`details.${tab}`)}
             </Tabs.Trigger>
