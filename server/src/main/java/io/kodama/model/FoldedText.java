@@ -36,13 +36,20 @@ public final class FoldedText {
     return fold(original, FoldedText::foldFast, SearchFolding::of);
   }
 
-  /** Folds only width, case and Unicode composition. Accents and kana stay distinct. */
+  /**
+   * Folds only width, case, Unicode composition and invisible characters. Accents and kana stay
+   * distinct.
+   */
   public static FoldedText ofExact(String original) {
     return fold(original, FoldedText::foldExactFast, FoldedText::foldExactSlow);
   }
 
   private static String foldExactSlow(String letter) {
-    return Normalization.of(letter, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip();
+    StringBuilder visible = new StringBuilder();
+    letter.codePoints().filter(c -> !SearchFolding.isFiller(c)).forEach(visible::appendCodePoint);
+    return Normalization.of(visible.toString(), Normalizer.Form.NFKC)
+        .toLowerCase(Locale.ROOT)
+        .strip();
   }
 
   /**

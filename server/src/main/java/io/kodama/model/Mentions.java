@@ -1,5 +1,6 @@
 package io.kodama.model;
 
+import java.lang.Character.UnicodeScript;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -38,10 +39,11 @@ public final class Mentions {
   public record Name(String text, int to) {}
 
   /**
-   * Returns the candidate mentions of a text. The {@code @} must not follow an ASCII letter or
-   * digit, as it does in an email address, and a name cannot end inside a run of ASCII letters,
-   * digits and {@code _}. Characters of other scripts, which may not use spaces, can directly
-   * precede and follow a mention. {@linkplain TextSpans Code and addresses} contain no mentions.
+   * Returns the candidate mentions of a text. The {@code @} must not follow a Latin letter or a
+   * digit, as it does in an email address, and a name cannot end inside a run of Latin or Arabic
+   * letters, digits and {@code _}. Characters of other scripts, which may not use spaces, can
+   * directly precede and follow a mention. {@linkplain TextSpans Code and addresses} contain no
+   * mentions.
    */
   public static List<Candidate> findCandidates(String text) {
     if (!hasAtSign(text)) {
@@ -148,7 +150,16 @@ public final class Mentions {
   }
 
   private static boolean mayStartAt(String text, int at) {
-    return at == 0 || !isLetterOrDigit(narrow(text.charAt(at - 1)));
+    return at == 0 || !isLatinOrDigit(letterBefore(text, at));
+  }
+
+  /** Returns the character before an offset, skipping the marks that modify it. */
+  private static int letterBefore(String text, int offset) {
+    int at = offset - 1;
+    while (at > 0 && isPartOfLetter(text.charAt(at))) {
+      at--;
+    }
+    return narrow(text.charAt(at));
   }
 
   private static boolean isWordAt(String text, int start, String word) {
@@ -186,7 +197,7 @@ public final class Mentions {
     }
     int next = text.codePointAt(end);
     return !isPartOfLetter(next)
-        && !(isWordChar(narrow(text.charAt(end - 1))) && isWordChar(narrow(next)));
+        && !(isWordChar(letterBefore(text, end)) && isWordChar(narrow(next)));
   }
 
   private static boolean isNameChar(int c) {
@@ -208,11 +219,15 @@ public final class Mentions {
   }
 
   private static boolean isWordChar(int c) {
-    return isLetterOrDigit(c) || c == '_';
+    return isLatinOrDigit(c) || c == '_' || isLetterOf(UnicodeScript.ARABIC, c);
   }
 
-  private static boolean isLetterOrDigit(int c) {
-    return c < 0x80 && Character.isLetterOrDigit(c);
+  private static boolean isLatinOrDigit(int c) {
+    return c < 0x80 ? Character.isLetterOrDigit(c) : isLetterOf(UnicodeScript.LATIN, c);
+  }
+
+  private static boolean isLetterOf(UnicodeScript script, int c) {
+    return Character.isLetterOrDigit(c) && UnicodeScript.of(c) == script;
   }
 
   /** Converts a full-width character to ASCII and returns others unchanged. */

@@ -7,22 +7,22 @@ import java.util.Locale;
 /**
  * Normalizes names for search, so that texts that look the same or are typed the same compare
  * equal. It ignores width, case, accents, hiragana versus katakana, Unicode composition, the kind
- * and number of spaces, old versus new kanji forms, and invisible characters. か and が stay
- * distinct. Thread-safe.
+ * and number of spaces, old versus new kanji forms, variants of Arabic letters and digits, and
+ * invisible characters. か and が stay distinct. Thread-safe.
  */
 public final class SearchFolding {
 
-  /** Letters that Unicode does not decompose, and their usual transliterations. */
-  private static final String NON_DECOMPOSING = "æøœđðħłŋþŧ";
+  /** Letters that Unicode does not decompose, and the characters that are typed instead. */
+  private static final String NON_DECOMPOSING = "æøœđðħłŋþŧ’ٱىة";
 
   private static final String[] TRANSLITERATIONS = {
-    "ae", "o", "oe", "d", "d", "h", "l", "n", "th", "t"
+    "ae", "o", "oe", "d", "d", "h", "l", "n", "th", "t", "'", "ا", "ي", "ه"
   };
 
   /** Kanji variants, mostly used in names, and their common forms. */
-  private static final String VARIANT_KANJI = "髙﨑濵濱邉邊澤齋齊桒栁德惠廣國眞瀨條學榮櫻龍嶋嶌槇曾藏緖淸";
+  private static final String VARIANT_KANJI = "髙﨑濵濱邉邊澤齋齊桒栁德惠廣國眞瀨條學榮櫻龍嶋嶌槇曾藏緖淸臺";
 
-  private static final String COMMON_KANJI = "高崎浜浜辺辺沢斎斉桑柳徳恵広国真瀬条学栄桜竜島島槙曽蔵緒清";
+  private static final String COMMON_KANJI = "高崎浜浜辺辺沢斎斉桑柳徳恵広国真瀬条学栄桜竜島島槙曽蔵緒清台";
 
   /** The kana sound marks, which are not accents: か and が are different letters. */
   private static final int VOICED = 0x3099;
@@ -30,6 +30,9 @@ public final class SearchFolding {
   private static final int SEMI_VOICED = 0x309A;
 
   private static final int KATAKANA_TO_HIRAGANA = 0x60;
+
+  /** Stretches an Arabic word without changing it. */
+  private static final int TATWEEL = 0x640;
 
   private SearchFolding() {}
 
@@ -41,13 +44,18 @@ public final class SearchFolding {
     StringBuilder folded = new StringBuilder(decomposed.length());
     Normalization.of(decomposed, Normalizer.Form.NFKD)
         .codePoints()
-        .filter(c -> !isAccent(c) && !VisibleText.isIgnorable(c))
+        .filter(c -> !isAccent(c) && !isFiller(c))
         .forEach(c -> append(folded, Character.toLowerCase(c)));
     int end = folded.length();
     while (end > 0 && folded.charAt(end - 1) == ' ') {
       end--;
     }
     return Normalization.of(folded.substring(0, end), Normalizer.Form.NFC);
+  }
+
+  /** Returns true for characters that never distinguish two words. */
+  static boolean isFiller(int c) {
+    return c == TATWEEL || VisibleText.isIgnorable(c);
   }
 
   private static void append(StringBuilder folded, int c) {
@@ -58,6 +66,8 @@ public final class SearchFolding {
       if (!folded.isEmpty() && folded.charAt(folded.length() - 1) != ' ') {
         folded.append(' ');
       }
+    } else if (c >= 0x660 && c <= 0x6F9 && Character.isDigit(c)) {
+      folded.append(Character.digit(c, 10));
     } else if (isKatakana(c)) {
       folded.append((char) (c - KATAKANA_TO_HIRAGANA));
     } else {

@@ -2,12 +2,14 @@ package io.kodama.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.docs.LanguageSamples;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class MentionsTest {
 
@@ -75,5 +77,17 @@ class MentionsTest {
     assertThat(Mentions.resolve(Mentions.findCandidates("🌲 @ann.smithさん、＠Ａｎｎさん@ken @all!"), known))
         .containsExactly(
             new Mention(2, 12, smith), new Mention(15, 19, ann), new Mention(26, 30, null));
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "mentions")
+  void shouldFindMentionsInEachLanguage(String username, String sample) {
+    String text = LanguageSamples.unmarked(sample);
+    StringBuilder marked = new StringBuilder(text);
+    Mentions.resolve(Mentions.findCandidates(text), Map.of(username, Optional.empty()))
+        .reversed()
+        .forEach(found -> marked.insert(found.to(), ']').insert(found.from(), '['));
+
+    assertThat(marked).hasToString(sample);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.Fuzz;
+import io.kodama.docs.LanguageSamples;
 import io.kodama.docs.WireExamples;
 import io.kodama.model.TextSpans.Kind;
 import io.kodama.model.TextSpans.Span;
@@ -132,5 +133,16 @@ class TextSpansTest {
           return name;
         });
     return names;
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "links")
+  void shouldFindLinksInEachLanguage(String sample) {
+    StringBuilder marked = new StringBuilder(LanguageSamples.unmarked(sample));
+    TextSpans.in(marked.toString())
+        .reversed()
+        .forEach(span -> marked.insert(span.to(), ']').insert(span.from(), '['));
+
+    assertThat(marked).hasToString(sample);
   }
 }

@@ -31,11 +31,12 @@ public final class BlockedWords {
   }
 
   private final Node root = new Node();
+  private final boolean needsAccents;
 
   BlockedWords(List<String> words) {
-    for (String word : words) {
+    needsAccents = words.stream().anyMatch(WordPatterns::needsAccents);
+    for (String pattern : words.stream().map(WordPatterns::allOf).flatMap(List::stream).toList()) {
       Node node = root;
-      String pattern = WordPatterns.of(word);
       for (int i = 0; i < pattern.length(); i++) {
         node = node.children.computeIfAbsent(pattern.charAt(i), _ -> new Node());
       }
@@ -83,7 +84,7 @@ public final class BlockedWords {
   }
 
   boolean occurIn(String content) {
-    String text = WordPatterns.of(content);
+    String text = WordPatterns.ofText(content, needsAccents);
     Node node = root;
     for (int i = 0; i < text.length() && !node.matches; i++) {
       node = next(node, text.charAt(i));

@@ -161,7 +161,8 @@ public record SearchService(SearchStore store, Indexes indexes) {
   private static Optional<List<Span>> matches(
       SearchableText content, List<SearchableText> secondary, SearchQuery query) {
     for (Phrase phrase : query.without()) {
-      if (!phrase.findIn(content).isEmpty() || occursIn(phrase, secondary)) {
+      if (!phrase.findAsTyped(content).isEmpty()
+          || secondary.stream().anyMatch(text -> !phrase.findAsTyped(text).isEmpty())) {
         return Optional.empty();
       }
     }

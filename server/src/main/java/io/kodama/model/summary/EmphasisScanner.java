@@ -27,7 +27,11 @@ final class EmphasisScanner {
   private static final Pattern IDENTIFIER = Pattern.compile("[a-z][a-z0-9_]*+|[A-Z][A-Z0-9_]*+");
 
   private static final String SYMBOLS = "\\p{IsExtended_Pictographic}\"'" + PLACEHOLDER;
-  private static final String SEPARATORS = CharClasses.SPACE + SYMBOLS + "|\\p{Pd}.,;:!?…、。，．！？：；・";
+  private static final String SEPARATORS =
+      CharClasses.SPACE
+          + CharClasses.BIDI_CONTROL
+          + SYMBOLS
+          + "|\\p{Pd}\\p{Pi}\\p{Pf}\\u060C\\u061B\\u061F.,;:!?…、。，．！？：；・";
   private static final String WORD_EDGES = SYMBOLS + "\\p{L}\\p{N}\\p{Sc}+#";
 
   private static final Predicate<String> WORD = anyOf("\\p{L}\\p{N}\\p{M}" + PLACEHOLDER);
@@ -36,11 +40,12 @@ final class EmphasisScanner {
   private static final Predicate<String> SPACE = anyOf(CharClasses.SPACE);
   private static final Predicate<String> UNSPACED = anyOf(CharClasses.UNSPACED);
   private static final Predicate<String> EMOTICON = anyOf("ﾞﾟ");
-  private static final Predicate<String> BEFORE = anyOf(SEPARATORS + "\\p{Ps}\\p{Pi}」』）】》〉");
-  private static final Predicate<String> AFTER = anyOf(SEPARATORS + "\\p{Pe}\\p{Pf}「『（【《〈");
-  private static final Predicate<String> FIRST = anyOf(WORD_EDGES + "\\p{Ps}\\p{Pi}@\\-−±¿¡");
+  private static final Predicate<String> ARABIC = anyOf("\\p{sc=Arabic}");
+  private static final Predicate<String> BEFORE = anyOf(SEPARATORS + "\\p{Ps}¿¡」』）】》〉");
+  private static final Predicate<String> AFTER = anyOf(SEPARATORS + "\\p{Pe}「『（【《〈");
+  private static final Predicate<String> FIRST = anyOf(WORD_EDGES + "\\p{Ps}\\p{Pi}@\\-−±¿¡»");
   private static final Predicate<String> LAST =
-      anyOf(WORD_EDGES + "\\p{M}\\p{Pe}\\p{Pf}.!?…。！？:：%％");
+      anyOf(WORD_EDGES + "\\p{M}\\p{Pe}\\p{Pf}“«\\u061F.!?…。！？:：%％");
 
   /** Next to a space, bold text may also start with a symbol, a command or an emoji shortcode. */
   private static final Predicate<String> FIRST_IN_BOLD =
@@ -68,7 +73,7 @@ final class EmphasisScanner {
         return false;
       }
       if (isStrong()) {
-        return BEFORE.test(before) || UNSPACED.test(before + after);
+        return BEFORE.test(before) || UNSPACED.test(before + after) || ARABIC.test(before);
       }
       boolean followsBlank = SPACE.test(before) || before.equals("|");
       boolean isFace = "(（".contains(before) && UNSPACED.test(after);

@@ -6,6 +6,9 @@ public final class CharClasses {
   /** JavaScript's {@code \s}. */
   public static final String SPACE = "\\s\\p{Z}\\uFEFF";
 
+  /** Direction marks, embeddings and isolates: JavaScript's {@code \p{Bidi_C}}. */
+  public static final String BIDI_CONTROL = "\\u061C\\u200E\\u200F\\u202A-\\u202E\\u2066-\\u2069";
+
   /** Scripts that are written without spaces, and the marks that they share. */
   public static final String UNSPACED =
       "\\p{sc=Han}\\p{sc=Hiragana}\\p{sc=Katakana}\\p{sc=Hangul}\\p{sc=Bopomofo}\\p{sc=Thai}"

@@ -13,7 +13,8 @@ public final class UrlScanner {
       Pattern.compile(
           "["
               + CharClasses.SPACE
-              + "<>`\\\\“”„«»｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜を\\p{Cc}]"
+              + CharClasses.BIDI_CONTROL
+              + "<>`\\\\“”„«»‹›\\u060C\\u061B\\u061F｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜を\\p{Cc}]"
               // The end of a link's label, the next URL of a list, or a caret of a face.
               + "|\\]\\(|[,;|]https?://|\\(\\^|\\^(?![a-z0-9%(])",
           Pattern.CASE_INSENSITIVE);
@@ -25,9 +26,11 @@ public final class UrlScanner {
   private static final Pattern FILE_NAME =
       Pattern.compile("[\\p{sc=Han}\\p{sc=Katakana}\\p{sc=Hangul}ー]++[./_=&%-]++[A-Za-z0-9]");
 
-  /** Words that continue a Japanese sentence after a URL. */
+  /** Words that continue a Japanese or Korean sentence after a URL. */
   private static final Pattern PARTICLE =
-      Pattern.compile("[をはがにでのともへやだなねよっ]|か(?:ら|な|も|\\z)|まで|より|など|さん|見て|みて|くだ");
+      Pattern.compile(
+          "[をはがにでのともへやだなねよっ]|か(?:ら|な|も|\\z)|まで|より|など|さん|見て|みて|くだ"
+              + "|(?:에서|에|으로|로|을|를|은|는|입니다)(?![가-힣])");
 
   private static final Pattern OPENING_UNDERSCORE = Pattern.compile("(?<![A-Za-z0-9_])_");
 

@@ -1,6 +1,7 @@
 package io.kodama.platform.db;
 
 import io.kodama.model.SearchFolding;
+import io.kodama.model.text.Umlauts;
 import java.lang.Character.UnicodeScript;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -27,6 +28,7 @@ public final class NameSearchKey {
       lines.add(removeCjkSpaces(folded));
       lines.add(words);
       lines.add(removeCjkSpaces(words));
+      lines.add(SearchFolding.of(Umlauts.expand(name)));
     }
     lines.remove("");
     return "\n" + String.join("\n", lines) + "\n";

@@ -3,6 +3,7 @@ package io.kodama.core.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.SeededProperty;
+import io.kodama.docs.LanguageSamples;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class BlockedWordsTest {
   @ParameterizedTest
@@ -57,5 +59,11 @@ class BlockedWordsTest {
         .ints(random.nextInt(2, maxLength + 1), 0, 5)
         .mapToObj(i -> "ab,山川".substring(i, i + 1))
         .collect(Collectors.joining());
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "keywords")
+  void shouldMatchInEachLanguage(String word, String text, boolean blocked) {
+    assertThat(new BlockedWords(List.of(word)).occurIn(text)).as(text).isEqualTo(blocked);
   }
 }

@@ -69,7 +69,7 @@ class SearchIndexRepairTest {
   @BeforeEach
   void createIndex(@TempDir Path temporary) {
     root = temporary.resolve("search");
-    folder = root.resolve("lucene-2-0");
+    folder = root.resolve("lucene-3-0");
     store.append(ROOM, "plum");
     start();
     indexes.index();
@@ -241,8 +241,8 @@ class SearchIndexRepairTest {
   @Test
   void shouldRebuildAfterRestoreAndDeleteAbandonedGenerations() throws IOException {
     indexes.close();
-    Files.move(folder, root.resolve("lucene-2-7"));
-    Files.createDirectory(root.resolve("lucene-2-8"));
+    Files.move(folder, root.resolve("lucene-3-7"));
+    Files.createDirectory(root.resolve("lucene-3-8"));
     start();
     indexes.maintain();
     indexes.maintain();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.Fuzz;
+import io.kodama.docs.LanguageSamples;
 import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
 import io.kodama.feature.search.SearchService.Order;
 import io.kodama.feature.search.SearchService.Page;
@@ -32,6 +33,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests search from the query parser, through a real index, to the matches in a message. */
 class SearchServiceTest {
@@ -275,11 +279,12 @@ class SearchServiceTest {
         });
   }
 
-  @Test
-  void shouldServePreviousIndexFormatUntilRebuilt() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"lucene-1-0", "lucene-2-0", "lucene-2-7"})
+  void shouldServePreviousIndexFormatUntilRebuilt(String name) throws IOException {
     // In lower case, the identifier gets the tokens that the previous format had for it.
     withIndexed(List.of("nullpointerexception"), _ -> {});
-    Path previous = Files.move(folder.resolve("lucene-2-0"), folder.resolve("lucene-1-0"));
+    Path previous = Files.move(folder.resolve("lucene-3-0"), folder.resolve(name));
     store.rooms.clear();
     store.append(ROOM, "NullPointerException");
 
@@ -300,8 +305,27 @@ class SearchServiceTest {
                 indexes.index();
                 assertThat(page(search, "pointer", Order.NEWEST).isComplete()).isTrue();
                 assertThat(found(search, "pointer")).hasSize(1);
+                assertThat(found(search, "poi")).hasSize(1);
                 assertThat(previous).doesNotExist();
               });
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "search")
+  void shouldSearchInEachLanguage(String query, String sample) throws IOException {
+    List<String> expected =
+        sample.contains("[") ? List.of(sample.replace('[', '«').replace(']', '»')) : List.of();
+    withIndexed(
+        List.of(LanguageSamples.unmarked(sample)),
+        search -> assertThat(marked(search, query)).as(query).isEqualTo(expected));
+  }
+
+  @Test
+  void shouldRankWholeWordsAboveCompounds() throws IOException {
+    List<String> messages = List.of("Der Schlauch", "Der Gartenschlauch");
+    withIndexed(
+        messages,
+        search -> assertThat(texts(page(search, "schlauch", Order.BEST))).isEqualTo(messages));
   }
 }

@@ -2,9 +2,12 @@ package io.kodama.platform.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.docs.LanguageSamples;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class SearchKeyTest {
 
@@ -54,5 +57,11 @@ class SearchKeyTest {
   void shouldNotLetQuerySpanNames() {
     assertThat(NameSearchKey.normalizeQuery("a\nb")).isEqualTo("a b");
     assertThat(NameSearchKey.normalizeQuery("\n\u200B \u3000")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "names")
+  void shouldFindNamesInEachLanguage(String query, String name) {
+    assertThat(NameSearchKey.of(name)).contains(NameSearchKey.normalizeQuery(query));
   }
 }

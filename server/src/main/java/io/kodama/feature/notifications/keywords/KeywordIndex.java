@@ -17,15 +17,20 @@ final class KeywordIndex {
   /** The spellings of each pattern. */
   private final NavigableMap<String, Set<String>> patterns = new TreeMap<>();
 
+  private boolean needsAccents;
+
   void add(String keyword) {
-    patterns.computeIfAbsent(WordPatterns.of(keyword), _ -> new HashSet<>(2)).add(keyword);
+    needsAccents |= WordPatterns.needsAccents(keyword);
+    for (String pattern : WordPatterns.allOf(keyword)) {
+      patterns.computeIfAbsent(pattern, _ -> new HashSet<>(2)).add(keyword);
+    }
   }
 
   /** Returns the keywords that occur in any of the texts, as they were added. */
   Set<String> findIn(List<String> texts) {
     Set<String> found = new HashSet<>();
     for (String text : texts) {
-      String folded = WordPatterns.of(text);
+      String folded = WordPatterns.ofText(text, needsAccents);
       for (int start = 0; start < folded.length(); start++) {
         collectAt(folded, start, found);
       }

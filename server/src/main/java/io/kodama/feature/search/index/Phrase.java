@@ -1,10 +1,14 @@
 package io.kodama.feature.search.index;
 
+import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.model.FoldedText;
 import io.kodama.model.FoldedText.Span;
 import io.kodama.model.text.SearchCharacters;
+import io.kodama.model.text.Umlauts;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +40,8 @@ public record Phrase(String text, Mode mode) {
     private final FoldedText folded;
     private @Nullable FoldedText literal;
     private @Nullable WordParts parts;
+    private @Nullable InnerStarts innerStarts;
+    private int @Nullable [] codePoints;
 
     public SearchableText(String text) {
       this.original = text;
@@ -55,13 +61,77 @@ public record Phrase(String text, Mode mode) {
       }
       return parts;
     }
+
+    private InnerStarts innerStarts() {
+      if (innerStarts == null) {
+        innerStarts = InnerStarts.of(TextSegmenter.split(folded, parts()));
+      }
+      return innerStarts;
+    }
+
+    private boolean hasUmlaut(Span span) {
+      if (codePoints == null) {
+        codePoints = original.codePoints().toArray();
+      }
+      return Umlauts.occurIn(new String(codePoints, span.from(), span.to() - span.from()));
+    }
   }
 
-  /** Returns the matches of this phrase in a text, in ascending order. */
+  /** The offsets inside the words of a folded text at which a match can start. */
+  private record InnerStarts(BitSet ofParts, BitSet inCompounds) {
+
+    static InnerStarts of(List<Segment> segments) {
+      InnerStarts starts = new InnerStarts(new BitSet(), new BitSet());
+      for (Segment segment : segments) {
+        int start = segment.start();
+        segment.parts().forEach(part -> starts.ofParts.set(start + part));
+        if (Compounds.isCompound(segment)) {
+          starts.inCompounds.set(start + Compounds.HEAD_LENGTH, start + segment.text().length());
+        }
+      }
+      return starts;
+    }
+  }
+
+  /**
+   * Returns the matches of this phrase in a text, which may overlap. A {@link Mode#WORD} also
+   * matches in another {@link Spelling} and inside {@link Compounds}.
+   */
   public List<Span> findIn(SearchableText target) {
-    FoldedText whole = mode == Mode.WORD ? target.folded : target.literal();
-    String needle =
-        (mode == Mode.WORD ? FoldedText.of(text) : FoldedText.ofExact(text)).text().strip();
+    if (mode != Mode.WORD) {
+      return findAsTyped(target);
+    }
+    List<Span> spans = new ArrayList<>();
+    for (Spelling spelling : Spelling.of(text)) {
+      boolean canBePart = Compounds.canBePart(spelling.text());
+      IntPredicate startsPart =
+          at ->
+              target.innerStarts().ofParts.get(at)
+                  || (canBePart && target.innerStarts().inCompounds.get(at));
+      find(spelling.text(), target.folded, startsPart).stream()
+          .filter(span -> !spelling.needsUmlaut() || target.hasUmlaut(span))
+          .forEach(spans::add);
+    }
+    return spans;
+  }
+
+  /**
+   * Like {@link #findIn}, without other spellings and compounds. Exclusions use it, so that {@code
+   * -port} does not hide "transport".
+   */
+  public List<Span> findAsTyped(SearchableText target) {
+    return mode == Mode.WORD
+        ? find(
+            FoldedText.of(text).text().strip(),
+            target.folded,
+            at -> target.innerStarts().ofParts.get(at))
+        : find(
+            FoldedText.ofExact(text).text().strip(),
+            target.literal(),
+            at -> target.parts().startsAt(target.literal(), at));
+  }
+
+  private List<Span> find(String needle, FoldedText whole, IntPredicate startsPart) {
     String haystack = whole.text();
     List<Span> spans = new ArrayList<>();
     if (needle.isEmpty()) {
@@ -73,8 +143,7 @@ public record Phrase(String text, Mode mode) {
       boolean found =
           mode == Mode.QUOTED
               ? !isInsideWord(haystack, at) && !isInsideWord(haystack, end)
-              : !isHyphen(haystack, at)
-                  && (!isInsideWord(haystack, at) || target.parts().startsAt(whole, at));
+              : !isHyphen(haystack, at) && (!isInsideWord(haystack, at) || startsPart.test(at));
       if (found) {
         spans.add(whole.originalRange(at, end));
       }

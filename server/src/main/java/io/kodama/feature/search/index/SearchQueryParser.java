@@ -206,6 +206,6 @@ public final class SearchQueryParser {
   }
 
   private static boolean isQuote(char c) {
-    return c == '"' || c == '“' || c == '”' || c == '„' || c == '＂';
+    return c == '"' || c == '“' || c == '”' || c == '„' || c == '＂' || c == '«' || c == '»';
   }
 }

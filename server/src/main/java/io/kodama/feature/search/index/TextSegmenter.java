@@ -1,6 +1,7 @@
 package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
+import io.kodama.model.text.ArabicPrefixes;
 import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +17,25 @@ public final class TextSegmenter {
   /**
    * A word, or a run of characters in a script without spaces.
    *
+   * @param start its offset in the folded text
    * @param isUnsegmented whether it is such a run, which matches at any offset
    * @param followsOperator whether the preceding punctuation would be an exclusion or a filter in a
    *     query, as in {@code rm -rf} or {@code from:ann}
-   * @param parts the offsets in {@code text} at which the later parts of an identifier start
+   * @param parts the offsets in {@code text} at which the later parts of an identifier start, or an
+   *     Arabic word after its prefixes
    */
   public record Segment(
-      String text, boolean isUnsegmented, boolean followsOperator, List<Integer> parts) {}
+      String text,
+      int start,
+      boolean isUnsegmented,
+      boolean followsOperator,
+      List<Integer> parts) {}
 
   public static List<Segment> split(String original) {
-    FoldedText folded = FoldedText.of(original);
-    WordParts wordParts = new WordParts(original);
+    return split(FoldedText.of(original), new WordParts(original));
+  }
+
+  static List<Segment> split(FoldedText folded, WordParts wordParts) {
     String text = folded.text();
     List<Segment> segments = new ArrayList<>();
     boolean followsOperator = false;
@@ -44,8 +53,9 @@ public final class TextSegmenter {
       if (kind == Kind.GAP) {
         followsOperator = hasOperator(text, start, end);
       } else {
-        segments.add(
-            new Segment(text.substring(start, end), kind == Kind.CLOSE, followsOperator, parts));
+        String word = text.substring(start, end);
+        ArabicPrefixes.addLengths(word, parts);
+        segments.add(new Segment(word, start, kind == Kind.CLOSE, followsOperator, parts));
         followsOperator = false;
       }
     }

@@ -2,10 +2,12 @@ package io.kodama.feature.notifications.keywords;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.docs.LanguageSamples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests which texts contain a keyword. */
 class KeywordIndexTest {
@@ -40,5 +42,14 @@ class KeywordIndexTest {
     List.of("東京", "東京都", "京都", "東京駅", "QA", "qa").forEach(index::add);
 
     assertThat(index.findIn(List.of("東京都", "Qa"))).containsOnly("東京", "東京都", "京都", "QA", "qa");
+  }
+
+  @ParameterizedTest
+  @MethodSource(LanguageSamples.SOURCE + "keywords")
+  void shouldMatchInEachLanguage(String keyword, String text, boolean matches) {
+    KeywordIndex keywords = new KeywordIndex();
+    keywords.add(keyword);
+
+    assertThat(keywords.findIn(List.of(text)).contains(keyword)).as(text).isEqualTo(matches);
   }
 }

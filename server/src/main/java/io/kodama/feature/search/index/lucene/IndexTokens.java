@@ -1,5 +1,6 @@
 package io.kodama.feature.search.index.lucene;
 
+import io.kodama.feature.search.index.Compounds;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.model.CodePoints;
 import java.lang.Character.UnicodeScript;
@@ -60,6 +61,14 @@ final class IndexTokens {
       if (segment.followsOperator()) {
         tokens.add(first + 1, new Token(OPERATOR, 0));
       }
+    }
+    return tokens;
+  }
+
+  static List<Token> ofCompounds(List<Segment> segments) {
+    List<Token> tokens = new ArrayList<>();
+    for (Segment segment : segments) {
+      Compounds.indexTerms(segment).forEach(term -> tokens.add(new Token(term, 1)));
     }
     return tokens;
   }

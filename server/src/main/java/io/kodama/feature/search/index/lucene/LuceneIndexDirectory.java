@@ -26,10 +26,14 @@ public final class LuceneIndexDirectory implements IndexDirectory {
     VECTORIZATION_LOGGER.setLevel(Level.SEVERE);
   }
 
-  private static final String FORMAT_PREFIX = "lucene-2-";
+  /**
+   * Format 2 lacks the tokens for compounds and Arabic. Format 1 also lacks those for identifier
+   * parts and operators.
+   */
+  private static final int FORMAT = 3;
 
-  /** The same format without tokens for identifier parts and operators. */
-  private static final String PREVIOUS_FORMAT_PREFIX = "lucene-1-";
+  /** Each earlier format has its own range of this many negative generation numbers. */
+  private static final long FORMAT_RANGE = 1_000_000_000_000_000_000L;
 
   private final Path root;
 
@@ -40,9 +44,12 @@ public final class LuceneIndexDirectory implements IndexDirectory {
   @Override
   public List<Long> listGenerations() throws IOException {
     Files.createDirectories(root);
-    List<Long> generations = new ArrayList<>(listGenerationNumbers(FORMAT_PREFIX));
-    listGenerationNumbers(PREVIOUS_FORMAT_PREFIX)
-        .forEach(number -> generations.add(Long.MIN_VALUE + number));
+    List<Long> generations = new ArrayList<>();
+    for (int format = 1; format <= FORMAT; format++) {
+      for (long number : listGenerationNumbers(prefix(format))) {
+        generations.add((format - FORMAT) * FORMAT_RANGE + number);
+      }
+    }
     generations.sort(null);
     return generations;
   }
@@ -75,9 +82,11 @@ public final class LuceneIndexDirectory implements IndexDirectory {
   }
 
   private Path folder(long generation) {
-    return root.resolve(
-        generation < 0
-            ? PREVIOUS_FORMAT_PREFIX + (generation - Long.MIN_VALUE)
-            : FORMAT_PREFIX + generation);
+    long format = FORMAT + Math.floorDiv(generation, FORMAT_RANGE);
+    return root.resolve(prefix(format) + Math.floorMod(generation, FORMAT_RANGE));
+  }
+
+  private static String prefix(long format) {
+    return "lucene-" + format + "-";
   }
 }

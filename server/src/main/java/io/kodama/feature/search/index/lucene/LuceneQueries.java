@@ -1,9 +1,11 @@
 package io.kodama.feature.search.index.lucene;
 
+import io.kodama.feature.search.index.Compounds;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.Phrase.Mode;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.feature.search.index.Spelling;
 import io.kodama.feature.search.index.TextSegmenter;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.model.CodePoints;
@@ -37,6 +39,12 @@ final class LuceneQueries {
   /** Only this many segments of a phrase narrow the search; the caller checks the whole phrase. */
   private static final int MAX_SEGMENTS = 32;
 
+  /** A longer query is a pasted text, and its words match only as typed. Bounds the clauses. */
+  private static final int MAX_EXPANDED_PHRASES = 10;
+
+  /** Only this many terms narrow the search for a part of a compound. */
+  private static final int MAX_COMPOUND_TERMS = 10;
+
   private LuceneQueries() {}
 
   /** Matches the candidates for any of the selections. */
@@ -54,7 +62,11 @@ final class LuceneQueries {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
     for (Phrase phrase : selection.phrases()) {
-      phraseQueries(phrase).forEach(query -> all.add(query, Occur.FILTER));
+      if (phrase.mode() == Mode.WORD && selection.phrases().size() <= MAX_EXPANDED_PHRASES) {
+        all.add(expand(phrase), Occur.FILTER);
+      } else {
+        phraseQueries(phrase).forEach(query -> all.add(query, Occur.FILTER));
+      }
     }
     for (Phrase phrase : selection.excluded()) {
       // The index is exact only for single words. Other exclusions are checked against the text.
@@ -83,6 +95,31 @@ final class LuceneQueries {
           Occur.FILTER);
     }
     all.add(roomFilter(selection.rooms()), Occur.FILTER);
+    return all.build();
+  }
+
+  /** Matches a word in each of its spellings, also inside compounds. */
+  private static Query expand(Phrase word) {
+    List<Query> any = new ArrayList<>();
+    for (Spelling spelling : Spelling.of(word.text())) {
+      any.add(
+          intersection(
+              phraseQueries(any.isEmpty() ? word : new Phrase(spelling.text(), Mode.WORD))));
+      List<Query> terms =
+          Compounds.queryTerms(spelling.text()).stream()
+              .limit(MAX_COMPOUND_TERMS)
+              .<Query>map(term -> new TermQuery(new Term(MessageDocuments.COMPOUND, term)))
+              .toList();
+      if (!terms.isEmpty()) {
+        any.add(intersection(terms));
+      }
+    }
+    return union(any);
+  }
+
+  private static Query intersection(List<Query> queries) {
+    BooleanQuery.Builder all = new BooleanQuery.Builder();
+    queries.forEach(query -> all.add(query, Occur.FILTER));
     return all.build();
   }
 

@@ -28,17 +28,22 @@ final class MessageDocuments {
   static final String TIME = "time";
   static final String HAS = "has";
   static final String TEXT = "text";
+  static final String COMPOUND = "compound";
 
   private static final FieldType TEXT_FIELD_TYPE = new FieldType();
+  private static final FieldType COMPOUND_FIELD_TYPE = new FieldType(StringField.TYPE_NOT_STORED);
 
   static {
     TEXT_FIELD_TYPE.setTokenized(true);
     TEXT_FIELD_TYPE.setOmitNorms(true);
     TEXT_FIELD_TYPE.setIndexOptions(IndexOptions.DOCS_AND_FREQS_AND_POSITIONS);
     TEXT_FIELD_TYPE.freeze();
+    COMPOUND_FIELD_TYPE.setTokenized(true);
+    COMPOUND_FIELD_TYPE.freeze();
   }
 
   private final ListTokenStream tokenStream = new ListTokenStream();
+  private final ListTokenStream compoundStream = new ListTokenStream();
 
   static Term key(Message message) {
     return new Term(KEY, message.messageId().toString());
@@ -55,9 +60,14 @@ final class MessageDocuments {
     document.add(new LongField(TIME, message.timestamp().toEpochMilli(), Field.Store.NO));
     Kind.of(message)
         .forEach(kind -> document.add(new StringField(HAS, kind.name(), Field.Store.NO)));
+    List<Segment> segments = segments(message);
+    document.add(
+        new Field(TEXT, tokenStream.withTokens(IndexTokens.of(segments)), TEXT_FIELD_TYPE));
     document.add(
         new Field(
-            TEXT, tokenStream.withTokens(IndexTokens.of(segments(message))), TEXT_FIELD_TYPE));
+            COMPOUND,
+            compoundStream.withTokens(IndexTokens.ofCompounds(segments)),
+            COMPOUND_FIELD_TYPE));
     return document;
   }
 
