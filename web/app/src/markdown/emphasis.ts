@@ -17,14 +17,14 @@ const DIGIT = /\p{N}/u;
 const BLANK = /^$|[\s|]/u;
 /** The characters allowed before an opening delimiter. */
 const BEFORE =
-  /^$|[\s|\p{Ps}\p{Pi}\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・」』）】》〉]/u;
+  /^$|[\s|\p{Ps}\p{Pi}\p{Pf}\p{Bidi_C}\u060c\u061b\u061f¿¡\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・」』）】》〉]/u;
 /** The characters allowed after a closing delimiter. */
 const AFTER =
-  /^$|[\s|\p{Pe}\p{Pf}\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・「『（【《〈]/u;
+  /^$|[\s|\p{Pe}\p{Pi}\p{Pf}\p{Bidi_C}\u060c\u061b\u061f\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・「『（【《〈]/u;
 /** The characters that emphasized text may start and end with. */
-export const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡]/u;
+export const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡»]/u;
 export const LAST =
-  /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'.!?…。！？:：%％+#]/u;
+  /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'“«\u061f.!?…。！？:：%％+#]/u;
 /** Next to a space, bold text may also start with a symbol, a `/command` or an `:emoji:`. */
 const FIRST_IN_BOLD = /^(?:[\p{So}•→]|[/:][\p{L}\p{N}])/u;
 const LAST_IN_BOLD = /[\p{So}\p{Emoji_Modifier}→,;、]/u;
@@ -148,7 +148,10 @@ function mayOpen(mark: string, length: number, before: string, after: string, ne
     return false;
   }
   if (mark === "*" && length > 1) {
-    return BEFORE.test(before) || UNSPACED_SCRIPTS.test(before) || UNSPACED_SCRIPTS.test(after);
+    // Arabic attaches "and" and prepositions to the next word.
+    return (
+      BEFORE.test(before) || UNSPACED_SCRIPTS.test(before + after) || /\p{sc=Arab}/u.test(before)
+    );
   }
   // (*^_^*), (*ノωノ), `*1` of a footnote
   return (

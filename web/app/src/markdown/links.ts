@@ -28,8 +28,9 @@ export const ADDRESS_START = new RegExp(
   "gi",
 );
 
-/** Whitespace, quotes, other kinds of brackets, and Japanese or Chinese punctuation. */
-const ENDS = /[\s<>`\\“”„«»｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
+/** Whitespace, quotes, other kinds of brackets, direction marks, and CJK or Arabic punctuation. */
+const ENDS =
+  /[\s<>`\\“”„«»‹›\u060c\u061b\u061f\p{Bidi_C}｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
 const ENDS_HOST = /[()*~,;!$&=+|^{"']/;
 /** The end of a link's label, the next URL of a list, or a caret that belongs to an emoticon. */
 const ENDS_BEFORE = /^(?:\]\(|[,;|]https?:\/\/|\(\^|\^(?![a-z0-9%(]))/i;
@@ -103,7 +104,7 @@ function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
 const FILE_NAME_CONTINUATION = /^[\p{sc=Han}\p{sc=Katakana}\p{sc=Hangul}ー]+[./_=&%-]+[A-Za-z0-9]/u;
 /** Particles and words that commonly follow a URL in a sentence. */
 const AFTER_ADDRESS =
-  /^(?:[をはがにでのともへやだなねよっ]|か(?:ら|な|も|$)|まで|より|など|さん|見て|みて|くだ)/;
+  /^(?:[をはがにでのともへやだなねよっ]|か(?:ら|な|も|$)|まで|より|など|さん|見て|みて|くだ|(?:에서|에|으로|로|을|를|은|는|입니다)(?![가-힣]))/;
 
 /**
  * Whether Japanese after a separator belongs to the path: `/wiki/ひらがな`, but not `example.com/です`.

@@ -1,9 +1,9 @@
 import type { Mention, User } from "@kodama/client";
 import { tokenize } from "./tokenize";
 
-const CANDIDATE = /(?<![A-Za-z0-9])[@＠]([\p{L}\p{N}\p{M}._-]{1,64})/gu;
-/** The parts after which a name can end: not inside an ASCII word, and not before a mark. */
-const NAME_PART = /(?:\w+|.)\p{M}*/gu;
+const CANDIDATE = /[@＠](?<![\p{sc=Latn}\d]\p{M}*.)([\p{L}\p{N}\p{M}._-]{1,64})/gu;
+/** The parts after which a name can end: not inside a Latin or Arabic word, and not before a mark. */
+const NAME_PART = /(?:[\w\p{sc=Latn}\p{sc=Arab}]\p{M}*)+|.\p{M}*/gu;
 /** The maximum number of users that one text makes the app search for. */
 const MAX_UNKNOWN = 10;
 

@@ -38,6 +38,10 @@ test.each([
   ["Mei Lin", "x", undefined],
   ["森 藍子", "藍", 1],
   ["白川の家", "家", 2],
+  ["김민수", "ㄱ", 0],
+  ["김민수", "김미", 0],
+  ["김민수", "민ㅅ", 2],
+  ["がく", "か", undefined],
 ])("%j matches %j with rank %s", (text, requested, how) => {
   expect(matchRank(text, requested)).toBe(how);
 });

@@ -11,12 +11,20 @@ const TRANSLITERATIONS: Readonly<Record<string, string>> = {
   þ: "th",
   ŧ: "t",
 };
+/** Variants of the apostrophe, of Arabic letters and of kanji, and their common forms. */
+const VARIANTS = [
+  ..."’\u0671\u0649\u0629髙﨑濵濱邉邊澤齋齊桒栁德惠廣國眞瀨條學榮櫻龍嶋嶌槇曾藏緖淸臺𠮷",
+];
+const COMMON_FORMS =
+  "'\u0627\u064a\u0647高崎浜浜辺辺沢斎斉桑柳徳恵広国真瀬条学栄桜竜島島槙曽蔵緒清台吉";
+const ARABIC_DIGITS = /[\u0660-\u0669\u06f0-\u06f9]/g;
 /**
  * Generic combining marks and optional Hebrew and Arabic vowel points. Excludes the kana voicing
  * marks, which turn か into が.
  */
 const ACCENTS = /(?![\u3099\u309a])(?=\p{Mn})[\p{sc=Zinh}\p{sc=Hebr}\p{sc=Arab}]/gu;
-const INVISIBLE = /\p{DI}/gu;
+/** Invisible characters, and the tatweel that stretches Arabic words. */
+const FILLERS = /[\p{DI}\u0640]/gu;
 const KATAKANA = /[\u30a1-\u30f6\u30fd\u30fe]/;
 const TO_HIRAGANA = 0x60;
 
@@ -34,7 +42,8 @@ export function fold(text: string): string {
     .normalize("NFKD")
     .replace(ACCENTS, "")
     .replace(/[\s\p{Cc}]+/gu, " ")
-    .replace(INVISIBLE, "");
+    .replace(ARABIC_DIGITS, (digit) => `${digit.charCodeAt(0) % 16}`)
+    .replace(FILLERS, "");
   return Array.from(apart, foldOne).join("").trim().normalize("NFC");
 }
 
@@ -43,7 +52,7 @@ function foldOne(char: string): string {
     return String.fromCharCode(char.charCodeAt(0) - TO_HIRAGANA);
   }
   const small = char.toLowerCase();
-  return TRANSLITERATIONS[small] ?? small;
+  return TRANSLITERATIONS[small] ?? COMMON_FORMS[VARIANTS.indexOf(small)] ?? small;
 }
 
 /**
@@ -51,8 +60,20 @@ function foldOne(char: string): string {
  * for no match.
  */
 export function matchRank(text: string, requested: string): 0 | 1 | 2 | undefined {
-  const folded = fold(text);
-  const at = folded.indexOf(fold(requested));
+  const sought = toJamo(fold(requested));
+  // Müller is also spelled Mueller.
+  const expanded = text.normalize("NFD").replace(/([aou])\u0308/gi, "$1e");
+  const rank = (name: string) => rankOf(toJamo(fold(name)), sought);
+  return rank(text) ?? (expanded === text ? undefined : rank(expanded));
+}
+
+/** Splits Korean syllables into letters, so that a syllable matches while it is being typed. */
+function toJamo(text: string): string {
+  return text.replace(/[가-힣]+/g, (syllables) => syllables.normalize("NFD"));
+}
+
+function rankOf(folded: string, sought: string): 0 | 1 | 2 | undefined {
+  const at = folded.indexOf(sought);
   if (at <= 0) {
     return at === 0 ? 0 : undefined;
   }

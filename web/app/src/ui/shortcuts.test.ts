@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import en from "../../../../locales/catalogs/en.json";
-import { onShortcuts, SHORTCUTS } from "./shortcuts";
+import { keyComboOf, onShortcuts, SHORTCUTS } from "./shortcuts";
 
 test.each(["enterSends", "enterBreaks"])("no key means two things, where %s", (setting) => {
   const keys = SHORTCUTS.filter(({ when }) =>
@@ -38,4 +38,17 @@ test("dispatches key presses according to the table, except during IME compositi
   end();
   press("Escape");
   expect(close).toHaveBeenCalledOnce();
+});
+
+test.each([
+  ["Arabic", "لا", { code: "KeyB", ctrlKey: true }, "Mod+B"],
+  ["Arabic", "ظ", { code: "Slash", ctrlKey: true }, "Mod+/"],
+  ["Korean", "ㄱ", { code: "KeyR" }, "R"],
+  ["AZERTY", "q", { code: "KeyA" }, "Q"],
+  ["AZERTY", "1", { code: "Digit1", shiftKey: true }, "1"],
+  ["German", "z", { code: "KeyY" }, "Z"],
+  ["German", "€", { code: "KeyE", modifierAltGraph: true }, "Alt+E"],
+  ["Polish", "ę", { code: "KeyE" }, "Ę"],
+])("recognizes the %s key %s", (_, key, init, combo) => {
+  expect(keyComboOf(press(key, init))).toBe(combo);
 });

@@ -74,12 +74,15 @@ export function messageShortcutKey(name: string): string | undefined {
 
 /** Formats a key press in the table's notation. */
 export function keyComboOf(event: KeyboardEvent): string {
+  // On a layout without Latin letters, such as Arabic or Korean, the key's position counts.
+  const key =
+    event.key > "\u036f" ? event.code.replace("Key", "").replace("Slash", "/") : event.key;
   return [
     event.ctrlKey || event.metaKey ? "Mod" : "",
-    event.altKey ? "Alt" : "",
-    // Some keyboard layouts need Shift to type the symbol.
-    event.shiftKey && !/^[^\p{L}\p{N}]$/u.test(event.key) ? "Shift" : "",
-    event.key.length === 1 ? event.key.toUpperCase() : event.key,
+    event.altKey || event.getModifierState("AltGraph") ? "Alt" : "",
+    // Some keyboard layouts need Shift to type a symbol or a digit.
+    event.shiftKey && /\p{L}/u.test(key) ? "Shift" : "",
+    key.length === 1 ? key.toUpperCase() : key,
   ]
     .filter(Boolean)
     .join("+");

@@ -1,4 +1,5 @@
 import type { Member, ReadMark, User } from "@kodama/client";
+import { nameComparator } from "../../text/collation";
 
 /** The loaded members of one room. */
 export interface MemberList {
@@ -63,9 +64,9 @@ export function withMemberRead(list: MemberList, mark: ReadMark): MemberList {
 
 /** Sorts users by name, using the phonetic reading if there is one. */
 export function byName<T extends User>(users: Iterable<T>, language: string): readonly T[] {
-  const collator = new Intl.Collator(language, { numeric: true });
+  const compare = nameComparator(language);
   const text = ({ reading, displayName }: User) => reading ?? displayName;
-  return [...users].sort((a, b) => collator.compare(text(a), text(b)));
+  return [...users].sort((a, b) => compare(text(a), text(b)));
 }
 
 /** Sorts the owner first, then admins, then members, each by name. */

@@ -76,6 +76,7 @@ export function MessageInput({
   // Zero until the user types, so that opening a draft or an edit suggests and replaces nothing.
   const [caret, setCaret] = useState(0);
   const compositionEndedAt = useRef(Number.NEGATIVE_INFINITY);
+  const lastKeyCode = useRef("");
   const listId = useId();
   const suggestions = useRef<Suggestions>(null);
   const [activeId, setActiveId] = useState<string>();
@@ -88,6 +89,7 @@ export function MessageInput({
   useListContinuation(area);
 
   const handleKey = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    lastKeyCode.current = event.code;
     if (!isNonImePress(event.nativeEvent, compositionEndedAt.current)) {
       return;
     }
@@ -200,7 +202,11 @@ export function MessageInput({
           }}
           onSelect={({ currentTarget }) => setCaret(caret && currentTarget.selectionStart)}
           onCompositionEnd={(event) => {
-            compositionEndedAt.current = event.timeStamp;
+            // If the IME's Enter came first, another one is for the app: Korean and Vietnamese
+            // IMEs commit the text and then pass the key on.
+            if (!/Enter/.test(lastKeyCode.current)) {
+              compositionEndedAt.current = event.timeStamp;
+            }
           }}
           onKeyDown={handleKey}
           onPaste={onPaste}

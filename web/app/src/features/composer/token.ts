@@ -15,7 +15,7 @@ export interface Token {
 
 const MAX_LENGTH = 40;
 /** Japanese text may directly precede the `@`, but the local part of an email address may not. */
-const MENTION = /(?<![A-Za-z0-9._+-])[@＠]([^\s@＠]*)$/;
+const MENTION = /(?<![\p{sc=Latn}\d._+-])[@＠]([^\s@＠]*)$/u;
 /** Excludes 件名:予定 and the port :8080, and requires two Latin letters because of :D and :p. */
 const EMOJI =
   /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[a-z0-9_+-]{2}|(?![a-z])\p{L})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;

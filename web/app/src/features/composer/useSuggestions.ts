@@ -6,7 +6,7 @@ import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
 import { useSearch } from "../../requests/useSearch";
 import { channelLink, type NamedChannel, useChannelCandidates } from "../channels/channelLinks";
-import { asEmoji, useCustomEmoji } from "../emoji/customEmoji";
+import { useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
 import { runBotShortcut, useBotShortcuts } from "../integrations/bots/botShortcuts";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
@@ -204,7 +204,7 @@ function useEmoji(query: string | null): readonly Suggestion[] {
         ? []
         : search
             .findEmoji(
-              [...[...byName.values()].map(asEmoji), ...search.all],
+              [...[...byName.values()].map(search.asEmoji), ...search.all],
               query,
               MAX_SUGGESTIONS,
             )

@@ -5,9 +5,9 @@ import { LoadStatus } from "../../requests/LoadStatus";
 import { useLoad } from "../../requests/useLoad";
 import { isComposing } from "../../ui/composing";
 import { hasKeyboard } from "../../ui/focus";
-import { asEmoji, useCustomEmoji } from "./customEmoji";
+import { useCustomEmoji } from "./customEmoji";
 import { EmojiGrid, focusGrid } from "./EmojiGrid";
-import { type Emoji, findEmoji, loadEmoji } from "./emoji";
+import { asEmoji, type Emoji, findEmoji, loadEmoji } from "./emoji";
 import {
   readRecent,
   readSkinTone,

@@ -1,6 +1,7 @@
 import type { CustomEmoji } from "@kodama/client";
 import { describe, expect, it } from "vitest";
-import { asEmoji, findCustomEmoji, splitByEmoji } from "./customEmoji";
+import { findCustomEmoji, splitByEmoji } from "./customEmoji";
+import { asEmoji } from "./emoji";
 
 const KNOWN = new Map(
   ["shipit", "party_parrot", "了解です"].map((name): [string, CustomEmoji] => [

@@ -5,8 +5,6 @@ import type { Chat } from "../../chat/chat";
 import { useChat } from "../../chat/context";
 import { perChat } from "../../chat/perChat";
 import { shortcodesIn } from "../../markdown/shortcodes";
-import { fold } from "../../text/fold";
-import type { Emoji } from "./emoji";
 
 /** The cached list of custom emoji. */
 export interface CustomEmojiState {
@@ -114,12 +112,4 @@ export function findCustomEmoji(
   byName: CustomEmojiState["byName"],
 ): CustomEmoji | undefined {
   return byName.get(emoji.replace(/^:(.+):$/u, "$1").toLowerCase());
-}
-
-/**
- * Converts a custom emoji to the standard shape, so that both kinds are searched and picked
- * together.
- */
-export function asEmoji({ name }: CustomEmoji): Emoji {
-  return { glyph: `:${name}:`, name, names: [name], japanese: name, words: [fold(name)] };
 }

@@ -1,3 +1,4 @@
+import type { CustomEmoji } from "@kodama/client";
 import { fold } from "../../text/fold";
 import { toRomaji } from "../../text/romaji";
 
@@ -94,4 +95,12 @@ export function findEmojiByName(all: readonly Emoji[], name: string): Emoji | un
     all.find(({ names, words }) => names.includes(text) || words[0] === text) ??
     all.find(({ words }) => words.includes(text))
   );
+}
+
+/**
+ * Converts a custom emoji to the standard shape, so that both kinds are searched and picked
+ * together.
+ */
+export function asEmoji({ name }: CustomEmoji): Emoji {
+  return { glyph: `:${name}:`, name, names: [name], japanese: name, words: [fold(name)] };
 }

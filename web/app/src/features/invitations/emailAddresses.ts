@@ -11,7 +11,7 @@ export function parseAddresses(text: string): readonly string[] {
   const parts = text
     .normalize("NFKC")
     .replace(/"[^"\n]*"/g, "")
-    .split(/[\n,;、]+/)
+    .split(/[\n,;、\u060c\u061b]+/)
     .flatMap((part) => (/<([^<>]*)>/.exec(part)?.[1] ?? part).split(/\s+/));
   return [...new Set(parts.filter((part) => part !== ""))];
 }

@@ -91,7 +91,7 @@ describe("an invitation", () => {
   it("parses pasted addresses", () => {
     expect(
       parseAddresses(
-        '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example ',
+        '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example\u060c ',
       ),
     ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
   });

@@ -4,10 +4,11 @@ import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat, usePermission } from "../../chat/context";
 import { InlineText } from "../../content/InlineText";
-import { useT } from "../../i18n/i18n";
+import { useLanguage, useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
+import { nameComparator } from "../../text/collation";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Link } from "../../ui/Link";
@@ -34,6 +35,10 @@ export default function BrowseChannelsDialog({
     [api],
   );
   const found = useSearch<Channel>(query.trim(), find);
+  const compare = nameComparator(useLanguage((state) => state.language));
+  // Search results are ordered by relevance and the full list by name.
+  const channels =
+    found.query === "" ? found.items.toSorted((a, b) => compare(a.name, b.name)) : found.items;
   const opening = useAction();
   const choices = useListNavigation<HTMLDivElement>();
   const open = async (channel: Channel) => {
@@ -84,7 +89,7 @@ export default function BrowseChannelsDialog({
                 </Button>
               )}
               <ul className="divide-y divide-line">
-                {found.items.map((channel) => (
+                {channels.map((channel) => (
                   <li key={channel.roomId} className="flex min-h-14 items-center gap-3 py-2">
                     <Hash size={18} aria-hidden="true" className="shrink-0 text-ink-faint" />
                     <span className="min-w-0 flex-1">

@@ -1,6 +1,7 @@
 import type { AuditRange } from "@kodama/client";
 import { type ReactNode, useId } from "react";
-import { useT } from "../../../i18n/i18n";
+import { useLanguage, useT } from "../../../i18n/i18n";
+import { nameComparator } from "../../../text/collation";
 import { ACTIONS } from "./actions";
 
 /** The filter of the audit log. */
@@ -49,6 +50,7 @@ export function AuditFilter({
   readonly onChange: (filter: AuditQuery) => void;
 }) {
   const t = useT();
+  const compare = nameComparator(useLanguage((state) => state.language));
   const change = (some: Partial<AuditQuery>) => onChange({ ...filter, ...some });
   return (
     <div className="grid grid-cols-2 gap-3 pb-3 md:grid-cols-4">
@@ -75,7 +77,7 @@ export function AuditFilter({
             <option value={NO_SIGN_INS}>{t("audit.anyButSignIns")}</option>
             <option value="">{t("audit.any")}</option>
             {[...ACTIONS]
-              .sort((a, b) => t(`audit.${a}`).localeCompare(t(`audit.${b}`)))
+              .sort((a, b) => compare(t(`audit.${a}`), t(`audit.${b}`)))
               .map((item) => (
                 <option key={item} value={item}>
                   {t(`audit.${item}`)}

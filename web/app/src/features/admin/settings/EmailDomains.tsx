@@ -25,7 +25,7 @@ export function EmailDomains({
   const sendsMail = server && server.email === true;
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const requested = typed.split(/[\s,、;]+/).filter((item) => item !== "");
+    const requested = typed.split(/[\s,，、;\u060c]+/).filter((item) => item !== "");
     void onChange(requested);
   };
   return (

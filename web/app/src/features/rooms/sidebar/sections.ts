@@ -1,5 +1,6 @@
 import type { Room, SidebarLayout } from "@kodama/client";
 import { activityOf } from "../../../chat/store/rooms";
+import { nameComparator } from "../../../text/collation";
 import type { RoomOrder } from "./roomOrder";
 
 /** A room without a message for this long is listed under "More". */
@@ -37,7 +38,7 @@ export function toSections(
     readonly now: number;
   },
 ): readonly Section[] {
-  const { compare } = new Intl.Collator(language, { numeric: true });
+  const compare = nameComparator(language);
   const group = ({ roomId }: Room) => order.unread.get(roomId)?.group ?? 2;
   const latest = ({ roomId }: Room) =>
     order.unread.get(roomId)?.activity ?? order.activity.get(roomId) ?? "";
