@@ -5754,7 +5754,7 @@ paths:
               schema: {$ref: "#/components/schemas/EmailNotificationSettings"}
               examples:
                 typical:
-                  value: {enabled: true, available: true, language: en, delay_s: 900}
+                  value: {enabled: true, available: true, language: en, language_tag: de, delay_s: 900}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -6583,7 +6583,7 @@ paths:
       parameters:
         - name: language
           in: query
-          description: The language of the texts, `en` or `ja`. Any other language selects English.
+          description: The language of the texts. A BCP 47 tag. The server uses the closest language that it has, or else English.
           schema: {type: string, default: en}
       responses:
         "200":
@@ -7453,8 +7453,8 @@ paths:
       parameters:
         - name: language
           in: query
-          description: The language of the email, unless one of the user's devices specifies another.
-          schema: {enum: [en, ja], default: en}
+          description: The language of the email, unless one of the user's devices specifies another. A BCP 47 tag. The server uses the closest language that it has, or else English.
+          schema: {type: string, default: en}
       responses:
         "200":
           description: The password reset link.
@@ -10268,7 +10268,7 @@ components:
       required: [email, password]
       properties:
         email: {type: string}
-        language: {type: [string, "null"], enum: [en, ja, null], description: The language of the emails. The default is `en`.}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses the closest language that it has, or else English."}
         password: {type: string, description: The current password. Empty if the caller has none.}
         ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
@@ -11441,8 +11441,8 @@ components:
                 app displays them, and one per room is kept while the device is offline.
               enum: [notification, data, null]
         language:
-          description: The language of server-generated text in notifications. Defaults to `en`.
-          enum: [en, ja, null]
+          description: The language of server-generated text in notifications. A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are stored as English.
+          type: [string, "null"]
     Notify:
       description: |
         The notification level. `mentions` covers direct messages and messages that contain `@username` or `@all`, ignoring case and
@@ -11547,20 +11547,21 @@ components:
       properties:
         enabled: {type: boolean, description: The user's choice. True by default.}
         available: {type: boolean, description: Whether the server sends such email and the account has an address.}
-        language: {type: string, enum: [en, ja], description: "Defaults to the language of the newest push subscription, or else English."}
+        language: {type: string, enum: [en, ja], description: "`en` for every language but Japanese. Use `language_tag` instead."}
+        language_tag: {type: string, description: "The BCP 47 tag of the language. Defaults to that of the newest push subscription, or else English. Absent before 0.4.0."}
         delay_s: {type: integer, description: How long a message must stay unread. Absent if the server sends no such email.}
     DeviceLocale:
       type: object
       required: [language]
       properties:
-        language: {type: string, enum: [en, ja]}
+        language: {type: string, description: "A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are rejected."}
         time_zone: {type: string, description: An IANA time zone. An absent or unknown one clears the stored value.}
     EmailNotificationChange:
       type: object
       description: Absent fields stay unchanged.
       properties:
         enabled: {type: boolean}
-        language: {type: string, enum: [en, ja]}
+        language: {type: string, description: "A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are stored as English."}
     Cursors:
       type: object
       required: [rooms]
@@ -12592,7 +12593,7 @@ components:
           minItems: 1
           maxItems: 200
           items: {type: string, maxLength: 254}
-        language: {enum: [en, ja, null], description: The language of the emails. Defaults to `en`.}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses the closest language that it has, or else English."}
         room_ids:
           type: [array, "null"]
           maxItems: 100
@@ -12615,13 +12616,13 @@ components:
       required: [name]
       properties:
         name: {type: string, description: A username or email address.}
-        language: {enum: [en, ja, null], description: The language of the email. Defaults to `en`.}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses the closest language that it has, or else English."}
     Joining:
       type: object
       required: [email]
       properties:
         email: {type: string}
-        language: {enum: [en, ja, null]}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses the closest language that it has, or else English."}
     Invites:
       type: object
       required: [invites]

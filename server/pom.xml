@@ -273,6 +273,12 @@
       <artifactId>lucene-core</artifactId>
       <version>10.6.0</version>
     </dependency>
+    <!-- CLDR plural rules and likely regions. deploy/image/assemble removes its other data. -->
+    <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>79.1</version>
+    </dependency>
     <!-- email -->
     <dependency>
       <groupId>org.eclipse.angus</groupId>
@@ -439,6 +445,14 @@
         <directory>src/main/java</directory>
         <includes>
           <include>**/*.sql</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../locales</directory>
+        <targetPath>locales</targetPath>
+        <includes>
+          <include>languages.json</include>
+          <include>catalogs/*.json</include>
         </includes>
       </resource>
       <!-- served at /openapi.yaml -->

@@ -11,6 +11,7 @@ COPY web/embed/package.json embed/
 COPY web/e2e/package.json e2e/
 RUN npm ci
 COPY web ./
+COPY locales /src/locales
 COPY docs/README.md /src/docs/
 COPY docs/user /src/docs/user
 RUN npm run build

@@ -121,7 +121,7 @@ export class AdminApi extends ApiBase {
     return this.http.get(path, options);
   }
 
-  /** Returns the problems that health checks found, in English or, with `ja`, in Japanese. */
+  /** Returns the problems that health checks found. `language` is a BCP 47 tag. */
   health(language?: string, options?: CallOptions): Promise<Health> {
     return this.http.get(withQuery("/admin/health", { language }), options);
   }

@@ -129,12 +129,17 @@ export interface EmailNotificationSettings {
   readonly enabled: boolean;
   /** Whether the server sends such email and the account has an address. */
   readonly available: boolean;
+  /** `en` for every language but Japanese. Use `languageTag` instead. */
   readonly language: "en" | "ja";
+  /** The BCP 47 tag of the language; absent before server 0.4.0. */
+  readonly languageTag?: string;
   /** The seconds that a message must stay unread; absent if the server sends no such email. */
   readonly delayS?: number;
 }
 
 /** Absent fields are unchanged. */
-export type EmailNotificationChange = Partial<
-  Pick<EmailNotificationSettings, "enabled" | "language">
->;
+export type EmailNotificationChange = {
+  readonly enabled?: boolean;
+  /** A BCP 47 tag. */
+  readonly language?: string;
+};

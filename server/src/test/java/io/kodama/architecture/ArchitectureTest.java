@@ -91,6 +91,7 @@ class ArchitectureTest {
                   "feature.users.csv",
                   "feature.importexport.imports")),
           entry("com.exceptionfactory..", Set.of("app.backup")),
+          entry("com.ibm.icu..", Set.of("platform.i18n")),
           entry("net.fellbaum..", Set.of("platform.slack")),
           entry("io.modelcontextprotocol..", Set.of("feature.mcp")),
           entry("org.commonmark..", Set.of("feature.importexport.exports")),

@@ -1,5 +1,6 @@
 package io.kodama.client.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -130,7 +131,14 @@ public final class AccountApi {
         "GET", "/users/me/notifications/email", null, EmailNotificationSettings.class);
   }
 
-  /** Updates the values that are not null. The language is {@code en} or {@code ja}. */
+  /** Returns the BCP 47 tag of the language of the caller's email. */
+  public String emailLanguage() {
+    JsonNode settings =
+        transport.call("GET", "/users/me/notifications/email", null, JsonNode.class);
+    return settings.path("language_tag").asText(settings.path("language").asText());
+  }
+
+  /** Updates the values that are not null. The language is a BCP 47 tag. */
   public void changeEmailNotifications(@Nullable Boolean enabled, @Nullable String language) {
     transport.call(
         "PATCH",
@@ -138,10 +146,7 @@ public final class AccountApi {
         KodamaApi.body("enabled", enabled, "language", language));
   }
 
-  /**
-   * Reports this device's language, {@code en} or {@code ja}, and time zone, for email and Slack
-   * bots.
-   */
+  /** Reports this device's language, a BCP 47 tag, and time zone, for email and Slack bots. */
   public void setLocale(String language, ZoneId timeZone) {
     transport.call(
         "PUT", "/users/me/locale", Map.of("language", language, "time_zone", timeZone.getId()));

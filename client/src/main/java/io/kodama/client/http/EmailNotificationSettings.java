@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of email for missed mentions and direct messages.
  *
  * @param available whether the server sends such email and the account has an address
+ * @param language {@code en} for every language but Japanese; see {@link AccountApi#emailLanguage}
  * @param delayS the seconds that a message must stay unread; null if the server sends no such email
  */
 public record EmailNotificationSettings(

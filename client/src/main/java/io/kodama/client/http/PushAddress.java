@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind one of the kinds in {@link PushOffer}
  * @param subscription for {@code webpush}, the browser's subscription; otherwise a {@code token},
  *     and for {@code fcm} an optional {@code payload}
- * @param language {@code en} or {@code ja}; null for English
+ * @param language a BCP 47 tag; null for English
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PushAddress(

@@ -29,7 +29,7 @@ public final class ReadOnlyFields {
               "user_id email picture_url bot admin user_manager guest deactivated expires_at created_at password | offline_storage server_retention_days permissions"),
           rule("PUT /users/me/email", "managed available | pending_email"),
           rule("PUT /users/me/notifications", "keywords large_channel_level | paused_until"),
-          rule("PATCH /users/me/notifications/email", "available delay_s email"),
+          rule("PATCH /users/me/notifications/email", "available delay_s email | language_tag"),
           rule(
               "PATCH /rooms/:room_id",
               "room_id room_type created_at role retention_days member_ids owner_id | included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads notification_settings"),

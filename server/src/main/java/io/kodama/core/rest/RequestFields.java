@@ -11,6 +11,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
+import io.kodama.platform.i18n.Languages;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -34,7 +35,8 @@ public final class RequestFields {
 
   private static final int MAX_URL_LENGTH = 2_000;
 
-  private static final Set<String> LANGUAGES = Set.of("en", "ja");
+  private static final Pattern LANGUAGE_TAG =
+      Pattern.compile("[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8}){0,15}");
 
   private static final Pattern UUID_PATTERN =
       Pattern.compile(
@@ -140,13 +142,12 @@ public final class RequestFields {
     }
   }
 
-  /** Validates a language code, which defaults to English. */
+  /** Returns the tag of the supported language that best matches a BCP 47 tag, or English. */
   public static String language(@Nullable String text) {
-    String language = text == null ? "en" : text;
-    if (!LANGUAGES.contains(language)) {
-      throw ApiException.invalid("language must be en or ja");
+    if (text != null && !LANGUAGE_TAG.matcher(text).matches()) {
+      throw ApiException.invalid("language must be a BCP 47 tag, such as en or pt-BR");
     }
-    return language;
+    return (text == null ? Languages.ENGLISH : Languages.match(text)).tag();
   }
 
   public static String newPassword(@Nullable String text, String name) {

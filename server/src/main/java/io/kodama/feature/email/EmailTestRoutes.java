@@ -11,6 +11,7 @@ import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.settings.ConfigChange;
 import io.kodama.core.settings.RuntimeSettings;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.mail.Email;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailSettings;
@@ -39,15 +40,14 @@ public record EmailTestRoutes(
             .preview(ConfigChange.read(request))
             .get(MailSettings.GROUP)
             .orElseThrow(() -> ApiException.invalid("mail.host: required for a test"));
-    return ApiResponse.ok(SmtpCheck.run(config, to == null ? null : testEmail(to), clock));
+    return ApiResponse.ok(SmtpCheck.run(config, to == null ? null : testEmail(to, request), clock));
   }
 
-  private Email testEmail(String to) {
-    return new Email(
-        AccountRules.email(to)
-            .orElseThrow(() -> ApiException.invalid("to must be a valid email address")),
-        team.current().name(),
-        "Test email / テストメール",
-        "The email settings of your Kodama server work.\n\nKodamaサーバーのメール設定は正常です。\n");
+  private Email testEmail(String to, ApiRequest request) {
+    return new EmailTemplates(Languages.negotiate(request.headers().get("Accept-Language")))
+        .test(
+            AccountRules.email(to)
+                .orElseThrow(() -> ApiException.invalid("to must be a valid email address")),
+            team.current().name());
   }
 }

@@ -169,14 +169,11 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
 
   private Optional<Email> compose(QueuedEmail queued) {
     EmailTemplates templates = EmailTemplates.of(queued.language());
-    AddressTemplates addressTemplates = AddressTemplates.of(queued.language());
     return switch (queued.purpose()) {
       case Purpose.VerifyAddress(UserId user, String email) ->
-          changes()
-              .recipient(user, email)
-              .flatMap(to -> composeVerification(user, to, addressTemplates));
+          changes().recipient(user, email).flatMap(to -> composeVerification(user, to, templates));
       case Purpose.AddressChanged(UserId user, String oldEmail) ->
-          changes().recipient(user, oldEmail).map(to -> addressTemplates.notice(to, teamName()));
+          changes().recipient(user, oldEmail).map(to -> templates.addressChanged(to, teamName()));
       case Purpose.ForgotPassword _, Purpose.SelfRegistration _ -> Optional.empty();
       case Purpose.PasswordReset(UserId user) ->
           dependencies
@@ -209,8 +206,7 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
         .map(created -> templates.reset(to, teamName(), publicUrl + "/reset/" + created.code()));
   }
 
-  private Optional<Email> composeVerification(
-      UserId user, Recipient to, AddressTemplates templates) {
+  private Optional<Email> composeVerification(UserId user, Recipient to, EmailTemplates templates) {
     return changes()
         .issueCode(user, to.address(), clock.instant())
         .map(

@@ -1,5 +1,6 @@
 package io.kodama.feature.health;
 
+import io.kodama.model.i18n.TextKey;
 import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,28 +15,30 @@ record HealthNotice(String subject, String body, boolean isDiskFull) {
 
   static HealthNotice began(Finding finding, String language) {
     HealthTexts texts = HealthTexts.of(finding.problem(), language);
-    boolean japanese = HealthTexts.isJapanese(language);
     String cause = finding.symptom().cause();
     String facts =
         Stream.of(
-                (japanese ? "%s で %s に検出されました。" : "Detected on %s at %s.")
-                    .formatted(finding.node(), HealthTexts.time(finding.since())),
+                texts
+                    .language()
+                    .text(
+                        TextKey.HEALTH_BEGAN_BODY,
+                        finding.node(),
+                        HealthTexts.time(finding.since())),
                 texts.detail(finding.symptom()),
                 cause.isEmpty() ? "" : "`" + cause + "`")
             .filter(line -> !line.isEmpty())
             .collect(Collectors.joining("\n"));
     return new HealthNotice(
-        (japanese ? "要対応: " : "Problem: ") + texts.summary(),
+        texts.language().text(TextKey.HEALTH_BEGAN_SUBJECT, texts.summary()),
         facts + "\n\n" + texts.remedy(),
         finding.problem() == HealthProblem.DISK_FULL);
   }
 
   static HealthNotice ended(HealthProblem problem, Instant time, String language) {
-    boolean japanese = HealthTexts.isJapanese(language);
+    HealthTexts texts = HealthTexts.of(problem, language);
     return new HealthNotice(
-        (japanese ? "解消済み: " : "Resolved: ") + HealthTexts.of(problem, language).summary(),
-        (japanese ? "この問題は %s に解消しました。" : "This problem ended at %s.")
-            .formatted(HealthTexts.time(time)),
+        texts.language().text(TextKey.HEALTH_ENDED_SUBJECT, texts.summary()),
+        texts.language().text(TextKey.HEALTH_ENDED_BODY, HealthTexts.time(time)),
         false);
   }
 }

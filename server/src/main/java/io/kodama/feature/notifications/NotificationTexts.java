@@ -3,43 +3,21 @@ package io.kodama.feature.notifications;
 import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Message;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.model.i18n.Translator;
+import io.kodama.platform.i18n.Languages;
 import org.jspecify.annotations.Nullable;
 
-/** The notification texts of each language. */
-enum NotificationTexts {
-  EN(
-      "New message",
-      "%d new messages",
-      "%s sent a message",
-      "%s: %s",
-      "%d new messages, %s",
-      "%d new messages in %d rooms"),
-  JA("新着メッセージ", "新着メッセージ %d件", "%sさんからのメッセージ", "%s: %s", "新着%d件 %s", "%2$d件の会話に新着メッセージ計%1$d件");
+/** Writes the texts of notifications in one language. */
+record NotificationTexts(Translator language) {
 
   /**
    * The maximum length of quoted content, in code points. A notification shows only a few lines.
    */
   private static final int MAX_QUOTE_LENGTH = 200;
 
-  private final String one;
-  private final String many;
-  private final String from;
-  private final String quoted;
-  private final String manyWithNewest;
-  private final String total;
-
-  NotificationTexts(
-      String one, String many, String from, String quoted, String manyWithNewest, String total) {
-    this.one = one;
-    this.many = many;
-    this.from = from;
-    this.quoted = quoted;
-    this.manyWithNewest = manyWithNewest;
-    this.total = total;
-  }
-
   static NotificationTexts of(String language) {
-    return language.equals("ja") ? JA : EN;
+    return new NotificationTexts(Languages.match(language));
   }
 
   /**
@@ -65,50 +43,58 @@ enum NotificationTexts {
   String body(int count, @Nullable String sender, @Nullable String content) {
     String newest;
     if (content != null) {
-      newest = sender == null ? quote(content) : quoted.formatted(sender, quote(content));
+      newest =
+          sender == null
+              ? quote(content)
+              : language.text(TextKey.PUSH_QUOTE, sender, quote(content));
     } else if (sender != null) {
-      newest = from.formatted(sender);
+      newest = language.text(TextKey.PUSH_FROM, sender);
     } else {
-      return count == 1 ? one : many.formatted(count);
+      return count == 1
+          ? language.text(TextKey.PUSH_MESSAGE)
+          : language.text(TextKey.PUSH_MESSAGES, count);
     }
-    return count == 1 ? newest : manyWithNewest.formatted(count, newest);
+    return count == 1 ? newest : language.text(TextKey.PUSH_NEWEST, count, newest);
   }
 
   private String filesSent(@Nullable String sender, int count) {
-    if (this == JA) {
-      return (sender == null ? "" : sender + "さんが") + "ファイルを送信しました";
+    if (sender == null) {
+      return count > 1
+          ? language.text(TextKey.PUSH_FILES, count)
+          : language.text(TextKey.PUSH_FILE);
     }
-    return (sender == null ? "Sent " : sender + " sent ")
-        + (count > 1 ? count + " files" : "a file");
+    return count > 1
+        ? language.text(TextKey.PUSH_FILES_FROM, sender, count)
+        : language.text(TextKey.PUSH_FILE_FROM, sender);
   }
 
   String reminderTitle() {
-    return this == JA ? "リマインダー" : "Reminder";
+    return language.text(TextKey.PUSH_REMINDER);
   }
 
   String incomingCall() {
-    return this == JA ? "着信中" : "Incoming call";
+    return language.text(TextKey.CALL_INCOMING);
   }
 
   String callStopped(StopReason reason) {
     return switch (reason) {
-      case ANSWERED -> this == JA ? "通話に応答しました" : "Call answered";
-      case DECLINED -> this == JA ? "着信を拒否しました" : "Call declined";
-      case MISSED -> this == JA ? "不在着信" : "Missed call";
+      case ANSWERED -> language.text(TextKey.CALL_ANSWERED);
+      case DECLINED -> language.text(TextKey.CALL_DECLINED);
+      case MISSED -> language.text(TextKey.CALL_MISSED);
     };
   }
 
   String testTitle() {
-    return this == JA ? "テスト通知" : "Test notification";
+    return language.text(TextKey.PUSH_TEST_TITLE);
   }
 
   String testBody() {
-    return this == JA ? "この端末で通知を受け取れます。" : "Notifications work on this device.";
+    return language.text(TextKey.PUSH_TEST_BODY);
   }
 
   /** Returns the summary of new messages in several rooms. */
   String total(int messages, int rooms) {
-    return total.formatted(messages, rooms);
+    return language.text(TextKey.PUSH_TOTAL, messages, language.text(TextKey.PUSH_IN_ROOMS, rooms));
   }
 
   private static String quote(String content) {

@@ -10,6 +10,8 @@ import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.model.i18n.Translator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,29 +30,6 @@ public record MessageSummary(
 
   /** Bounds the lookup for one message. A notification has room for far fewer names. */
   private static final int MAX_USERNAMES = 500;
-
-  private record Labels(
-      String poll,
-      String forwarded,
-      String file,
-      String files,
-      String missedCall,
-      String endedCall,
-      String writing,
-      String deleted) {}
-
-  private static final Labels EN =
-      new Labels(
-          "Poll",
-          "Forwarded",
-          "File",
-          "Files",
-          "Missed call",
-          "Call ended",
-          "Writing…",
-          "Message deleted");
-  private static final Labels JA =
-      new Labels("投票", "転送", "ファイル", "ファイル", "不在着信", "通話終了", "作成中…", "メッセージは削除されました");
 
   /** Returns the possible usernames in the texts for which a message stores no mentions. */
   public static List<String> usernamesIn(Message message) {
@@ -77,17 +56,16 @@ public record MessageSummary(
   }
 
   /** Returns the summary. It omits the content of an application's own type, and may be empty. */
-  public String of(Message message, String language) {
-    Labels labels = language.equals("ja") ? JA : EN;
+  public String of(Message message, Translator language) {
     MessageExtras extras = message.extras();
     if (message.isDeleted()) {
-      return labels.deleted;
+      return language.text(TextKey.SUMMARY_DELETED);
     }
     if (extras.call() != null) {
-      return extras.isMissedCall() ? labels.missedCall : labels.endedCall;
+      return language.text(extras.isMissedCall() ? TextKey.CALL_MISSED : TextKey.CALL_ENDED);
     }
     if (extras.streaming()) {
-      return labels.writing;
+      return language.text(TextKey.SUMMARY_WRITING);
     }
     String text =
         MessageText.isText(message.messageType())
@@ -96,9 +74,12 @@ public record MessageSummary(
     String options = pollOptions(message).map(this::plain).collect(joining(" / "));
     List<String> files = message.allFiles().stream().map(Attachment::name).toList();
     return join(
-        options.isEmpty() ? text : labelled(labels.poll, join(text, options)),
-        labelled(labels.forwarded, plain(extras.forwardedText())),
-        labelled(files.size() == 1 ? labels.file : labels.files, String.join(", ", files)));
+        options.isEmpty() ? text : labelled(language, TextKey.SUMMARY_POLL, join(text, options)),
+        labelled(language, TextKey.SUMMARY_FORWARDED, plain(extras.forwardedText())),
+        labelled(
+            language,
+            files.size() == 1 ? TextKey.SUMMARY_FILE : TextKey.SUMMARY_FILES,
+            String.join(", ", files)));
   }
 
   private String plain(String markdown) {
@@ -111,8 +92,8 @@ public record MessageSummary(
     return poll == null ? Stream.empty() : poll.options().stream().map(Poll.Option::text);
   }
 
-  private static String labelled(String label, String text) {
-    return text.isEmpty() ? "" : label + ": " + text;
+  private static String labelled(Translator language, TextKey label, String text) {
+    return text.isEmpty() ? "" : language.text(label, text);
   }
 
   private static String join(String... parts) {

@@ -1,5 +1,10 @@
 package io.kodama.platform.http;
 
+import io.kodama.platform.runtime.Json;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.i18n.Language;
+import io.kodama.platform.i18n.Languages;
+import io.kodama.platform.i18n.NoticePage;
 import io.netty.channel.Channel;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
@@ -29,28 +34,7 @@ public final class NetworkGate {
 
   private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /**
-   * Has no {@code code}, like the response of a proxy. Clients therefore keep their session and
-   * their queued changes, and retry.
-   */
-  private static final String PROBLEM =
-      """
-      {"type":"about:blank","status":403,"title":"Network not allowed","detail":"%s"}
-      """;
-
-  private static final String PAGE =
-      """
-      <!doctype html>
-      <html lang="en">
-      <meta name="viewport" content="width=device-width, initial-scale=1">
-      <meta name="color-scheme" content="light dark">
-      <title>Network not allowed</title>
-      <main style="font: 1rem/1.6 system-ui; max-width: 36em; margin: 15vh auto; padding: 1em; overflow-wrap: anywhere">
-      <h1>Network not allowed</h1>
-      <p>%s</p>
-      <p lang="ja">このネットワークからの接続は許可されていません。社内ネットワークやVPNに接続するか、管理者に問い合わせてください。</p>
-      </main>
-      """;
+  
 
   /**
    * The inputs of the decision. Neither may block.
@@ -130,16 +114,30 @@ public final class NetworkGate {
       nextLogNanos = System.nanoTime() + LOG_INTERVAL_NANOS;
       LOG.info("Refused a request from {}, which is not in network.allowed", address);
     }
-    // The web app recognizes the refusal by the words "allowed networks".
-    String message =
-        "Your IP address (%s) is not in this server's allowed networks. Connect to your organization's network or VPN, or contact an administrator."
-            .formatted(address);
     boolean isPage = String.valueOf(request.getHeader("Accept")).contains("text/html");
     request
         .response()
         .setStatusCode(403)
         .putHeader("Cache-Control", "no-store")
         .putHeader("Content-Type", isPage ? "text/html; charset=utf-8" : "application/problem+json")
-        .end((isPage ? PAGE : PROBLEM).formatted(message));
+        .end(
+            isPage
+                ? page(request, address)
+                : problem(address));
+  }
+
+  /**
+ * Has no {@code code}, like the response of a proxy. Clients therefore keep their session and their queued changes, and retry.
+ */
+private static String problem(String address) {
+return Json.JSON.createObjectNode().put("type", "about:blank").put("status", 403).put("title", Languages.ENGLISH.text(TextKey.NETWORK_TITLE)).put("detail", Languages.ENGLISH.text(TextKey.NETWORK_BODY, address)).toString(); }
+
+private static String page(HttpServerRequest request, String address) {
+    Language language = Languages.negotiate(request.getHeader("Accept-Language"));
+    return new NoticePage(
+            language,
+            language.text(TextKey.NETWORK_TITLE),
+            language.text(TextKey.NETWORK_BODY, address))
+        .html();
   }
 }

@@ -53,6 +53,10 @@ public enum GatedFeature {
       V0_4_0,
       "Using a Slack app's manifest, views or shortcuts",
       "Drops rendered blocks, and ignores event subscriptions."),
+  LANGUAGES(
+      V0_4_0,
+      "Choosing a language other than English or Japanese for notifications",
+      "Writes English, and returns a language that its clients may reject."),
   IMPORTS(
       V0_4_0, "Importing data", "Mishandles the features of this table that an import contains.");
 

@@ -48,7 +48,7 @@ class VersionGatingIT {
           "POST /admin/api-keys", // gated if the key expires
           "DELETE /admin/api-keys/:key_id",
           "DELETE /users/me/email/pending",
-          "PUT /users/me/locale",
+          "PUT /users/me/locale", // gated by language
           "POST /inbox/read",
           "POST /inbox/unread");
 
@@ -142,7 +142,8 @@ class VersionGatingIT {
       case USERNAME_CHANGES ->
           List.of(
               () -> admin.patch("/admin/users/" + ann.id(), Map.of("username", api.newUsername())));
-      case NOTES_TO_SELF ->
+      case LANGUAGES -> List.of(() -> ann.put("/users/me/locale", Map.of("language", "de")));
+case NOTES_TO_SELF ->
           List.of(
               () ->
                   ann.post(

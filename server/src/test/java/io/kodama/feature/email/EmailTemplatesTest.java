@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InviteStore.Addressee;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.mail.Email;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -29,7 +30,7 @@ class EmailTemplatesTest {
     "=?UTF-8?B?cGF5LmludmFsaWQ?=, =?"
   })
   void shouldDefuseLinksInNamesInHeadersAndBody(String name, String active) {
-    for (EmailTemplates templates : EmailTemplates.values()) {
+    for (EmailTemplates templates : Languages.ALL.stream().map(EmailTemplates::new).toList()) {
       List<Email> emails =
           List.of(
               templates.invite(new Addressee(TO, name, EXPIRY), name, URL),
@@ -51,10 +52,11 @@ class EmailTemplatesTest {
   void shouldWriteOrdinaryNamesAndDatesInEachLanguage() {
     Addressee to = new Addressee(TO, "Dr. Ann", EXPIRY);
 
-    Email english = EmailTemplates.EN.invite(to, "Morino", URL);
+    Email english = EmailTemplates.of("en").invite(to, "Morino", URL);
 
     assertThat(english.subject()).isEqualTo("Dr. Ann invited you to Morino");
-    assertThat(english.text()).contains("expires on 6 December 2026.");
-    assertThat(EmailTemplates.JA.invite(to, "Morino", URL).text()).contains("有効期限は2026年12月6日");
+    assertThat(english.text()).contains("expires on December 6, 2026.");
+    assertThat(EmailTemplates.of("ja").invite(to, "Morino", URL).text())
+        .contains("有効期限は2026年12月6日");
   }
 }

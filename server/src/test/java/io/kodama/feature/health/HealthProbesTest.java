@@ -124,7 +124,7 @@ class HealthProbesTest {
   @ParameterizedTest
   @EnumSource
   void shouldNameOnlyExistingSettingsInRemedies(HealthProblem problem) {
-    String english = HealthTexts.of(problem, "fr").remedy();
+    String english = HealthTexts.of(problem, "tlh").remedy();
     String japanese = HealthTexts.of(problem, "ja-JP").remedy();
     assertThat(japanese).contains("ください");
     assertThat(

@@ -97,8 +97,9 @@ class ForwardedContentIT {
     Message file = send(ken, group, "", Map.of("file_ids", List.of(id)));
 
     for (Message message : List.of(file, forward(file, group, ""))) {
-      assertThat(NotificationTexts.EN.body(1, "Ken", message, "")).isEqualTo("Ken sent a file");
-      assertThat(NotificationTexts.JA.body(1, null, message, "")).isEqualTo("ファイルを送信しました");
+      assertThat(NotificationTexts.of("en").body(1, "Ken", message, ""))
+          .isEqualTo("Ken sent a file");
+      assertThat(NotificationTexts.of("ja").body(1, null, message, "")).isEqualTo("ファイルを送信しました");
     }
   }
 }

@@ -17,6 +17,7 @@ import io.kodama.model.Placement;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.i18n.Languages;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -102,8 +103,9 @@ class MessageSummaryTest {
     Message message = message(example.get("message"));
     String english = example.get("en").asText();
 
-    assertThat(summary.of(message, "en")).isEqualTo(english);
-    assertThat(summary.of(message, "ja")).isEqualTo(example.path("ja").asText(english));
+    assertThat(summary.of(message, Languages.ENGLISH)).isEqualTo(english);
+    assertThat(summary.of(message, Languages.match("ja")))
+        .isEqualTo(example.path("ja").asText(english));
   }
 
   @Test

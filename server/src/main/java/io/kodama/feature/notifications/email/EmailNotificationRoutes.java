@@ -12,6 +12,10 @@ import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.i18n.Language;
+import io.kodama.platform.i18n.Languages;
+import io.kodama.platform.i18n.NoticePage;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +41,8 @@ public record EmailNotificationRoutes(
           "Referrer-Policy",
           "no-referrer");
 
+  
+
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
@@ -51,9 +57,27 @@ public record EmailNotificationRoutes(
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record SettingsResponse(
-      boolean enabled, boolean available, String language, @Nullable Long delayS) {}
+      boolean enabled,
+      boolean available,
+      String language,
+      String languageTag,
+      @Nullable Long delayS) {}
 
-  public record EmailSettingsRequest(@Nullable Boolean enabled, @Nullable String language) {}
+  public record EmailSettingsRequest(
+      @Nullable Boolean enabled, @Nullable String language, @Nullable String languageTag) {
+
+    /**
+     * Settings that are sent back as they were read have only the legacy tag in {@code language}.
+     */
+    @Nullable String requestedLanguage() {
+      if (language == null) {
+        return null;
+      }
+      boolean isSentBack =
+          languageTag != null && Languages.match(languageTag).legacyTag().equals(language);
+      return RequestFields.language(isSentBack ? languageTag : language);
+    }
+  }
 
   private ApiResponse get(ApiRequest request) {
     EmailRecipients.Preferences preferences = recipients.get(request.userId());
@@ -61,16 +85,14 @@ public record EmailNotificationRoutes(
         new SettingsResponse(
             preferences.enabled(),
             delay.get().isPresent() && preferences.address() != null,
+            Languages.match(preferences.language()).legacyTag(),
             preferences.language(),
             delay.get().map(Duration::toSeconds).orElse(null)));
   }
 
   private ApiResponse update(ApiRequest request) {
     EmailSettingsRequest body = request.body(EmailSettingsRequest.class);
-    recipients.update(
-        request.userId(),
-        body.enabled(),
-        body.language() == null ? null : RequestFields.language(body.language()));
+    recipients.update(request.userId(), body.enabled(), body.requestedLanguage());
     publisher.publishStateChange(request.userId(), Topic.SETTINGS, null);
     return ApiResponse.noContent();
   }
@@ -91,29 +113,22 @@ public record EmailNotificationRoutes(
         .orElseThrow(() -> ApiException.notFound("unsubscribe link"));
   }
 
-  /** Returns the confirmation form, or the result. The page contains no user-supplied text. */
+  private static String form(String label) {
+    return """
+        <form method="post">
+        <button name="List-Unsubscribe" value="One-Click" style="font:inherit;padding:.6em 1.2em">%s</button></form>
+        """.formatted(NoticePage.escape(label)); }
+
+/** Returns the confirmation form, or the result. The page contains no user-supplied text. */
   private ApiResponse page(UserId user) {
     EmailRecipients.Preferences preferences = recipients.get(user);
-    MissedMessageTexts texts = MissedMessageTexts.of(preferences.language());
-    String content =
-        preferences.enabled()
-            ? """
-        <form method="post"><p>%s</p>
-        <button name="List-Unsubscribe" value="One-Click" style="font:inherit;padding:.6em 1.2em">%s</button></form>
-        """
-                .formatted(texts.question(), texts.button())
-            : "<p>" + texts.unsubscribed() + "</p>";
+    Language language = Languages.match(preferences.language());
+    String title = language.text(TextKey.UNSUBSCRIBE_BUTTON);
     String html =
-        """
-        <!doctype html>
-        <html lang="%1$s">
-        <meta name="viewport" content="width=device-width, initial-scale=1">
-        <meta name="color-scheme" content="light dark">
-        <title>%2$s</title>
-        <main style="font:1rem/1.6 system-ui;max-width:32em;margin:4em auto;padding:1em"><h1>%2$s</h1>%3$s</main>
-        </html>
-        """
-            .formatted(preferences.language(), texts.button(), content);
+        preferences.enabled()
+            ? new NoticePage(language, title, language.text(TextKey.UNSUBSCRIBE_QUESTION))
+                .html(form(title))
+            : new NoticePage(language, title, language.text(TextKey.UNSUBSCRIBE_DONE)).html();
     return new ApiResponse(
         200, new ApiResponse.Bytes(Buffer.buffer(html), "text/html; charset=utf-8"), PAGE_HEADERS);
   }

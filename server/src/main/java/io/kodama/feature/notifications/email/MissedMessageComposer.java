@@ -9,6 +9,9 @@ import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
 import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Message;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.model.i18n.Translator;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.mail.Email;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +39,7 @@ public record MissedMessageComposer(
       String language,
       List<MissedMessage> missed,
       Function<Message, Optional<Message>> read) {
-    MissedMessageTexts texts = MissedMessageTexts.of(language);
+    Translator texts = Languages.match(language);
     List<MissedMessage> listed =
         missed.stream()
             .sorted(Comparator.comparing(next -> next.message().messageId()))
@@ -59,36 +62,44 @@ public record MissedMessageComposer(
     }
     if (missed.size() > listed.size()) {
       paragraphs.add(
-          texts.more().formatted(missed.size() - listed.size()) + "\n" + publicUrl + "/");
+          texts.text(TextKey.MISSED_MORE, missed.size() - listed.size()) + "\n" + publicUrl + "/");
     }
     String unsubscribeUrl =
         publicUrl
             + Api.BASE
             + EmailNotificationRoutes.UNSUBSCRIBE_PATH
             + recipient.unsubscribeToken();
-    paragraphs.add("-- \n" + texts.footer() + "\n" + unsubscribeUrl + "\n");
+    paragraphs.add("-- \n" + texts.text(TextKey.MISSED_FOOTER) + "\n" + unsubscribeUrl + "\n");
     String team = plain(teamName.get());
     String subject =
         missed.size() == 1
-            ? texts
-                .subjectOne()
-                .formatted(team, plain(summaries.author(listed.getFirst().message())))
-            : texts.subjectMany().formatted(team, missed.size());
+            ? texts.text(
+                TextKey.MISSED_SUBJECT_FROM,
+                team,
+                plain(summaries.author(listed.getFirst().message())))
+            : texts.text(TextKey.MISSED_SUBJECT_COUNT, team, missed.size());
     return new Email(address, team, subject, String.join("\n\n", paragraphs), unsubscribeUrl);
   }
 
-  private String paragraph(
-      MissedMessage missed, String author, String summary, MissedMessageTexts texts) {
+  private String paragraph(MissedMessage missed, String author, String summary, Translator texts) {
     Message message = missed.message();
 
     String room = missed.entry().roomName();
-    String from = texts.directHeading(message);
     String heading =
-        room == null ? from.formatted(author) : texts.fromInRoom().formatted(author, plain(room));
+        room == null
+            ? texts.text(directHeading(message), author)
+            : texts.text(TextKey.MISSED_MENTION, author, plain(room));
     String quote = summary.isEmpty() ? "" : "> " + plain(summary) + "\n";
     String thread = missed.threadSeq() == null ? "" : "/thread/" + missed.threadSeq();
     return "%s\n%s%s/r/%s%s/%s"
         .formatted(heading, quote, publicUrl, message.roomId(), thread, message.seq());
+  }
+
+  private static TextKey directHeading(Message message) {
+    if (message.extras().isMissedCall()) {
+      return TextKey.MISSED_CALL;
+    }
+    return message.isFilesOnly() ? TextKey.MISSED_FILE : TextKey.MISSED_MESSAGE;
   }
 
   /** Returns one short line without links, which cannot pass for a part of the email itself. */

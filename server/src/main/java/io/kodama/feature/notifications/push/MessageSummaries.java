@@ -7,6 +7,7 @@ import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import io.kodama.model.summary.MessageSummary;
+import io.kodama.platform.i18n.Languages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,6 +90,6 @@ public final class MessageSummaries {
         new Key(message, namesByGuest.containsKey(recipient) ? recipient : null, language),
         _ ->
             new MessageSummary(namesByGuest.getOrDefault(recipient, names), usersByName)
-                .of(message, language));
+                .of(message, Languages.match(language)));
   }
 }

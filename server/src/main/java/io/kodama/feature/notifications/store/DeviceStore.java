@@ -92,7 +92,7 @@ public record DeviceStore(ChatDatabase database) {
               .set("address", subscription.address())
               .set("public_key", subscription.publicKey())
               .set("secret", subscription.secret())
-              .set("language", subscription.language())
+              .set("language", StoredLanguage.of(subscription.language(), database))
               .set("sign_in", sessionDevice == null ? null : sessionDevice.value())
               .set("now", now)
               .set("payload", subscription.payload())
@@ -222,7 +222,7 @@ public record DeviceStore(ChatDatabase database) {
    *     otherwise a token
    * @param publicKey the browser's P-256 point, base64url; null for other kinds
    * @param secret the 16-byte secret shared with the browser, base64url; null for other kinds
-   * @param language the language of notifications: {@code en} or {@code ja}
+   * @param language the BCP 47 tag of the language of notifications
    * @param payload the message type for {@link PushKind#FCM}
    */
   public record Subscription(

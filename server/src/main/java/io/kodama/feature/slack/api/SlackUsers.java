@@ -8,6 +8,7 @@ import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.model.UserId;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.image.DefaultAvatar;
 import io.kodama.platform.slack.EmojiNames;
 import java.time.Instant;
@@ -78,7 +79,7 @@ public record SlackUsers(CoreServices core) {
         .put("is_bot", profile.bot())
         .put("is_app_user", false)
         .put("updated", details.updatedAt().getEpochSecond())
-        .put("locale", details.language().equals("ja") ? "ja-JP" : "en-US")
+        .put("locale", Languages.match(details.language()).regionalTag())
         .put("tz", zone.getId())
         .put("tz_label", ZONE_LABEL.format(core.clock().instant().atZone(zone)))
         .put("tz_offset", zone.getRules().getOffset(core.clock().instant()).getTotalSeconds());
