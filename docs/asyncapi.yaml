@@ -747,6 +747,7 @@ components:
         properties:
           type: {const: error}
           code: {$ref: "#/components/schemas/ErrorCode"}
+          reason: {$ref: "openapi.yaml#/components/schemas/ErrorReason"}
           message: {type: string, description: A human-readable description of the error.}
           client_id: {$ref: "openapi.yaml#/components/schemas/ClientId"}
           room_id: {type: string, description: "The room of the rejected frame, if it specified one."}

@@ -33,9 +33,10 @@ info:
 
     ## Errors
 
-    Errors use `application/problem+json` (RFC 9457). The `code` field is stable and machine-readable.
+    Errors use `application/problem+json` (RFC 9457). The fields `code` and `reason` are stable and machine-readable. Do not match
+    on `title` or `detail`.
 
-    A request from outside the server's allowed networks receives 403 with the title `Network not allowed` and no `code`. Treat it like a
+    A request from outside the server's allowed networks receives 403 with the `reason` `network_refused` and no `code`. Treat it like a
     network failure: the credentials remain valid.
 
     | Status | `code` | Meaning and solution |
@@ -92,7 +93,7 @@ info:
     | 503 | `busy` | The server is temporarily unavailable. Retry after `Retry-After` seconds. |
 
     The upload policy rejects an upload with `invalid` and a download with `not_allowed`. While the virus scanner is unavailable, both can fail
-    with `busy`. `docs/admin/upload-policy.md` lists the texts of `detail`.
+    with `busy`. `reason` identifies each case.
 
     An unknown path returns 404 `not_found`, and an unsupported method on a known path returns 405. `HEAD` behaves like `GET` without
     the body. `OPTIONS` returns 204 with `Allow`.
@@ -9692,6 +9693,26 @@ components:
               code: {const: busy}
 
   schemas:
+    ErrorReason:
+      type: string
+      description: |
+        Distinguishes errors that share a `code`. Later releases may add values. If it is absent or unknown, use the `code`.
+
+        | Value | Meaning |
+        |---|---|
+        | `archived` | The room is archived. |
+        | `announcement` | Only room admins can post in the room. |
+        | `direct_room` | Direct rooms cannot be changed. |
+        | `blocked` | One user has blocked the other. |
+        | `blocked_word` | The text contains a blocked word. |
+        | `mention_limit` | The message mentions too many users. |
+        | `upgrading` | The feature is unavailable until all servers are upgraded. |
+        | `disk_full` | The server's disk is full. |
+        | `network_refused` | The client is outside the allowed networks. |
+        | `file_type` | The file type is not allowed. |
+        | `malware` | The virus scanner found malware. |
+        | `scan_limit` | The file exceeds the limits of the virus scanner. |
+        | `scanner_unavailable` | The virus scanner is unavailable. |
     Problem:
       type: object
       required: [type, status, title, detail, code]
@@ -9700,6 +9721,7 @@ components:
         status: {type: integer, description: The HTTP status code.}
         title: {type: string, description: A human-readable summary of the error type.}
         detail: {type: string, description: A human-readable explanation of this specific error.}
+        reason: {$ref: "#/components/schemas/ErrorReason"}
         message:
           $ref: "#/components/schemas/Message"
           description: The current state of the message. Present for `changed`.
@@ -12720,6 +12742,7 @@ components:
             properties:
               name: {enum: [connect, tls, discovery, keys, credentials, send]}
               ok: {type: boolean}
+              warning: {type: boolean, description: Whether the step succeeded with a risk that `detail` describes.}
               detail: {type: string, description: "The result, or what failed and how to fix it."}
     Settings:
       type: object
@@ -13213,6 +13236,7 @@ components:
             properties:
               name: {enum: [connect, tls, bind, users, groups]}
               ok: {type: boolean}
+              warning: {type: boolean, description: Whether the step succeeded with a risk that `detail` describes.}
               detail: {type: string, description: "The result, or what failed and how to fix it."}
     LdapSyncRequest:
       type: object

@@ -74,7 +74,7 @@ describe("ConnectionBanner", () => {
   it("explains a refused network, also during the next attempt", async () => {
     const { client, become, pass } = show();
     client.api.server.mockRejectedValue(
-      new ProblemError(403, "", "not in this server's allowed networks", undefined),
+      Object.assign(new ProblemError(403, "", "", undefined), { reason: "network_refused" }),
     );
     become(waiting(9_000));
     pass(1_000);

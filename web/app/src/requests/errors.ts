@@ -3,17 +3,35 @@ import {
   OutboxFullError,
   type PendingChange,
   ProblemError,
+  type Refusal,
   RefusedError,
   UnauthenticatedError,
 } from "@kodama/client";
 import type { Translate } from "../i18n/i18n";
 
+const REASONS = {
+  announcement: "message.refused.announcement",
+  archived: "room.archived.hint",
+  blocked: "message.refused.blocked",
+  blocked_word: "error.blocked_word",
+  disk_full: "error.disk_full",
+  mention_limit: "message.refused.all",
+  network_refused: "error.network_refused",
+  upgrading: "error.upgrading",
+} as const;
+
+/** Returns the key of the text for an error's `reason`, which is more specific than its code. */
+function reasonKey(reason?: string): (typeof REASONS)[keyof typeof REASONS] | undefined {
+  return REASONS[reason as keyof typeof REASONS];
+}
+
 /** Returns a user-facing message for a failed request. */
 export function describeError(error: unknown, t: Translate): string {
-  if (isNetworkRefused(error)) {
-    return t("error.network_refused");
-  }
   if (error instanceof ProblemError) {
+    const key = reasonKey(error.reason);
+    if (key) {
+      return t(key);
+    }
     switch (error.code) {
       case "wrong_credentials":
       case "username_taken":
@@ -43,13 +61,9 @@ export function describeError(error: unknown, t: Translate): string {
       case "managed":
       case "sync_running":
       case "not_configured":
-        return t(`error.${error.code}`);
       case "busy":
-        return t(isDiskFull(error.message) ? "error.disk_full" : "error.busy");
       case "not_allowed":
-        return t(
-          error.message.includes("blocked") ? "message.refused.blocked" : "error.not_allowed",
-        );
+        return t(`error.${error.code}`);
       case "rate_limited":
         return t("error.rate_limited", {
           seconds: Math.max(1, Math.ceil((error.retryAfterMs ?? 1000) / 1000)),
@@ -88,22 +102,15 @@ export function reportUnhandled(error: Error): void {
 }
 
 /** The key of the text that says why the server rejected a message. */
-export function rejectionKey({
-  code,
-  message = "",
-  retryAfterMs,
-}: {
-  code?: string;
-  message?: string;
-  retryAfterMs?: number | undefined;
-} = {}) {
+export function rejectionKey({ code, reason, retryAfterMs }: Partial<Refusal> = {}) {
+  const key = reasonKey(reason);
+  if (key) {
+    return key;
+  }
   switch (code) {
-    case "bad_request":
-      return reasonInText(message) ?? "message.refused.bad_request";
     case "not_allowed":
-      return retryAfterMs
-        ? "message.refused.slow"
-        : (reasonInText(message) ?? "message.refused.other");
+      return retryAfterMs ? "message.refused.slow" : "message.refused.other";
+    case "bad_request":
     case "not_member":
     case "too_large":
     case "rate_limited":
@@ -116,38 +123,26 @@ export function rejectionKey({
 
 /** This refusal has no error code, so that all clients keep their state and retry. */
 export function isNetworkRefused(error: unknown): boolean {
-  return error instanceof ProblemError && !error.code && error.detail.includes("allowed networks");
-}
-
-/** A full disk has the code `busy`, so that all clients retry. Only the text identifies it. */
-export function isDiskFull(message = ""): boolean {
-  return message.includes("disk is full");
-}
-
-/** These reasons share their error code with others. Only the server's text distinguishes them. */
-function reasonInText(message: string) {
-  if (message.includes("blocked")) {
-    return message.includes("word") ? "error.blocked_word" : "message.refused.blocked";
-  }
-  if (message.includes("@all")) {
-    return "message.refused.all";
-  }
-  return message.includes("archived") ? "room.archived.hint" : undefined;
+  return error instanceof ProblemError && error.reason === "network_refused";
 }
 
 /** Returns a user-facing message for a rejected change to a message. */
 export function describeRejection({ deed, refusal }: PendingChange, t: Translate): string {
-  const { code = "", message = "" } = refusal ?? {};
+  const { code = "", reason } = refusal ?? {};
+  const key = reasonKey(reason);
+  if (key) {
+    return t(key);
+  }
   switch (`${deed.kind} ${code}`) {
     case "edit changed":
       return t("message.change.edited");
     case "edit not_allowed":
-      return t(reasonInText(message) ?? "message.change.late");
+      return t("message.change.late");
     case "react invalid":
       return t("message.change.reactions");
     case "pin invalid":
       return t("message.change.pins");
     default:
-      return describeError(new ProblemError(400, code, message, undefined), t);
+      return describeError(new ProblemError(400, code, "", undefined), t);
   }
 }

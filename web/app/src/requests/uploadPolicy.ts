@@ -1,19 +1,19 @@
 import { ProblemError } from "@kodama/client";
 
 const REASONS = [
-  ["This file type is not allowed.", "file.policy.type"],
-  ["The virus scanner found malware", "file.policy.infected"],
-  ["This file exceeds the limits of the virus scanner.", "file.policy.limit"],
-  ["The virus scanner is unavailable.", "file.policy.outage"],
+  ["file_type", "file.policy.type"],
+  ["malware", "file.policy.infected"],
+  ["scan_limit", "file.policy.limit"],
+  ["scanner_unavailable", "file.policy.outage"],
 ] as const;
 
 /** The key of a text that explains why the upload policy rejected a file. */
 export type PolicyReason = (typeof REASONS)[number][1];
 
-/** Recognizes a rejection by the upload policy in an error or its `detail`. */
+/** Recognizes a rejection by the upload policy in an error or its `reason`. */
 export function policyReasonOf(error: unknown): PolicyReason | undefined {
-  const detail = error instanceof ProblemError ? error.detail : String(error);
-  return REASONS.find(([start]) => detail.startsWith(start))?.[1];
+  const reason = error instanceof ProblemError ? error.reason : error;
+  return REASONS.find(([name]) => name === reason)?.[1];
 }
 
 /** Returns why the virus scanner blocks a download, which a browser would fail without a reason. */
@@ -27,7 +27,7 @@ export async function checkDownload(url: string): Promise<PolicyReason | undefin
       redirect: "manual",
       cache: "no-store",
     });
-    return response.status >= 400 ? policyReasonOf((await response.json()).detail) : undefined;
+    return response.status >= 400 ? policyReasonOf((await response.json()).reason) : undefined;
   } catch {
     return undefined; // The browser reports other failures.
   }

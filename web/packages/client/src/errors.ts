@@ -27,6 +27,8 @@ export class ProblemError extends KodamaError {
     readonly quota?: ExceededQuota | undefined,
     /** The rule of the sign-in policy: `sso_only`, `enrollment`, `passkey` or `last_method`. */
     readonly policy?: string | undefined,
+    /** Distinguishes errors that share a code: an `ErrorReason` of the API, such as `archived`. */
+    readonly reason?: string | undefined,
   ) {
     super(`${status} ${code}: ${detail}`);
   }
@@ -54,6 +56,8 @@ export class RefusedError extends KodamaError {
     message: string,
     /** In slow mode: the wait until the room accepts the next message. */
     readonly retryAfterMs?: number | undefined,
+    /** Distinguishes errors that share a code: an `ErrorReason` of the API, such as `archived`. */
+    readonly reason?: string | undefined,
   ) {
     super(`${code}: ${message}`);
   }

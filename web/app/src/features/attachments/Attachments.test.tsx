@@ -100,10 +100,10 @@ test("explains a download that the virus scanner blocks", async () => {
   const { server, notify, downloads } = show(<Attachments files={[TEXT]} />);
   await advance();
   Object.assign(server, { key: "1&scan=true" });
-  const detail = "The virus scanner found malware in this file. Signature: Test";
+  const reason = "malware";
   vi.spyOn(globalThis, "fetch").mockResolvedValueOnce({
     status: 403,
-    json: async () => ({ detail }),
+    json: async () => ({ reason }),
   } as Response);
   fireEvent.click(screen.getByLabelText("Download a.txt"));
   await advance();

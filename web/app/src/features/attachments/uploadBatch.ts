@@ -18,7 +18,7 @@ export interface Upload {
   /** Why the upload failed. */
   readonly failure?: "tooLarge" | "full" | "refused";
   /** The server's reason for the last failed attempt, even if the upload is being retried. */
-  readonly detail?: string;
+  readonly reason?: string | undefined;
   /** The exceeded quota, if the failure is `full`. */
   readonly quota?: ExceededQuota | undefined;
   /** Whether the file is not persisted and would be lost when the page closes. */

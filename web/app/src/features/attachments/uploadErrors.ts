@@ -7,14 +7,14 @@ export function failureOf(error: unknown): Partial<Upload> {
   if (error instanceof ProblemError && error.status === 413) {
     return error.quota
       ? { failure: "full", quota: error.quota }
-      : { failure: "tooLarge", detail: "" };
+      : { failure: "tooLarge", reason: "" };
   }
-  return { failure: "refused", detail: error instanceof ProblemError ? error.detail : "" };
+  return { failure: "refused", reason: error instanceof ProblemError ? error.reason : "" };
 }
 
 /** A response to HEAD has no code and no reason, so the previous reason is kept. */
 export function retryReasonOf(error: unknown): Partial<Upload> {
-  return error instanceof ProblemError && error.code ? { detail: error.detail } : {};
+  return error instanceof ProblemError && error.code ? { reason: error.reason } : {};
 }
 
 /** Returns the retry delay, or undefined if the error is permanent. */

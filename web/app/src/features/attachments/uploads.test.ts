@@ -68,15 +68,15 @@ beforeEach(() => {
 
 describe("Uploads", () => {
   it("keeps the file and its message during a scanner outage, with the reason", async () => {
-    const detail = "The virus scanner is unavailable. Try again later.";
+    const reason = "scanner_unavailable";
     const { uploads, at } = page(
-      () => Promise.reject(new ProblemError(503, "busy", detail, 10_000)),
+      () => Promise.reject(Object.assign(new ProblemError(503, "busy", "", 10_000), { reason })),
       "77",
     );
     uploads.add("5", "5", [plan()]);
     uploads.post("5", pendingMessage);
 
-    await until(() => expect(at("5")?.uploads[0]?.detail).toBe(detail));
+    await until(() => expect(at("5")?.uploads[0]?.reason).toBe(reason));
     expect(at("5")?.uploads[0]?.failure).toBeUndefined();
     expect(at("5")?.message).toMatchObject(pendingMessage);
     for (const upload of at("5")?.uploads ?? []) {

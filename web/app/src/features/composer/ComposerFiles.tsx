@@ -28,7 +28,7 @@ function File({ upload, onRemove }: { readonly upload: Upload; readonly onRemove
   const t = useT();
   const size = useFormatSize();
   const { file, sentBytes, attachment, failure, quota, isMemoryOnly } = upload;
-  const reason = attachment ? undefined : policyReasonOf(upload.detail);
+  const reason = attachment ? undefined : policyReasonOf(upload.reason);
   const part = file.size === 0 ? 1 : sentBytes / file.size;
   return (
     <li className="relative flex max-w-full items-center gap-2.5 overflow-hidden rounded-lg bg-wash p-1.5">

@@ -5,7 +5,6 @@ import { hasGroupMention } from "../../chat/store/mentions";
 import { useName } from "../../chat/store/names";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
-import { isDiskFull } from "../../requests/errors";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
@@ -89,7 +88,7 @@ export const MessageRow = memo(function MessageRow(props: MessageRowProps) {
         />
       )}
       {message && (isMention || hasGroupMention(message)) && <MentionSensor message={message} />}
-      {delivery === "queued" && isDiskFull(row.bubble.pending?.busyReason) && (
+      {delivery === "queued" && row.bubble.pending?.busyReason === "disk_full" && (
         <DiskFullNotice className={layout === "column" ? "ps-14" : "text-end"} />
       )}
       {delivery === "refused" && row.bubble.pending && (

@@ -456,8 +456,8 @@ function toRefusal(error: unknown, failures: number): ChangeRefusal | undefined 
   if (!(error instanceof ProblemError) || error.code === "") {
     return undefined;
   }
-  const { status, code, detail } = error;
+  const { status, code, reason, detail } = error;
   const isTransient = status === 401 || status === 429 || status === 503;
   const isRefusal = status < 500 || failures + 1 >= MAX_FAILURES;
-  return !isTransient && isRefusal ? { code, message: detail } : undefined;
+  return !isTransient && isRefusal ? { code, reason, message: detail } : undefined;
 }

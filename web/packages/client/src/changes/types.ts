@@ -56,6 +56,8 @@ export interface ChangeRefusal {
    * `invalid` or `too_large`. Later servers may add codes.
    */
   readonly code: string;
+  /** Distinguishes errors that share a code: an `ErrorReason` of the API, such as `archived`. */
+  readonly reason?: string | undefined;
   readonly message: string;
 }
 

@@ -74,6 +74,7 @@ export type ServerFrame =
 export interface ErrorFrame {
   readonly type: "error";
   readonly code: ErrorCode;
+  readonly reason?: string;
   readonly message: string;
   /** The id of the rejected `send`; absent if another frame was rejected. */
   readonly clientId?: string;

@@ -35,6 +35,8 @@ export type StopReason =
 
 export interface Refusal {
   readonly code: ErrorCode;
+  /** Distinguishes errors that share a code: an `ErrorReason` of the API, such as `archived`. */
+  readonly reason?: string | undefined;
   readonly message: string;
   /** In slow mode: the wait, from the rejection, until the room accepts the next message. */
   readonly retryAfterMs?: number | undefined;

@@ -232,9 +232,7 @@ function isJson(response: Response): boolean {
 function toProblemError(response: Response, text: string): ProblemError {
   const seconds = response.headers.get("Retry-After") ?? "";
   const retryAfterMs = /^\d{1,9}$/.test(seconds) ? Number(seconds) * 1000 : undefined;
-  let document: Partial<
-    Record<"code" | "detail" | "title" | "ticket" | "quota" | "policy", unknown>
-  > = {};
+  let document: Record<string, unknown> = {};
   if (isJson(response)) {
     try {
       document = JSON.parse(text) ?? {};
@@ -242,19 +240,19 @@ function toProblemError(response: Response, text: string): ProblemError {
       // The body is not a problem document, for example a truncated proxy page. Use the status.
     }
   }
-  const code = typeof document.code === "string" ? document.code : "";
+  const field = (name: string) => (typeof document[name] === "string" ? document[name] : undefined);
+  const code = field("code") ?? "";
   const detail = document.detail ?? document.title ?? response.statusText;
-  const ticket = typeof document.ticket === "string" ? document.ticket : undefined;
-  const policy = typeof document.policy === "string" ? document.policy : undefined;
   const quota = code === "over_quota" ? (document.quota as ExceededQuota | undefined) : undefined;
   return new ProblemError(
     response.status,
     code,
     String(detail),
     retryAfterMs,
-    ticket,
+    field("ticket"),
     quota,
-    policy,
+    field("policy"),
+    field("reason"),
   );
 }
 

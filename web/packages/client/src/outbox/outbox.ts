@@ -125,9 +125,7 @@ export class Outbox {
       return Promise.resolve();
     }
     if (entry.refusal) {
-      return Promise.reject(
-        new RefusedError(entry.refusal.code, entry.refusal.message, entry.refusal.retryAfterMs),
-      );
+      return Promise.reject(toRefusedError(entry.refusal));
     }
     return new Promise((resolve, reject) => {
       const waiters = this.#waiters.get(clientId) ?? [];
@@ -235,11 +233,16 @@ export class Outbox {
     if (!item || item.entry.state === "refused") {
       return;
     }
-    const { code, message, retryAfterMs } = frame;
+    const { code, reason, message, retryAfterMs } = frame;
     const isTransient = isRetryable(frame, item.backoff.failures);
     // After the ack, `internal` means that the server could not store the message and parked it.
     if (!isTransient || (item.entry.state === "acked" && code === "internal")) {
-      this.#reject(item, { code, message: message ?? "", ...(retryAfterMs && { retryAfterMs }) });
+      this.#reject(item, {
+        code,
+        reason,
+        message: message ?? "",
+        ...(retryAfterMs && { retryAfterMs }),
+      });
     } else if (item.entry.state === "sent") {
       // `retryAfterMs` is a minimum. Jitter spreads out clients that were rejected together.
       const backoffMs = item.backoff.next();
@@ -248,7 +251,7 @@ export class Outbox {
       if (code === "rate_limited") {
         this.#lanes.pauseAll(waitMs);
       } else if (code === "busy") {
-        item.entry = { ...item.entry, busyReason: message };
+        item.entry = { ...item.entry, busyReason: reason };
       }
       this.#lanes.pause(item, waitMs);
     }
@@ -337,7 +340,7 @@ export class Outbox {
     }
     this.#items.set(clientId, item);
     this.#update(item, { state: "refused", refusal });
-    this.#settle(clientId, new RefusedError(refusal.code, refusal.message, refusal.retryAfterMs));
+    this.#settle(clientId, toRefusedError(refusal));
     this.#persist(item);
     this.#lanes.pump();
   }
@@ -410,4 +413,8 @@ function isRetryable({ code, retryAfterMs }: ErrorFrame, internalFailures: numbe
       // An unknown code from a later server is retryable if it has a retry delay.
       return retryAfterMs !== undefined;
   }
+}
+
+function toRefusedError({ code, message, retryAfterMs, reason }: Refusal): RefusedError {
+  return new RefusedError(code, message, retryAfterMs, reason);
 }

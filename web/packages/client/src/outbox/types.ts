@@ -25,7 +25,7 @@ export interface OutboxEntry extends Placement, SendExtras {
   /** When `send` was called, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   readonly state: OutboxState;
-  /** The server's text if it has answered `busy`, for example about a full disk. The client retries. */
+  /** The `reason` of the server's last `busy` error, such as `disk_full`. The client retries. */
   readonly busyReason?: string | undefined;
   /** Present in the state `confirmed`. */
   readonly seq?: number;

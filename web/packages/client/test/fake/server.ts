@@ -22,7 +22,7 @@ export type InboundFault =
   | "ignore"
   /** Stores the message, but sends neither the ack nor the live message. */
   | "mute"
-  | { error: string; retryAfterMs?: number }
+  | { error: string; reason?: string; retryAfterMs?: number }
   | { close: number };
 
 /** How an outgoing frame is delivered. */
@@ -287,6 +287,7 @@ export class FakeServer {
         type: "error",
         code: fault.error,
         message: "because the test says so",
+        ...(fault.reason && { reason: fault.reason }),
         ...this.#subject(frame),
         ...(fault.retryAfterMs !== undefined && { retry_after_ms: fault.retryAfterMs }),
       });

@@ -152,7 +152,7 @@ describe("rejections", () => {
       if (frame.type === "send" && frame["room_id"] === "r1") {
         sentAt.push(performance.now());
         if (refusals-- > 0) {
-          return { error: "busy", retryAfterMs: 60 };
+          return { error: "busy", reason: "disk_full", retryAfterMs: 60 };
         }
       }
       return "take";
@@ -164,7 +164,7 @@ describe("rejections", () => {
     await until(() => expect(contents("r2")).toHaveLength(1));
     expect(contents("r1")).toEqual([]);
     await until(() => expect(contents("r1")).toEqual(["a", "b", "c"]));
-    expect(ann.outbox.find((entry) => entry.busyReason)).toMatchObject({
+    expect(ann.outbox.find((entry) => entry.busyReason === "disk_full")).toMatchObject({
       content: "a",
       state: "queued",
     });

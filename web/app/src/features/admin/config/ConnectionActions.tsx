@@ -25,10 +25,10 @@ export function TestButton({ test }: { readonly test: (values: ConfigValues) => 
       <div aria-live="polite" className="order-last w-full">
         {result?.of === changes && (
           <ol aria-label={t("config.test")} className="mt-2 space-y-1.5 text-sm">
-            {result.report.steps.map(({ name, ok, detail }) => (
+            {result.report.steps.map(({ name, ok, warning, detail }) => (
               <CheckResult
                 key={name}
-                outcome={!ok ? "failed" : detail.startsWith("Warning") ? "warning" : "passed"}
+                outcome={!ok ? "failed" : warning ? "warning" : "passed"}
                 title={t(`config.step.${name}`)}
               >
                 <p lang="en">{detail}</p>

@@ -133,7 +133,7 @@ function isRetryable(error: unknown): boolean {
     error instanceof NetworkError ||
     (error instanceof ProblemError &&
       // A retry starts with HEAD, whose response would lose this reason. The caller can resume.
-      !error.detail.startsWith("The virus scanner") &&
+      error.reason !== "scanner_unavailable" &&
       (error.status >= 500 || [408, 409, 429].includes(error.status)))
   );
 }

@@ -25,6 +25,8 @@ export interface ConnectionReport {
   readonly steps: readonly {
     readonly name: "connect" | "tls" | "discovery" | "keys" | "credentials" | "send";
     readonly ok: boolean;
+    /** Whether the step succeeded with a risk. */
+    readonly warning?: boolean;
     /** The result, or what failed and how to fix it. */
     readonly detail: string;
   }[];

@@ -12,6 +12,8 @@ export interface LdapTestResult {
   readonly steps: readonly {
     readonly name: "connect" | "tls" | "bind" | "users" | "groups";
     readonly ok: boolean;
+    /** Whether the step succeeded with a risk. */
+    readonly warning?: boolean;
     /** The result, or what failed and how to fix it. */
     readonly detail: string;
   }[];

@@ -184,6 +184,11 @@ final class InboundHandler implements FrameHandler {
   }
 
   @Override
+  public void onRefused(ServerFrame.Refusal rejection, String reason) {
+    handleRejection(rejection, reason);
+  }
+
+  @Override
   public void onOther(ServerFrame frame) {
     switch (frame) {
       case ServerFrame.Ack ack -> handleAck(ack);
@@ -191,7 +196,7 @@ final class InboundHandler implements FrameHandler {
       case ServerFrame.Typing typing -> dispatcher.dispatch(listener -> listener.onTyping(typing));
       case ServerFrame.Presence presence ->
           dispatcher.dispatch(listener -> listener.onPresence(presence));
-      case ServerFrame.Refusal rejection -> handleRejection(rejection);
+      case ServerFrame.Refusal rejection -> handleRejection(rejection, null);
       case ServerFrame.Reconnect reconnectRequest ->
           reconnect.accept(Duration.ofMillis(Math.clamp(reconnectRequest.afterMs(), 0, 3_600_000)));
       default -> {} // handled by another callback, or ignored
@@ -212,14 +217,14 @@ final class InboundHandler implements FrameHandler {
     dispatcher.dispatch(listener -> listener.onRead(read));
   }
 
-  private void handleRejection(ServerFrame.Refusal rejection) {
+  private void handleRejection(ServerFrame.Refusal rejection, @Nullable String reason) {
     String id = rejection.clientId();
     UUID clientId = id == null ? null : parseClientId(id);
     if (clientId != null) {
       dispatcher.runSafely(
           () -> {
-            if (!outbound.messages().onRejected(clientId, rejection)) {
-              dispatcher.reportError(Rejections.toException(rejection));
+            if (!outbound.messages().onRejected(clientId, rejection, reason)) {
+              dispatcher.reportError(Rejections.toException(rejection, reason));
             }
           });
       return;

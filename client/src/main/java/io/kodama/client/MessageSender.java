@@ -110,7 +110,7 @@ final class MessageSender {
    *
    * @return false if no caller receives the failure, because the message was sent in a previous run
    */
-  boolean onRejected(UUID clientId, ServerFrame.Refusal rejection) {
+  boolean onRejected(UUID clientId, ServerFrame.Refusal rejection, @Nullable String reason) {
     if (rejection.code().temporary()) {
       boolean allRooms = rejection.code() == ErrorCode.RATE_LIMITED;
       Duration delay = Rejections.retryAfter(rejection);
@@ -124,7 +124,7 @@ final class MessageSender {
     try {
       removeFromStore(clientId);
     } finally {
-      entry.future().completeExceptionally(Rejections.toException(rejection));
+      entry.future().completeExceptionally(Rejections.toException(rejection, reason));
     }
     return !entry.loaded();
   }

@@ -4,6 +4,7 @@ import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.http.ProblemException;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Interprets the server's {@code error} frames. */
 final class Rejections {
@@ -17,6 +18,10 @@ final class Rejections {
   }
 
   static RefusedException toException(ServerFrame.Refusal rejection) {
+    return toException(rejection, null);
+  }
+
+  static RefusedException toException(ServerFrame.Refusal rejection, @Nullable String reason) {
     String message =
         rejection.code() == ErrorCode.UNKNOWN
             ? rejection.word() + ": " + rejection.message()
@@ -26,7 +31,7 @@ final class Rejections {
     }
     Long millis = rejection.retryAfterMs();
     return new RefusedException(
-        rejection.code(), message, millis == null ? null : Duration.ofMillis(millis));
+        rejection.code(), message, millis == null ? null : Duration.ofMillis(millis), reason);
   }
 
   /** A 403 without a code refuses the client's network, not the request, so a retry can succeed. */

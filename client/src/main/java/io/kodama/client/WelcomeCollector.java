@@ -145,6 +145,11 @@ final class WelcomeCollector implements FrameHandler {
   }
 
   @Override
+  public void onRefused(ServerFrame.Refusal rejection, String reason) {
+    buffered.add(handler -> handler.onRefused(rejection, reason));
+  }
+
+  @Override
   public void onOther(ServerFrame frame) {
     if (frame instanceof ServerFrame.Refusal error && !isComplete()) {
       errors.add(error);

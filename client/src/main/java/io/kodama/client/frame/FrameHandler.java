@@ -68,6 +68,11 @@ public interface FrameHandler {
     onOther(rejection);
   }
 
+  /** Called for an error that has a {@code reason}. By default, it calls {@link #onOther}. */
+  default void onRefused(ServerFrame.Refusal rejection, String reason) {
+    onOther(rejection);
+  }
+
   /** Called for any other frame. */
   default void onOther(ServerFrame frame) {}
 }

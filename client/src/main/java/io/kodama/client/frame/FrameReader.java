@@ -70,10 +70,13 @@ final class FrameReader {
 
   private static void dispatchError(FrameFields in, FrameHandler handler) {
     String callId = in.textOrNull("call_id");
-    if (callId == null) {
-      handler.onOther(error(in));
-    } else {
+    String reason = in.textOrNull("reason");
+    if (callId != null) {
       handler.onSignalRefused(callId, in.textOrNull("to"), error(in));
+    } else if (reason != null) {
+      handler.onRefused(error(in), reason);
+    } else {
+      handler.onOther(error(in));
     }
   }
 

@@ -277,7 +277,8 @@ final class HttpTransport {
             body.path("code").asText(""),
             body.path("detail").asText(body.path("title").asText("")),
             retryAfter,
-            body.has("message") ? JSON.treeToValue(body.get("message"), Post.class) : null);
+            body.has("message") ? JSON.treeToValue(body.get("message"), Post.class) : null,
+            body.path("reason").textValue());
       } catch (JacksonException e) {
         return new ProblemException(status, "", "unreadable problem document", retryAfter);
       }

@@ -15,11 +15,12 @@ public final class ProblemException extends RuntimeException {
   private final int status;
   private final String code;
   private final String detail;
+  private final @Nullable String reason;
   private final @Nullable Duration retryAfter;
   private final transient @Nullable Post present;
 
   public ProblemException(int status, String code, String detail, @Nullable Duration retryAfter) {
-    this(status, code, detail, retryAfter, null);
+    this(status, code, detail, retryAfter, null, null);
   }
 
   ProblemException(
@@ -27,10 +28,12 @@ public final class ProblemException extends RuntimeException {
       String code,
       String detail,
       @Nullable Duration retryAfter,
-      @Nullable Post present) {
+      @Nullable Post present,
+      @Nullable String reason) {
     super(status + " " + code + ": " + detail);
     this.status = status;
     this.code = code;
+    this.reason = reason;
     this.detail = detail;
     this.retryAfter = retryAfter;
     this.present = present;
@@ -46,6 +49,14 @@ public final class ProblemException extends RuntimeException {
    */
   public String code() {
     return code;
+  }
+
+  /**
+   * Returns what distinguishes this error from others with its code, such as {@code archived}, or
+   * null.
+   */
+  public @Nullable String reason() {
+    return reason;
   }
 
   public String detail() {

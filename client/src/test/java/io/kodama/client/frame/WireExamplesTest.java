@@ -66,6 +66,7 @@ class WireExamplesTest {
           "interrupted",
           "call",
           "call_id",
+          "reason",
           "to",
           "files");
 

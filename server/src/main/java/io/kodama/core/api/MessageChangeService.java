@@ -23,6 +23,7 @@ import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.runtime.RequestBatcher;
 import java.time.Duration;
 import java.time.Instant;
@@ -230,7 +231,9 @@ public final class MessageChangeService {
           ApiException.notAllowed("The summary of a call cannot be edited, only deleted.");
       case TOO_LATE ->
           ApiException.notAllowed("The time limit for editing this message has passed.");
-      case NAMES_TOO_MANY -> ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
+      case NAMES_TOO_MANY ->
+          ApiException.notAllowed(Reason.NAMES_TOO_MANY.text())
+              .withReason(ErrorReason.MENTION_LIMIT);
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, Reason.TOO_LONG.text());
       case BLANK -> ApiException.invalid("content must contain visible characters");
       case DELETED -> ApiException.of(Code.DELETED, "The message was deleted.");

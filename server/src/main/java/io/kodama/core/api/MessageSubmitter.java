@@ -113,10 +113,11 @@ public final class MessageSubmitter {
     return switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) -> timestamp;
       case SubmissionOutcome.Busy(Duration retryAfter) ->
-          throw ApiException.busy(
-              intake.explainBusy(
-                  "The server could not confirm that the message was accepted. Retry with the same client_id."),
-              retryAfter);
+          throw intake.isDiskFull()
+              ? ApiException.diskFull(retryAfter)
+              : ApiException.busy(
+                  "The server could not confirm that the message was accepted. Retry with the same client_id.",
+                  retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           throw ApiException.rateLimited(retryAfter);
       case SubmissionOutcome.SlowMode slow ->
@@ -131,7 +132,8 @@ public final class MessageSubmitter {
     return switch (reason) {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
-      case UPGRADING, NAMES_TOO_MANY -> ApiException.notAllowed(reason.text());
+      case UPGRADING, NAMES_TOO_MANY ->
+          ApiException.notAllowed(reason.text()).withReason(reason.errorReason());
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,

@@ -112,6 +112,6 @@ public record RoomGuard(SendingRules rules, Set<TeamPermission> permissions) {
           case BLOCKED_WORD -> ApiException.Code.BLOCKED_WORD;
           default -> ApiException.Code.NOT_ALLOWED;
         };
-    return ApiException.of(code, broken.text());
+    return ApiException.of(code, broken.text()).withReason(broken.errorReason());
   }
 }

@@ -15,6 +15,8 @@ import io.kodama.core.rules.Rule;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
+import io.kodama.platform.runtime.DiskSpace;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -108,11 +110,14 @@ public final class SendFrameHandler {
     switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) ->
           connection.send(ServerFrames.ack(send.clientText(), timestamp));
+      case SubmissionOutcome.Busy(Duration retryAfter) when intake.isDiskFull() ->
+          connection.reject(
+              send, ErrorCode.BUSY, ErrorReason.DISK_FULL, DiskSpace.FULL_MESSAGE, retryAfter);
       case SubmissionOutcome.Busy(Duration retryAfter) ->
           connection.reject(
               send,
               ErrorCode.BUSY,
-              intake.explainBusy("The server cannot accept messages right now. Try again later."),
+              "The server cannot accept messages right now. Try again later.",
               retryAfter);
       case SubmissionOutcome.RateLimited(Duration retryAfter) ->
           connection.reject(
@@ -121,9 +126,10 @@ public final class SendFrameHandler {
       case SubmissionOutcome.SlowMode slow ->
           connection.reject(send, ErrorCode.NOT_ALLOWED, slow.text(), slow.retryAfter());
       case SubmissionOutcome.Forbidden(Rule rule) ->
-          connection.reject(send, GatewayErrors.code(rule), rule.text(), null);
+          connection.reject(send, GatewayErrors.code(rule), rule.errorReason(), rule.text(), null);
       case SubmissionOutcome.Rejected(Reason reason) ->
-          connection.reject(send, GatewayErrors.code(reason), reason.text(), null);
+          connection.reject(
+              send, GatewayErrors.code(reason), reason.errorReason(), reason.text(), null);
     }
   }
 }

@@ -23,7 +23,6 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
 import java.time.Instant;
@@ -131,9 +130,9 @@ public final class Intake {
     };
   }
 
-  /** Returns the error message for a {@link Busy} outcome: a full disk, or else the given text. */
-  public String explainBusy(String otherwise) {
-    return ingest.isDiskFull() ? DiskSpace.FULL_MESSAGE : otherwise;
+  /** Returns whether a {@link Busy} outcome is due to a full disk. */
+  public boolean isDiskFull() {
+    return ingest.isDiskFull();
   }
 
   private Instant now() {

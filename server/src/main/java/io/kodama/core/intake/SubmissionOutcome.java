@@ -5,8 +5,10 @@ import io.kodama.model.Attachment;
 import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
+import io.kodama.platform.http.ErrorReason;
 import java.time.Duration;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The outcome of a submission. Each entry point maps it to a response with an exhaustive switch.
@@ -86,6 +88,15 @@ public sealed interface SubmissionOutcome {
     /** Returns the error message shown to the author. */
     public String text() {
       return text;
+    }
+
+    /** Returns null if the error code is specific enough. */
+    public @Nullable ErrorReason errorReason() {
+      return switch (this) {
+        case UPGRADING -> ErrorReason.UPGRADING;
+        case NAMES_TOO_MANY -> ErrorReason.MENTION_LIMIT;
+        default -> null;
+      };
     }
 
     /** Returns the reason for a rejection that occurred after the message was accepted. */

@@ -16,6 +16,7 @@ import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -120,11 +121,18 @@ public final class ServerFrames {
    * @param retryAfter when a retry may succeed; null if never or unknown
    */
   public static byte[] error(
-      ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
+      ErrorCode code,
+      @Nullable ErrorReason reason,
+      String message,
+      ErrorSubject subject,
+      @Nullable Duration retryAfter) {
     return frame(
         "error",
         json -> {
           json.writeStringField("code", code.wire());
+          if (reason != null) {
+            json.writeStringField("reason", reason.wireName());
+          }
           json.writeStringField("message", message);
           if (subject.clientId() != null) {
             json.writeStringField("client_id", subject.clientId());

@@ -2,6 +2,8 @@ package io.kodama.core.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.model.Message;
+import io.kodama.platform.http.ErrorReason;
+import io.kodama.platform.runtime.DiskSpace;
 import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,7 @@ public final class ApiException extends RuntimeException {
   private final @Nullable String ticket;
   private final transient @Nullable Quota quota;
   private @Nullable String policy;
+  private @Nullable ErrorReason reason;
 
   private ApiException(Code code, String detail, @Nullable Duration retryAfter) {
     this(code, detail, retryAfter, null, null, null);
@@ -187,6 +190,10 @@ public final class ApiException extends RuntimeException {
     return new ApiException(Code.OVER_QUOTA, detail, null, null, null, quota);
   }
 
+  public static ApiException diskFull(Duration retryAfter) {
+    return busy(DiskSpace.FULL_MESSAGE, retryAfter).withReason(ErrorReason.DISK_FULL);
+  }
+
   /** The blob store cannot be read at the moment. */
   public static ApiException filesUnavailable() {
     return busy(
@@ -208,6 +215,16 @@ public final class ApiException extends RuntimeException {
 
   public static ApiException rateLimited(String detail, Duration retryAfter) {
     return new ApiException(Code.RATE_LIMITED, detail, retryAfter);
+  }
+
+  /** Sets the reason, and returns this exception. */
+  public ApiException withReason(@Nullable ErrorReason reason) {
+    this.reason = reason;
+    return this;
+  }
+
+  public @Nullable ErrorReason reason() {
+    return reason;
   }
 
   public Code code() {
@@ -233,6 +250,7 @@ public final class ApiException extends RuntimeException {
                 code.title(),
                 detail,
                 code.wireName(),
+                reason == null ? null : reason.wireName(),
                 message,
                 ticket,
                 policy,
@@ -254,6 +272,7 @@ public final class ApiException extends RuntimeException {
       String title,
       String detail,
       String code,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String reason,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Message message,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String ticket,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String policy,

@@ -9,8 +9,8 @@ import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnknownCursorException;
 import io.kodama.platform.db.UnstorableException;
 import io.kodama.platform.http.ClientAddress;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.http.RequestBodyGate;
-import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.version.UpgradePendingException;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -270,7 +270,7 @@ final class RequestDispatcher {
     return switch (failure) {
       case ApiException problem -> problem.toResponse();
       case StoreUnavailableException full when full.isDiskFull() || diskFull.getAsBoolean() ->
-          ApiException.busy(DiskSpace.FULL_MESSAGE, RETRY_AFTER).toResponse();
+          ApiException.diskFull(RETRY_AFTER).toResponse();
       case StoreUnavailableException unavailable -> {
         LOG.atWarn().setCause(unavailable).log("The database is unavailable");
         yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER)
@@ -281,7 +281,9 @@ final class RequestDispatcher {
         yield ApiException.invalid("The request contains data that cannot be stored.").toResponse();
       }
       case UpgradePendingException pending ->
-          ApiException.notAllowed(String.valueOf(pending.getMessage())).toResponse();
+          ApiException.notAllowed(String.valueOf(pending.getMessage()))
+              .withReason(ErrorReason.UPGRADING)
+              .toResponse();
       case RevokedCredentialException _ -> RequestAuthenticator.unauthenticated().toResponse();
       case UnknownCursorException unknown ->
           ApiException.invalid("cursor must be the next_cursor of a previous page").toResponse();

@@ -1,5 +1,8 @@
 package io.kodama.core.rules;
 
+import io.kodama.platform.http.ErrorReason;
+import org.jspecify.annotations.Nullable;
+
 /** A rule that can forbid a {@link RoomAction}, in the order of evaluation. */
 public enum Rule {
   DIRECT_ROOM("Direct rooms cannot be changed."),
@@ -28,5 +31,17 @@ public enum Rule {
   /** Returns the error message. Released web apps recognize the words "blocked" and "word". */
   public String text() {
     return text;
+  }
+
+  /** Returns null if the error code is specific enough. */
+  public @Nullable ErrorReason errorReason() {
+    return switch (this) {
+      case DIRECT_ROOM -> ErrorReason.DIRECT_ROOM;
+      case ARCHIVED -> ErrorReason.ARCHIVED;
+      case ANNOUNCEMENT -> ErrorReason.ANNOUNCEMENT;
+      case BLOCKED_ROOM, BLOCKED_USER -> ErrorReason.BLOCKED;
+      case BLOCKED_WORD -> ErrorReason.BLOCKED_WORD;
+      default -> null;
+    };
   }
 }

@@ -1,28 +1,29 @@
 package io.kodama.core.uploads;
 
 import io.kodama.core.rest.ApiException;
+import io.kodama.platform.http.ErrorReason;
 import java.io.IOException;
 import java.time.Duration;
 
 /**
  * The upload policy does not let a file in or out. It is an {@link IOException}, so code that does
- * not expect it fails closed. Clients recognize the first sentence of each message, which is part
- * of the API.
+ * not expect it fails closed.
  */
 public final class FileRejectedException extends IOException {
 
   private static final long serialVersionUID = 1;
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
-  private final boolean isTemporary;
+  private final ErrorReason reason;
 
-  private FileRejectedException(String message, boolean isTemporary) {
+  private FileRejectedException(String message, ErrorReason reason) {
     super(message);
-    this.isTemporary = isTemporary;
+    this.reason = reason;
   }
 
   static FileRejectedException type(String explanation) {
-    return new FileRejectedException("This file type is not allowed. " + explanation, false);
+    return new FileRejectedException(
+        "This file type is not allowed. " + explanation, ErrorReason.FILE_TYPE);
   }
 
   /** Throws for every result but a clean one. */
@@ -31,26 +32,27 @@ public final class FileRejectedException extends IOException {
       case ScanResult.Clean() -> {}
       case ScanResult.Infected(String signature) ->
           throw new FileRejectedException(
-              "The virus scanner found malware in this file. Signature: " + signature, false);
+              "The virus scanner found malware in this file. Signature: " + signature,
+              ErrorReason.MALWARE);
       case ScanResult.OverLimit() ->
           throw new FileRejectedException(
               "This file exceeds the limits of the virus scanner. An administrator can raise them.",
-              false);
+              ErrorReason.SCAN_LIMIT);
       case ScanResult.Unavailable _ ->
           throw new FileRejectedException(
               "The virus scanner is unavailable. Try again later or contact an administrator.",
-              true);
+              ErrorReason.SCANNER_UNAVAILABLE);
     }
   }
 
   /** Returns whether the scanner is unavailable, so that the same file may pass later. */
   public boolean isTemporary() {
-    return isTemporary;
+    return reason == ErrorReason.SCANNER_UNAVAILABLE;
   }
 
   /** Lets an outage fail an operation that skips rejected files. */
   public void rethrowIfTemporary() throws FileRejectedException {
-    if (isTemporary) {
+    if (isTemporary()) {
       throw this;
     }
   }
@@ -65,6 +67,7 @@ public final class FileRejectedException extends IOException {
 
   private ApiException toError(ApiException.Code code) {
     String detail = String.valueOf(getMessage());
-    return isTemporary ? ApiException.busy(detail, RETRY_AFTER) : ApiException.of(code, detail);
+    return (isTemporary() ? ApiException.busy(detail, RETRY_AFTER) : ApiException.of(code, detail))
+        .withReason(reason);
   }
 }

@@ -42,7 +42,8 @@ public final class ConnectionCheck {
         Step.TLS,
         server.urls().stream().allMatch(connector::isEncrypted)
             ? "The connection is encrypted, and the certificate is valid."
-            : "Warning: ldap.start-tls is false, so passwords are sent unencrypted.");
+            : ConnectionReport.WARNING
+                + "ldap.start-tls is false, so passwords are sent unencrypted.");
     details.put(
         Step.BIND,
         server.bindDn().isEmpty() ? "Searching anonymously." : "Bound as " + server.bindDn() + ".");

@@ -1,10 +1,10 @@
 package io.kodama.platform.http;
 
-import io.kodama.platform.runtime.Json;
 import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.i18n.Language;
 import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.i18n.NoticePage;
+import io.kodama.platform.runtime.Json;
 import io.netty.channel.Channel;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
@@ -33,8 +33,6 @@ public final class NetworkGate {
       Pattern.compile("/openid/[\\w-]+/backchannel-logout");
 
   private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-
-  
 
   /**
    * The inputs of the decision. Neither may block.
@@ -120,19 +118,25 @@ public final class NetworkGate {
         .setStatusCode(403)
         .putHeader("Cache-Control", "no-store")
         .putHeader("Content-Type", isPage ? "text/html; charset=utf-8" : "application/problem+json")
-        .end(
-            isPage
-                ? page(request, address)
-                : problem(address));
+        .end(isPage ? page(request, address) : problem(address));
   }
 
   /**
- * Has no {@code code}, like the response of a proxy. Clients therefore keep their session and their queued changes, and retry.
- */
-private static String problem(String address) {
-return Json.JSON.createObjectNode().put("type", "about:blank").put("status", 403).put("title", Languages.ENGLISH.text(TextKey.NETWORK_TITLE)).put("detail", Languages.ENGLISH.text(TextKey.NETWORK_BODY, address)).toString(); }
+   * Has no {@code code}, like the response of a proxy. Clients therefore keep their session and
+   * their queued changes, and retry.
+   */
+  private static String problem(String address) {
+    return Json.JSON
+        .createObjectNode()
+        .put("type", "about:blank")
+        .put("status", 403)
+        .put("reason", ErrorReason.NETWORK_REFUSED.wireName())
+        .put("title", Languages.ENGLISH.text(TextKey.NETWORK_TITLE))
+        .put("detail", Languages.ENGLISH.text(TextKey.NETWORK_BODY, address))
+        .toString();
+  }
 
-private static String page(HttpServerRequest request, String address) {
+  private static String page(HttpServerRequest request, String address) {
     Language language = Languages.negotiate(request.getHeader("Accept-Language"));
     return new NoticePage(
             language,

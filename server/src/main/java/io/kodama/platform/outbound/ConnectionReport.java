@@ -1,5 +1,6 @@
 package io.kodama.platform.outbound;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -20,12 +21,22 @@ import java.util.concurrent.TimeoutException;
  */
 public record ConnectionReport(boolean ok, List<StepResult> steps) {
 
+  /** Starts the detail of a step that succeeded with a risk. */
+  public static final String WARNING = "Warning: ";
+
   /**
    * One step of a test.
    *
    * @param detail the result, or what failed and how to fix it
    */
-  public record StepResult(String name, boolean ok, String detail) {}
+  public record StepResult(String name, boolean ok, String detail) {
+
+    /** Returns whether the step succeeded with a risk. */
+    @JsonProperty
+    public boolean warning() {
+      return ok && detail.startsWith(WARNING);
+    }
+  }
 
   /** Reports the steps up to {@code last}, which has failed unless {@code ok} is true. */
   public static <S extends Enum<S>> ConnectionReport of(

@@ -7,7 +7,7 @@ import java.util.Locale;
 /** The free and total space of a disk. */
 public record DiskSpace(long freeBytes, long totalBytes) {
 
-  /** The error message for users. The web app recognizes it by "disk is full". */
+  /** The error message for users. */
   public static final String FULL_MESSAGE =
       "The server's disk is full. Ask an administrator to free up space, then try again.";
 

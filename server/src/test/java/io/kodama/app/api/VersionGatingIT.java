@@ -143,7 +143,7 @@ class VersionGatingIT {
           List.of(
               () -> admin.patch("/admin/users/" + ann.id(), Map.of("username", api.newUsername())));
       case LANGUAGES -> List.of(() -> ann.put("/users/me/locale", Map.of("language", "de")));
-case NOTES_TO_SELF ->
+      case NOTES_TO_SELF ->
           List.of(
               () ->
                   ann.post(

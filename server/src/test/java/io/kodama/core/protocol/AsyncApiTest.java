@@ -32,6 +32,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -92,9 +93,11 @@ class AsyncApiTest {
         new ErrorSubject(UUID.randomUUID().toString(), ROOM.toString(), "price", "8", "a:1");
     List<byte[]> errors = new ArrayList<>();
     for (ErrorCode code : ErrorCode.values()) {
-      errors.add(ServerFrames.error(code, "text", subject, Duration.ofNanos(1)));
+      errors.add(
+          ServerFrames.error(code, ErrorReason.ARCHIVED, "text", subject, Duration.ofNanos(1)));
     }
-    errors.add(ServerFrames.error(ErrorCode.BAD_REQUEST, "unknown type", ErrorSubject.NONE, null));
+    errors.add(
+        ServerFrames.error(ErrorCode.BAD_REQUEST, null, "unknown type", ErrorSubject.NONE, null));
     frames.put("error", errors);
     frames.put("message", List.of(ServerFrames.message(message)));
     frames.put(

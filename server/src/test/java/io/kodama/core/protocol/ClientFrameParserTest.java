@@ -71,7 +71,11 @@ class ClientFrameParserTest {
               assertThat(sync.roomId()).isEmpty();
               byte[] response =
                   ServerFrames.error(
-                      ErrorCode.NOT_MEMBER, "text", new ErrorSubject(null, sync.roomText()), null);
+                      ErrorCode.NOT_MEMBER,
+                      null,
+                      "text",
+                      new ErrorSubject(null, sync.roomText()),
+                      null);
               assertThat(new String(response, StandardCharsets.UTF_8))
                   .contains("\"room_id\":\"007\"");
             });

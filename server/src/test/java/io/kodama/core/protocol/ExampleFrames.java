@@ -31,6 +31,7 @@ import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -56,6 +57,9 @@ final class ExampleFrames {
       case "error" ->
           ServerFrames.error(
               ErrorCode.valueOf(text(frame, "code").toUpperCase(Locale.ROOT)),
+              frame.has("reason")
+                  ? ErrorReason.valueOf(text(frame, "reason").toUpperCase(Locale.ROOT))
+                  : null,
               text(frame, "message"),
               new ErrorSubject(
                   frame.path("client_id").textValue(),

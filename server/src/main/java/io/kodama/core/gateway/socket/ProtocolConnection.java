@@ -8,6 +8,7 @@ import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.platform.config.GatewayConfig;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -142,13 +143,23 @@ public abstract class ProtocolConnection extends WebSocketConnection {
   /** Responds to a frame with an error that identifies the frame's subject. */
   public final void reject(
       ClientFrame frame, ErrorCode code, String message, @Nullable Duration retryAfter) {
-    sendError(code, message, GatewayErrors.subject(frame), retryAfter);
+    reject(frame, code, null, message, retryAfter);
+  }
+
+  public final void reject(
+      ClientFrame frame,
+      ErrorCode code,
+      @Nullable ErrorReason reason,
+      String message,
+      @Nullable Duration retryAfter) {
+    metrics.recordRejected(GatewayErrors.metric(code));
+    send(ServerFrames.error(code, reason, message, GatewayErrors.subject(frame), retryAfter));
   }
 
   public final void sendError(
       ErrorCode code, String message, ErrorSubject subject, @Nullable Duration retryAfter) {
     metrics.recordRejected(GatewayErrors.metric(code));
-    send(ServerFrames.error(code, message, subject, retryAfter));
+    send(ServerFrames.error(code, null, message, subject, retryAfter));
   }
 
   // --- draining

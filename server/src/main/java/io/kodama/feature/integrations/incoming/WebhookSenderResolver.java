@@ -19,6 +19,7 @@ import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,8 @@ public record WebhookSenderResolver(
     guard.require(room, webhook.madeBy(), ActingAs.INCOMING_WEBHOOK, new RoomAction.Post(text));
     if (room.membersCount() > MessageChangeRules.MAX_MENTIONED_USERS
         && !Mentions.resolve(Mentions.findCandidates(text), EVERYONE).isEmpty()) {
-      throw ApiException.notAllowed(Reason.NAMES_TOO_MANY.text());
+      throw ApiException.notAllowed(Reason.NAMES_TOO_MANY.text())
+          .withReason(ErrorReason.MENTION_LIMIT);
     }
   }
 

@@ -41,8 +41,6 @@ public record EmailNotificationRoutes(
           "Referrer-Policy",
           "no-referrer");
 
-  
-
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
@@ -117,9 +115,11 @@ public record EmailNotificationRoutes(
     return """
         <form method="post">
         <button name="List-Unsubscribe" value="One-Click" style="font:inherit;padding:.6em 1.2em">%s</button></form>
-        """.formatted(NoticePage.escape(label)); }
+        """
+        .formatted(NoticePage.escape(label));
+  }
 
-/** Returns the confirmation form, or the result. The page contains no user-supplied text. */
+  /** Returns the confirmation form, or the result. The page contains no user-supplied text. */
   private ApiResponse page(UserId user) {
     EmailRecipients.Preferences preferences = recipients.get(user);
     Language language = Languages.match(preferences.language());

@@ -77,7 +77,8 @@ record OpenIdCheck(OpenIdProviderConfig config, OpenIdProvider client, OpenIdHtt
     if (response.getStatusCode() >= 404) {
       throw new IOException("The token endpoint returned HTTP " + response.getStatusCode());
     }
-    return "Warning: the provider's response (HTTP %d) does not show whether the credentials are valid. Save, and sign in to verify them."
-        .formatted(response.getStatusCode());
+    return ConnectionReport.WARNING
+        + "the provider's response (HTTP %d) does not show whether the credentials are valid. Save, and sign in to verify them."
+            .formatted(response.getStatusCode());
   }
 }

@@ -2,7 +2,7 @@ package io.kodama.feature.slack.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
-import io.kodama.core.rules.Rule;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.slack.BlockKitValidator;
 
 /** A rejected call, returned as HTTP 200 with {@code "ok": false}. It has no stack trace. */
@@ -75,10 +75,10 @@ public final class SlackException extends RuntimeException {
 
   /** Gives a broken room rule its own Slack error, if it has one. Other errors are unchanged. */
   public static RuntimeException translateRule(ApiException problem) {
-    if (problem.detail().equals(Rule.ARCHIVED.text())) {
+    if (problem.reason() == ErrorReason.ARCHIVED) {
       return new SlackException("is_archived");
     }
-    return problem.detail().equals(Rule.DIRECT_ROOM.text())
+    return problem.reason() == ErrorReason.DIRECT_ROOM
         ? new SlackException("method_not_supported_for_channel_type")
         : problem;
   }

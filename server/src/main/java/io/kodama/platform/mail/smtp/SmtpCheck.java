@@ -45,7 +45,7 @@ public final class SmtpCheck {
     details.put(
         Step.TLS,
         config.security() == MailConfig.Security.NONE
-            ? "Warning: email and passwords are sent unencrypted."
+            ? ConnectionReport.WARNING + "email and passwords are sent unencrypted."
             : "The connection is encrypted, and the certificate is valid.");
     details.put(
         Step.CREDENTIALS,

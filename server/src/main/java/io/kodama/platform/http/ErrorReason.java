@@ -1,0 +1,28 @@
+package io.kodama.platform.http;
+
+import java.util.Locale;
+
+/**
+ * The {@code reason} of a problem document or an error frame. It distinguishes errors that share a
+ * {@code code}, which released clients read as a closed enum. {@code docs/openapi.yaml} describes
+ * each.
+ */
+public enum ErrorReason {
+  ARCHIVED,
+  ANNOUNCEMENT,
+  DIRECT_ROOM,
+  BLOCKED,
+  BLOCKED_WORD,
+  MENTION_LIMIT,
+  UPGRADING,
+  DISK_FULL,
+  NETWORK_REFUSED,
+  FILE_TYPE,
+  MALWARE,
+  SCAN_LIMIT,
+  SCANNER_UNAVAILABLE;
+
+  public String wireName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}
