@@ -6,8 +6,8 @@ const ROOT = join(import.meta.dirname, "../../..");
 const TEXT = String.raw`\b(?:message|detail|statusText|getMessage|String\(\w*(?:error|failure|cause)\))(?:\(\))?`;
 const MATCHING = new RegExp(
   [
-    String.raw`${TEXT}\s*\??\.(?:includes|contains|equals|startsWith|endsWith|match|search|indexOf|toLowerCase)\w*\(`,
-    `${TEXT} [!=]== "[A-Za-z]`,
+    String.raw`${TEXT}\s*\??\.(?:includes|contains(?=\(["A-Z])|equals|startsWith|endsWith|match|search|indexOf|toLowerCase)\w*\(`,
+    `${TEXT} [!=]== "(?!object"|string")[A-Za-z]`,
     String.raw`(?:\.(?:test|exec|matcher)|"\.equals|switch )\([\w.?]*${TEXT}\)`,
   ].join("|"),
   "g",

@@ -119,11 +119,15 @@ test("the outbox reports slow mode, blocked words and blocks, and keeps sending"
     code: "not_allowed",
     retryAfterMs: expect.any(Number),
   });
-  await expect(send(directId, "Casino")).rejects.toMatchObject({ code: "bad_request" });
+  await expect(send(directId, "Casino")).rejects.toMatchObject({
+    code: "bad_request",
+    reason: "blocked_word",
+  });
   await ann.api.moderation.block(bob.userId);
   expect(await ann.api.moderation.blockedUsers()).toMatchObject([{ userId: bob.userId }]);
   await expect(send(directId, "hello")).rejects.toMatchObject({
     code: "not_allowed",
+    reason: "blocked",
     retryAfterMs: undefined,
   });
   await ann.api.moderation.unblock(bob.userId);

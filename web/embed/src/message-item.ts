@@ -92,17 +92,16 @@ export function actionsId({ seq }: Message): string {
   return `actions-${seq}`;
 }
 
-/** Some reasons share their error code. Only the server's text distinguishes them. */
 export function describeRejection({ refusal, createdAtMs }: OutboxEntry): string {
   if (refusal?.code === "not_allowed" && refusal.retryAfterMs) {
     return t("widget.slowMode", {
       time: new Date(createdAtMs + refusal.retryAfterMs + 1_000).toLocaleTimeString(LANGUAGE),
     });
   }
-  if (refusal?.message.includes("blocked")) {
-    return refusal.code === "not_allowed" ? t("widget.blockedRoom") : t("widget.blockedWord");
+  if (refusal?.reason === "blocked") {
+    return t("widget.blockedRoom");
   }
-  return t("widget.refused");
+  return t(refusal?.reason === "blocked_word" ? "widget.blockedWord" : "widget.refused");
 }
 
 /** Translates the texts that the server writes, and marks an incomplete answer. */

@@ -102,7 +102,11 @@ export function reportUnhandled(error: Error): void {
 }
 
 /** The key of the text that says why the server rejected a message. */
-export function rejectionKey({ code, reason, retryAfterMs }: Partial<Refusal> = {}) {
+export function rejectionKey({
+  code,
+  reason,
+  retryAfterMs,
+}: Pick<Refusal, "reason" | "retryAfterMs"> & { code?: string } = {}) {
   const key = reasonKey(reason);
   if (key) {
     return key;

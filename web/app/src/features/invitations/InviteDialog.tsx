@@ -3,6 +3,7 @@ import { useChat, usePermission } from "../../chat/context";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
+import { withLanguage } from "../../requests/withLanguage";
 import { Button } from "../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
 import { DurationSelect } from "../../ui/DurationSelect";
@@ -51,7 +52,10 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
       if (emails.length === 0) {
         setCreated(await createInvitation(api, { expiresIn, uses: USES[uses], roomIds, ...guest }));
       } else {
-        setSent((await api.sendInvites({ emails, language, roomIds, expiresIn, ...guest })).length);
+        const invites = await withLanguage(language, (language) =>
+          api.sendInvites({ emails, language, roomIds, expiresIn, ...guest }),
+        );
+        setSent(invites.length);
       }
     });
   if (sent > 0) {

@@ -1,4 +1,5 @@
 import type { KodamaApi, UserListEntry } from "@kodama/client";
+import { withLanguage } from "../../requests/withLanguage";
 import { MAX_ADDRESSES } from "./emailAddresses";
 
 /** A recipient whose invitation link must be delivered manually. */
@@ -29,7 +30,10 @@ export async function inviteAll(
   const byMail = users.filter((person) => sendsMail && person.email !== undefined);
   for (let from = 0; from < byMail.length; from += MAX_ADDRESSES) {
     const some = byMail.slice(from, from + MAX_ADDRESSES);
-    await api.sendInvites({ ...options, emails: some.flatMap((person) => person.email ?? []) });
+    const emails = some.flatMap((person) => person.email ?? []);
+    await withLanguage(options.language, (language) =>
+      api.sendInvites({ ...options, language, emails }),
+    );
     onDone(some, []);
   }
   for (const user of users.filter((person) => !byMail.includes(person))) {

@@ -5,6 +5,7 @@ import { useLanguage, useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
+import { withLanguage } from "../../requests/withLanguage";
 import { ErrorNotice } from "../../ui/Notice";
 import { Setting, Switch } from "../../ui/Setting";
 
@@ -27,7 +28,9 @@ export function EmailSetting() {
   }
   const change = (enabled: boolean) =>
     void run(async () => {
-      await api.changeEmailNotificationSettings({ enabled, language });
+      await withLanguage(language, (language) =>
+        api.changeEmailNotificationSettings({ enabled, language }),
+      );
       loaded.set({ ...settings, enabled });
     });
   return (

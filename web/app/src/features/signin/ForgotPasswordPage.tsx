@@ -2,6 +2,7 @@ import { KodamaApi } from "@kodama/client";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { withLanguage } from "../../requests/withLanguage";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { Link } from "../../ui/Link";
@@ -77,7 +78,9 @@ function RequestResetForm({
     setTried(true);
     if (name.trim() !== "") {
       void asking.run(async () => {
-        await new KodamaApi({ baseUrl }).askForReset(name.trim(), language);
+        await withLanguage(language, (language) =>
+          new KodamaApi({ baseUrl }).askForReset(name.trim(), language),
+        );
         onRequested();
       });
     }

@@ -2,6 +2,7 @@ import { KodamaApi } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { useLanguage, useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
+import { withLanguage } from "../../requests/withLanguage";
 import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
@@ -29,7 +30,9 @@ export default function RequestInvitationForm({
     setTried(true);
     if (good) {
       void asking.run(async () => {
-        await new KodamaApi({ baseUrl }).askToJoin(email.trim(), language);
+        await withLanguage(language, (language) =>
+          new KodamaApi({ baseUrl }).askToJoin(email.trim(), language),
+        );
         setRequested(true);
       });
     }

@@ -242,12 +242,13 @@ function toProblemError(response: Response, text: string): ProblemError {
   }
   const field = (name: string) => (typeof document[name] === "string" ? document[name] : undefined);
   const code = field("code") ?? "";
-  const detail = document.detail ?? document.title ?? response.statusText;
-  const quota = code === "over_quota" ? (document.quota as ExceededQuota | undefined) : undefined;
+  const detail = field("detail") ?? field("title") ?? response.statusText;
+  const quota =
+    code === "over_quota" ? (document["quota"] as ExceededQuota | undefined) : undefined;
   return new ProblemError(
     response.status,
     code,
-    String(detail),
+    detail,
     retryAfterMs,
     field("ticket"),
     quota,

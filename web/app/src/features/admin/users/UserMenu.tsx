@@ -22,6 +22,7 @@ import { useChat, useChatState } from "../../../chat/context";
 import { useLanguage, useT } from "../../../i18n/i18n";
 import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { useAction } from "../../../requests/useAction";
+import { withLanguage } from "../../../requests/withLanguage";
 import { Button, IconButton } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
@@ -84,7 +85,11 @@ export function UserMenu({
               icon={<KeyRound size={16} aria-hidden="true" />}
               onSelect={() =>
                 void action.run(async () =>
-                  setLink(await api.admin.resetPassword(user.userId, { language })),
+                  setLink(
+                    await withLanguage(language, (language) =>
+                      api.admin.resetPassword(user.userId, { language }),
+                    ),
+                  ),
                 )
               }
             >

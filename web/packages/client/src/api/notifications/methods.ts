@@ -109,8 +109,9 @@ export abstract class NotificationMethods extends ApiBase {
     return this.http.put("/users/me/locale", { language, time_zone: timeZone }, options);
   }
 
+  /** `language` is a BCP 47 tag. */
   changeEmailNotificationSettings(
-    change: EmailNotificationChange,
+    change: Omit<EmailNotificationChange, "language"> & { readonly language?: string },
     options?: CallOptions,
   ): Promise<void> {
     return this.http.patch("/users/me/notifications/email", change, options);

@@ -138,8 +138,6 @@ export interface EmailNotificationSettings {
 }
 
 /** Absent fields are unchanged. */
-export type EmailNotificationChange = {
-  readonly enabled?: boolean;
-  /** A BCP 47 tag. */
-  readonly language?: string;
-};
+export type EmailNotificationChange = Partial<
+  Pick<EmailNotificationSettings, "enabled" | "language">
+>;

@@ -2,6 +2,7 @@ package io.kodama.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kodama.client.fake.FakeConnection;
 import io.kodama.client.fake.FakeServerBehaviour;
 import io.kodama.client.frame.ClientFrame;
@@ -119,6 +120,29 @@ class MessageSendingIT extends ClientFixture {
     awaitResult(client.send("a", "1"));
     awaitResult(client.send("b", "2"));
     assertThat(server.connections()).hasSize(1);
+  }
+
+  @Test
+  void shouldReportTheReasonOfARejection() {
+    setBehaviour(
+        new FakeServerBehaviour() {
+          @Override
+          public SendOutcome onSend(FakeConnection connection, ClientFrame.Send send) {
+            connection.send(
+                JsonNodeFactory.instance
+                    .objectNode()
+                    .put("type", "error")
+                    .put("code", "bad_request")
+                    .put("reason", "archived")
+                    .put("message", "no")
+                    .put("client_id", send.clientId()));
+            return SendOutcome.SWALLOW;
+          }
+        });
+
+    assertThat(awaitFailure(connectAndAwaitOnline(builder()).send("a", "x")))
+        .isInstanceOfSatisfying(
+            RefusedException.class, e -> assertThat(e.reason()).isEqualTo("archived"));
   }
 
   @Test

@@ -108,7 +108,8 @@ class ServerHealthIT {
 
   private void assertSendsNameTheFullDisk(String room) throws Exception {
     assertThatThrownBy(() -> api().send(room, UUID.randomUUID(), "hello"))
-        .hasMessageContaining("disk is full");
+        .hasMessageContaining("disk is full")
+        .hasFieldOrPropertyWithValue("reason", "disk_full");
     try (RawConnection connection = RawConnection.open(URI.create(server.url()))) {
       connection.hello(token, "phone");
       connection.send(new ClientFrame.Send(UUID.randomUUID().toString(), room, "hello", "text"));

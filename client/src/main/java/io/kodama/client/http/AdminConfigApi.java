@@ -41,7 +41,7 @@ public final class AdminConfigApi {
   public record Report(boolean ok, List<Step> steps) {}
 
   /** One step of a test. The detail has its result, or what failed and how to fix it. */
-  public record Step(String name, boolean ok, String detail) {}
+  public record Step(String name, boolean ok, boolean warning, String detail) {}
 
   private final HttpTransport transport;
 

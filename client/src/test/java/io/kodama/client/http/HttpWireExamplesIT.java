@@ -111,6 +111,7 @@ class HttpWireExamplesIT {
               ProblemException.class, () -> call.invoke(api, example.path("request")));
       assertThat(problem.status()).isEqualTo(status);
       assertThat(problem.code()).isEqualTo(text(response, "code"));
+      assertThat(problem.reason()).isEqualTo(response.path("reason").textValue());
       if (response.has("message")) {
         Post present = Objects.requireNonNull(problem.present());
         assertThat(
@@ -139,6 +140,15 @@ class HttpWireExamplesIT {
         // The released record lacks these fields.
         meaning =
             WireExamples.without(Set.of("expires_at", "two_factor", "source", "total"), meaning);
+      }
+      if (read instanceof EmailNotificationSettings) {
+        server.respondWith(StubResponse.json(status, response.toString()));
+        assertThat(api.account().emailLanguage()).isEqualTo(text(response, "language_tag"));
+        meaning = WireExamples.without(Set.of("language_tag"), meaning);
+      }
+      if (read instanceof LdapTestResult) {
+        // The released record lacks this field.
+        meaning = WireExamples.without(Set.of("warning"), meaning);
       }
       if (meaning.findValue("room_type") != null) {
         meaning = WireExamples.without(Set.of("retention_days"), meaning);

@@ -57,6 +57,17 @@ class RoomPolicyEndpointsIT {
                     .containsAnyOf(rules.toArray(String[]::new)));
   }
 
+  @Test
+  void shouldReturnTheReasonOfABrokenRule() {
+    owner.patch(room, Map.of("posts_from", "admins"));
+    assertThat(member.post(room + "/messages", ApiFixture.newMessage("a")).text("reason"))
+        .isEqualTo("announcement");
+
+    owner.patch(room, Map.of("archived", true));
+    assertThat(owner.post(room + "/messages", ApiFixture.newMessage("a")).text("reason"))
+        .isEqualTo("archived");
+  }
+
   private TestResponse call(Endpoint endpoint) {
     ApiUser caller = endpoint.permission() == Permission.WRITE ? bot : member;
     String path =

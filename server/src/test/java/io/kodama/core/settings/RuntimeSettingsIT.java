@@ -91,7 +91,11 @@ class RuntimeSettingsIT {
               "chat",
               "mail.password",
               "hunter2");
-      assertThat(lastStep(testEmail(values))).startsWith("send true");
+      TestResponse report = testEmail(values);
+      assertThat(lastStep(report)).startsWith("send true");
+      assertThat(report.json().findValuesAsText("warning"))
+          .as("only the missing encryption")
+          .containsExactly("false", "true", "false", "false");
       assertThat(smtp.getReceivedMessages()).hasSize(1);
       assertThat(api.runtimeSettings().current().stored()).isEmpty();
 

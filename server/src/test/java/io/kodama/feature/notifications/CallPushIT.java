@@ -26,6 +26,8 @@ import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.outbound.PushOutcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the pushes that start and stop ringing, and the notification of a missed call. */
 class CallPushIT {
@@ -92,19 +95,19 @@ class CallPushIT {
     return queue.leaseDue(FIXTURE.now(), FIXTURE.now().plusSeconds(30), 1).getFirst();
   }
 
-  private void subscribeJapaneseTablet() {
+  private void subscribeTablet(String language) {
     FIXTURE.devices.subscribe(
         bob,
         new DeviceId("tablet"),
         null,
-        new Subscription(PushKind.FCM, "tablet-" + bob, null, null, "ja"),
+        new Subscription(PushKind.FCM, "tablet-" + bob, null, null, language),
         FIXTURE.now());
   }
 
   @ParameterizedTest
   @EnumSource
   void shouldRingAndStopEachDeviceOnce(StopReason reason) {
-    subscribeJapaneseTablet();
+    subscribeTablet("ja");
     ring();
     ring();
 
@@ -123,6 +126,19 @@ class CallPushIT {
         .extracting(PushNotification::cause, PushNotification::topic)
         .containsOnly(tuple(new Cause.RingStop(call, reason), rings.getFirst().topic()));
     assertThat(causesAfter(60)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"de", "pl", "ar", "zh-Hant"})
+  void shouldRingInTheLanguageOfEachDevice(String tag) {
+    subscribeTablet(tag);
+    ring();
+
+    assertThat(run(Duration.ZERO))
+        .extracting(PushNotification::body)
+        .containsExactlyInAnyOrder(
+            "Incoming call", Languages.match(tag).text(TextKey.CALL_INCOMING))
+        .doesNotHaveDuplicates();
   }
 
   @Test
@@ -219,7 +235,7 @@ class CallPushIT {
 
   @Test
   void shouldNotifyOfMissedCallInDeviceLanguage() {
-    subscribeJapaneseTablet();
+    subscribeTablet("ja");
     FIXTURE.disconnect(List.of(bob));
     Draft draft = new DraftBuilder(room, ann, "text", FIXTURE.now()).messageType("call").build();
     MessageExtras.Call missed = new MessageExtras.Call(0, List.of(ann), true);

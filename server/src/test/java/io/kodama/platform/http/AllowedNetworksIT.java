@@ -36,7 +36,7 @@ class AllowedNetworksIT {
 
   private static final String OFFICE = "192.0.2.7";
   private static final String OUTSIDE = "198.51.100.7";
-  private static final String REFUSAL = "allowed networks";
+  private static final String REFUSAL = "\"reason\":\"network_refused\"";
 
   private final ApiFixture api = ApiFixture.shared();
   private final Api routes = api.createApi();
@@ -103,6 +103,23 @@ class AllowedNetworksIT {
   private boolean isRefused(String from, String operation, String token) {
     HttpResponse<String> response = send(from, operation, token, "");
     return response.statusCode() == 403 && response.body().contains(REFUSAL);
+  }
+
+  @Test
+  void shouldShowTheRefusalInTheLanguageOfTheBrowser() throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port()))
+            .headers(
+                "X-Forwarded-For",
+                OUTSIDE,
+                "Accept",
+                "text/html",
+                "Accept-Language",
+                "ja-JP,en;q=0.5")
+            .build();
+
+    assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).body())
+        .contains("lang=\"ja\"", "許可されていません", OUTSIDE);
   }
 
   @Test

@@ -12,7 +12,10 @@ import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.i18n.Language;
+import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.mail.MailConfig;
 import io.kodama.platform.mail.MailTransport;
@@ -39,6 +42,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests email for missed messages against an SMTP server. */
 class MissedMessageEmailIT {
@@ -175,6 +180,23 @@ class MissedMessageEmailIT {
         .contains("lunch", "https://chat.example/r/" + room + "/thread/1/2", "/r/" + direct + "/1")
         .doesNotContain("unrelated", "evil.example");
     assertThat(run(DELAY.multipliedBy(2))).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"de", "pl", "ar", "zh-Hant"})
+  void shouldTranslateTheEmail(String tag) throws Exception {
+    Language language = Languages.match(tag);
+    bob.put("/users/me/locale", Map.of("language", tag));
+    send(direct, "one");
+    send(direct, "two");
+
+    MimeMessage email = onlyEmail();
+
+    assertThat(email.getSubject())
+        .isEqualTo(language.text(TextKey.MISSED_SUBJECT_COUNT, "Hanami", 2))
+        .doesNotContain("unread");
+    assertThat(email.getContent().toString().lines())
+        .contains(language.text(TextKey.MISSED_FOOTER), "https://chat.example/r/" + direct + "/1");
   }
 
   @Test
@@ -380,7 +402,8 @@ class MissedMessageEmailIT {
   void shouldValidateSettings() {
     assertThat(bob.patch(SETTINGS, Map.of("language", "<b>")).status()).isEqualTo(422);
     assertThat(bob.get(SETTINGS).body())
-        .isEqualTo("{\"enabled\":true,\"available\":true,\"language\":\"en\",\"delay_s\":900}");
+        .isEqualTo(
+            "{\"enabled\":true,\"available\":true,\"language\":\"en\",\"language_tag\":\"en\",\"delay_s\":900}");
     assertThat(ann.get(SETTINGS).text("available")).isEqualTo("false");
   }
 
