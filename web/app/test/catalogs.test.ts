@@ -72,9 +72,9 @@ describe.each(tags)("the catalog %s", (tag) => {
 test("English and Japanese are complete", () => {
   expect(Object.entries(english).filter(([, text]) => text.trim() === "")).toEqual([]);
   const withoutJapanese = Object.entries(textsOf("ja"))
-    .filter(([, text]) => !/[ぁ-んァ-ヶ一-龠、：「]/.test(JSON.stringify(text)))
+    .filter(([, text]) => !/[ぁ-んァ-ヶ一-龠、：]/.test(JSON.stringify(text)))
     .map(([key]) => key);
-  expect(withoutJapanese).toEqual(["app.name", "ops.cpu"]);
+  expect(withoutJapanese).toEqual(["app.name", "ops.cpu", "server.push.quote"]);
 });
 
 test("the app uses each of its keys, and loads it with the code that needs it", () => {
