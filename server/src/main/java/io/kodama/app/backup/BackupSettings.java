@@ -32,7 +32,7 @@ public final class BackupSettings {
           "",
           matching("|([01]?[0-9]|2[0-3]):[0-5][0-9]", "a time of day such as 03:30"),
           "Time of day at which an embedded server writes its daily online backup and verifies it"
-              + " with a test restore. The first backup is made immediately. If empty, no backups"
+              + " with a test restore. The first backup starts in a minute. If empty, no backups"
               + " are scheduled. For a cluster's database, use `./kodama backup take`.");
   private static final Setting<Path> DIR =
       GROUP.add(
