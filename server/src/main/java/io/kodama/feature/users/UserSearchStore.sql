@@ -1,9 +1,10 @@
 -- name: search_users
 -- Returns IDs, sort keys and, on the first page, the number of matches. Only one branch runs: later pages of the default order follow
 -- the primary key, and all others read every user. Sort keys are truncated to keep cursors short.
+-- The first line of a search key is the folded display name, which sorts É with E in every database locale.
 WITH matching AS NOT MATERIALIZED (
   SELECT user_id, left(CASE :sort::text
-    WHEN 'name' THEN u.display_key
+    WHEN 'name' THEN coalesce(split_part(u.search_key, E'\n', 2), u.display_key)
     WHEN 'username' THEN u.username_key
     WHEN 'role' THEN array_position('{admin,user_manager,member,guest,bot}', s.role)::text
     WHEN 'status' THEN u.deactivated::text

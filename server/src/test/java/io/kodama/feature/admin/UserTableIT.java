@@ -60,6 +60,11 @@ class UserTableIT {
   }
 
   @Test
+  void shouldSortAccentedNamesWithTheirBaseLetter() {
+    assertListed("sort=name", named("Émile", ann), named("Łucja", bob), named("Zoe", cai));
+  }
+
+  @Test
   void shouldFilterAndSort() {
     api.updateUser(cai, "deactivated", true);
     api.database
