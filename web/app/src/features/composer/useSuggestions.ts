@@ -8,8 +8,9 @@ import { useSearch } from "../../requests/useSearch";
 import { channelLink, type NamedChannel, useChannelCandidates } from "../channels/channelLinks";
 import { useCustomEmoji } from "../emoji/customEmoji";
 import type { Emoji } from "../emoji/emoji";
-import { runBotShortcut, useBotShortcuts } from "../integrations/bots/botShortcuts";
+import { runBotShortcut } from "../integrations/bots/botShortcuts";
 import type { SlashCommands } from "../integrations/bots/slashCommands";
+import { useGlobalShortcuts } from "../integrations/bots/useGlobalShortcuts";
 import { insertText } from "./insertText";
 import {
   findGroupCandidates,
@@ -141,7 +142,7 @@ function useCommands(
   commands: SlashCommands | undefined,
   query: string | null,
 ): readonly Suggestion[] {
-  const shortcuts = useBotShortcuts("global", commands ? query : null);
+  const shortcuts = useGlobalShortcuts(commands ? query : null);
   const found = commands && query !== null ? commands.startingWith(query) : [];
   const isTyped = found.some(({ name }) => name.length === query?.length);
   return [

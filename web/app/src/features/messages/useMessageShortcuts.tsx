@@ -12,7 +12,7 @@ export interface MessageInRoom {
 /** Loads the shortcuts that bots offer for a message. Mount the caller only while they are shown. */
 export function useMessageShortcuts({ message, room }: MessageInRoom) {
   const chat = useChat();
-  return useBotShortcuts("message", isWritable(chat, room) ? "" : null).map((shortcut) => ({
+  return useBotShortcuts("message", isWritable(chat, room)).map((shortcut) => ({
     key: shortcutKey(shortcut),
     labelSlot: <ShortcutLabel shortcut={shortcut} />,
     run: () => runBotShortcut(chat, shortcut, message),

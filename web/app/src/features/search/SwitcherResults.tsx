@@ -3,8 +3,9 @@ import { useRoute } from "../../browser/router";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { LIST_ITEM } from "../../ui/listNavigation";
-import { runBotShortcut, shortcutKey, useBotShortcuts } from "../integrations/bots/botShortcuts";
+import { runBotShortcut, shortcutKey } from "../integrations/bots/botShortcuts";
 import { ShortcutLabel } from "../integrations/bots/ShortcutLabel";
+import { useGlobalShortcuts } from "../integrations/bots/useGlobalShortcuts";
 import { isTooLong, parseQuery } from "./queryParser";
 import { ResultGroup, ROW_CLASSES, RoomResults, type RoomSlot } from "./RoomResults";
 
@@ -40,7 +41,7 @@ function ShortcutResults({
   const t = useT();
   const chat = useChat();
   const route = useRoute();
-  const shortcuts = useBotShortcuts("global", query.replace(/^[/／]/, ""));
+  const shortcuts = useGlobalShortcuts(query.replace(/^[/／]/, ""));
   return (
     <ResultGroup title={t("bots.shortcutResults")} items={shortcuts}>
       {(shortcut) => (

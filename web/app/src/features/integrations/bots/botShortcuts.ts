@@ -4,13 +4,12 @@ import type { Chat } from "../../../chat/chat";
 import { useChat } from "../../../chat/context";
 import { perChat } from "../../../chat/perChat";
 import { useLoad } from "../../../requests/useLoad";
-import { matchRank } from "../../../text/fold";
 
 /** The last response, which is shown while the next one loads. */
 const lastOf = perChat((): { shortcuts: readonly Shortcut[] } => ({ shortcuts: [] }));
 
-/** Returns the shortcuts whose name or bot matches a query. Requests nothing while it is null. */
-export function useBotShortcuts(type: Shortcut["type"], query: string | null): readonly Shortcut[] {
+/** Returns the shortcuts of a type. Requests and returns nothing unless enabled. */
+export function useBotShortcuts(type: Shortcut["type"], enabled: boolean): readonly Shortcut[] {
   const chat = useChat();
   const { value = lastOf(chat).shortcuts } = useLoad(
     async (signal) => {
@@ -18,11 +17,9 @@ export function useBotShortcuts(type: Shortcut["type"], query: string | null): r
       return lastOf(chat).shortcuts;
     },
     [chat],
-    { enabled: query !== null },
+    { enabled },
   );
-  const matches = (name: string) =>
-    query === "" || (query !== null && matchRank(name, query) != null);
-  return value.filter((one) => one.type === type && [one.name, one.botName].some(matches));
+  return value.filter((one) => enabled && one.type === type);
 }
 
 export function shortcutKey({ userId, callbackId }: Shortcut): string {
