@@ -1,5 +1,6 @@
 package io.kodama.bench;
 
+import io.kodama.bench.publish.PublishCommand;
 import io.kodama.bench.regression.RegressionCommand;
 import io.kodama.bench.scenario.BurstScenario;
 import io.kodama.bench.scenario.CapacityScenario;
@@ -9,6 +10,7 @@ import io.kodama.bench.scenario.EventsScenario;
 import io.kodama.bench.scenario.FanoutScenario;
 import io.kodama.bench.scenario.FilesScenario;
 import io.kodama.bench.scenario.HistoryScenario;
+import io.kodama.bench.scenario.IdleScenario;
 import io.kodama.bench.scenario.LatencyScenario;
 import io.kodama.bench.scenario.OverloadScenario;
 import io.kodama.bench.scenario.Scenario;
@@ -59,7 +61,7 @@ import picocli.CommandLine.Spec;
       "The last line of standard output is the result. The exit status is 0 only if every message",
       "was accounted for. result.json, report.html and an image of each chart are written to",
       "bench-results/, or to --out DIR.",
-      "For the method and current results, see docs/internals/benchmarks.md."
+      "For the method, see docs/internals/benchmarks.md."
     },
     usageHelpWidth = 100,
     subcommands = GeneratorCommand.class)
@@ -76,7 +78,7 @@ public final class Main implements Runnable {
     System.exit(line.execute(args));
   }
 
-  static CommandLine commandLine() {
+  public static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
     addScenario(
         line,
@@ -148,7 +150,9 @@ public final class Main implements Runnable {
         "Measure 100 concurrent uploads and downloads under message load.",
         new FilesScenario());
     addScenario(line, "slack", "Measure chat.postMessage calls of one bot.", new SlackScenario());
+    addScenario(line, "idle", "Measure startup time and idle memory.", new IdleScenario());
     line.addSubcommand(new ScaleCommand());
+    line.addSubcommand(new PublishCommand());
     line.addSubcommand(new CompareCommand());
     line.addSubcommand(new RegressionCommand());
     line.addSubcommand(new ViewersCommand());

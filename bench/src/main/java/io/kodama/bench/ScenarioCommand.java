@@ -128,7 +128,8 @@ final class ScenarioCommand implements Callable<Integer> {
     TerminalProgress terminal = TerminalProgress.standardError();
     BenchmarkResult result;
     try (TempWorkspace workspace = TempWorkspace.open()) {
-      ServerUnderTest target = workspace.register(targetOptions.target(workspace.folder()));
+      ServerUnderTest target =
+          workspace.register(targetOptions.target(workspace.folder(), scenario));
       terminal.report("starting the server");
       target.start();
       try (ScenarioContext run = new ScenarioContext(target, options, terminal)) {

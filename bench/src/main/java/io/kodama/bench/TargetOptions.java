@@ -1,6 +1,6 @@
 package io.kodama.bench;
 
-import io.kodama.bench.target.ProcessCpu;
+import io.kodama.bench.scenario.Scenario;
 import io.kodama.bench.target.ServerUnderTest;
 import io.kodama.local.MessageStoreType;
 import io.kodama.local.ServerProgram;
@@ -72,7 +72,7 @@ final class TargetOptions {
    *
    * @param folder the data directory for processes that the tool starts
    */
-  ServerUnderTest target(Path folder) {
+  ServerUnderTest target(Path folder, Scenario scenario) {
     URI address = url;
     if ((embedded ? 1 : 0) + (cluster ? 1 : 0) + (address == null ? 0 : 1) > 1) {
       throw usageError("--embedded, --cluster and --url are mutually exclusive.");
@@ -88,7 +88,7 @@ final class TargetOptions {
       }
       return ServerUnderTest.at(address, key);
     }
-    ServerProgram program = ProcessCpu.withPermanentCompilerThreads(ServerProgram.jar(jar));
+    ServerProgram program = scenario.program(jar, folder);
     if (!cluster) {
       if (nginx || gateways != null || store != null) {
         throw usageError("--nginx, --gateways and --store require --cluster.");

@@ -80,6 +80,7 @@ final class BenchRunner {
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djava.io.tmpdir=" + folder,
+                "-Dkodama.server.jar=" + JAR,
                 "-cp",
                 classPath(),
                 Main.class.getName()));

@@ -3,11 +3,11 @@ package io.kodama.bench.regression;
 import io.kodama.bench.report.BenchmarkResult;
 import io.kodama.bench.report.NumberFormats;
 import io.kodama.bench.scenario.ScenarioException;
+import io.kodama.bench.scenario.ScenarioProcess;
 import io.kodama.local.Repository;
 import io.kodama.local.Subprocess;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -185,7 +185,6 @@ public final class RegressionCommand implements Callable<Integer> {
     }
   }
 
-  /** Runs a scenario in a new JVM, so that the load generator is equally cold in every run. */
   private List<Measurement> run(Workload workload, int round, Side side, Path jar)
       throws IOException, RunFailedException {
     Path folder =
@@ -193,19 +192,14 @@ public final class RegressionCommand implements Callable<Integer> {
     Path result = folder.resolve("result.json");
     Files.deleteIfExists(result); // from an earlier comparison with the same --out
     Workload.Load load = new Workload.Load(rate, users);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.kodama.bench.Main"));
-    command.addAll(workload.arguments(load));
-    command.addAll(List.of("--warm-up=" + warmUp, "--seconds=" + seconds));
-    command.addAll(List.of("--server-jar=" + jar, "--out=" + folder));
+    List<String> arguments = new ArrayList<>(workload.arguments(load));
+    arguments.addAll(List.of("--warm-up=" + warmUp, "--seconds=" + seconds));
 
     PrintWriter progress = commandLine().getErr();
     progress.printf("%s, round %d of %d, %s: ", workload.label(), round, rounds, side.label());
     progress.flush();
     Path log = folder.resolve("output.log");
-    int status = Subprocess.run(new ProcessBuilder(command), log);
+    int status = ScenarioProcess.run(arguments, jar, folder, log);
     try {
       if (!Files.exists(result)) {
         throw new ScenarioException(

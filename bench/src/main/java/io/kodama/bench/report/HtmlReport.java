@@ -26,7 +26,7 @@ final class HtmlReport {
         .append("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"><title>")
         .append(escape(title))
         .append("</title><style>")
-        .append(loadStylesheet())
+        .append(loadStylesheet("report.css"))
         .append("</style></head><body><h1>")
         .append(escape(title))
         .append("</h1>");
@@ -124,9 +124,8 @@ final class HtmlReport {
     page.append("</table></div>");
   }
 
-  private static String loadStylesheet() {
-    try (InputStream in =
-        Objects.requireNonNull(HtmlReport.class.getResourceAsStream("report.css"))) {
+  static String loadStylesheet(String name) {
+    try (InputStream in = Objects.requireNonNull(HtmlReport.class.getResourceAsStream(name))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Renders a chart as inline SVG without scripts or embedded fonts. */
-final class SvgChart implements ChartCanvas {
+/** Renders a chart as SVG without scripts or embedded fonts. */
+public final class SvgChart implements ChartCanvas {
 
   /** Character width of the widest common system font, as a fraction of the font size. */
   private static final double CHAR_WIDTH_RATIO = 0.58;
@@ -20,6 +20,27 @@ final class SvgChart implements ChartCanvas {
     this.chart = chart;
   }
 
+  /**
+   * Returns an SVG file. It has its own background, because a page's theme can differ from the
+   * system's.
+   */
+  public static String standalone(Chart chart) {
+    return """
+    <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d">
+    <style>
+    %3$s</style>
+    <rect width="%1$d" height="%2$d"/>
+    %4$s
+    </svg>
+    """
+        .formatted(
+            ChartRenderer.WIDTH,
+            ChartRenderer.HEIGHT,
+            HtmlReport.loadStylesheet("chart.css"),
+            new SvgChart(chart).render().replace("><", ">\n<"));
+  }
+
+  /** Returns an element that the surrounding document styles. */
   String render() {
     svg.setLength(0);
     svg.append(

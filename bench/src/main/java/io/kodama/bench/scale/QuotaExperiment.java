@@ -1,17 +1,12 @@
 package io.kodama.bench.scale;
 
+import io.kodama.bench.target.MachineTicks;
 import io.kodama.bench.workday.Measurements;
 import io.kodama.bench.workday.Workday;
 import io.kodama.local.ClusterComponent;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Finds the users that 4, 2 and 1 gateways hold, each with the same CPU quota. */
 record QuotaExperiment(LoadDriver driver, CpuQuotas quotas, ScaleResults results, Runnable save) {
@@ -89,26 +84,5 @@ record QuotaExperiment(LoadDriver driver, CpuQuotas quotas, ScaleResults results
         errors == 0 && p95 <= plan.bound().toMillis(),
         Math.min(1, throttled),
         busy);
-  }
-
-  private record MachineTicks(long idle, long total) {
-    static MachineTicks read() {
-      try {
-        // user, nice, system, idle, iowait, irq, softirq, steal
-        long[] ticks =
-            Stream.of(Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +"))
-                .skip(1)
-                .limit(8)
-                .mapToLong(Long::parseLong)
-                .toArray();
-        return new MachineTicks(ticks[3] + ticks[4], LongStream.of(ticks).sum());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-
-    double busySince(MachineTicks earlier) {
-      return 1 - (double) (idle - earlier.idle) / (total - earlier.total);
-    }
   }
 }

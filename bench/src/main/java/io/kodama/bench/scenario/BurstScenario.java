@@ -48,7 +48,7 @@ public final class BurstScenario implements Scenario {
     return new ScenarioResult(
         List.of(
             ResultMetric.minimized(
-                "drain_seconds", messages + " messages drained in", seconds, "s"),
+                "drain_seconds", "time to drain %,d messages".formatted(messages), seconds, "s"),
             ResultMetric.maximized("drain_rate", "drain rate", messages / seconds, "messages/s"),
             ResultMetric.minimized(
                 "longest_queue", "longest queue", sampler.maxQueueLength(), "messages"),

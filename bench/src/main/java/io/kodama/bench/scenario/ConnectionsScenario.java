@@ -1,6 +1,7 @@
 package io.kodama.bench.scenario;
 
 import io.kodama.bench.load.Reconciliation;
+import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.NumberFormats;
 import io.kodama.bench.report.ReportTable;
 import io.kodama.bench.report.ResultMetric;
@@ -11,6 +12,7 @@ import io.kodama.local.ClusterComponent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Opens many idle authenticated connections. Measures the connect rate and the server memory per
@@ -46,7 +48,7 @@ public final class ConnectionsScenario implements Scenario {
   }
 
   /** The result of connecting all users at once. */
-  private record ConnectResult(int users, int failed, double seconds) {
+  private record ConnectResult(int users, int failed, double seconds, List<Chart.Point> progress) {
     double rate() {
       return users / seconds;
     }
@@ -54,9 +56,14 @@ public final class ConnectionsScenario implements Scenario {
 
   private static ConnectResult connect(ScenarioContext run, UserGroup group, int users) {
     long start = System.nanoTime();
+    List<Chart.Point> progress = new CopyOnWriteArrayList<>(List.of(new Chart.Point(0, 0)));
     int failed =
-        group.connect(now -> run.reportProgress("%,d of %,d connected".formatted(now, users)));
-    return new ConnectResult(users, failed, (System.nanoTime() - start) / 1e9);
+        group.connect(
+            now -> {
+              progress.add(new Chart.Point((System.nanoTime() - start) / 1e9, now));
+              run.reportProgress("%,d of %,d connected".formatted(now, users));
+            });
+    return new ConnectResult(users, failed, (System.nanoTime() - start) / 1e9, progress);
   }
 
   private static ScenarioResult measure(
@@ -93,7 +100,13 @@ public final class ConnectionsScenario implements Scenario {
             ResultMetric.minimized(
                 "server_cores", "server", cpuAfter.serverCores(cpuBefore), "cores")),
         List.of(memoryTable(run.target(), before, after)),
-        List.of(),
+        List.of(
+            new Chart(
+                "Open connections",
+                "seconds",
+                "connections",
+                false,
+                List.of(new Chart.Series("cold server", connecting.progress())))),
         reconciliation,
         problems(users, connecting.failed(), online, broadcast));
   }

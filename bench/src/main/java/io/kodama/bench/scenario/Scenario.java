@@ -1,5 +1,8 @@
 package io.kodama.bench.scenario;
 
+import io.kodama.bench.target.ProcessCpu;
+import io.kodama.local.ServerProgram;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A benchmark workload. Each scenario is also a subcommand. */
@@ -23,6 +26,11 @@ public interface Scenario {
             + " bounds of the server's kodama_ack_to_commit_seconds.",
         "Cores: CPU time divided by the sending time. The server's figure includes its database,"
             + " broker and proxy if the benchmark started them.");
+  }
+
+  /** Returns how to launch the server, which may keep files in a temporary {@code folder}. */
+  default ServerProgram program(Path jar, Path folder) {
+    return ProcessCpu.withPermanentCompilerThreads(ServerProgram.jar(jar));
   }
 
   /** Returns the default number of generator event loops. */

@@ -270,7 +270,7 @@ public final class ScenarioContext implements AutoCloseable {
     return true;
   }
 
-  static void pause(Duration time) {
+  public static void pause(Duration time) {
     LockSupport.parkNanos(time.toNanos());
   }
 

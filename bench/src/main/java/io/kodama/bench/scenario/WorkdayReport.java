@@ -2,6 +2,7 @@ package io.kodama.bench.scenario;
 
 import static io.kodama.bench.report.NumberFormats.format;
 
+import io.kodama.bench.report.Chart;
 import io.kodama.bench.report.ReportTable;
 import io.kodama.bench.report.ResultMetric;
 import io.kodama.bench.target.ResourceUsage;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/** Turns the measured phase of a workday into metrics and tables. */
+/** Turns the measured phase of a workday into metrics, tables and a chart. */
 record WorkdayReport(
     Team team,
     Measurements measured,
@@ -76,6 +77,26 @@ record WorkdayReport(
 
   List<ReportTable> tables() {
     return List.of(actions(), requests(), frames(), resources());
+  }
+
+  Chart chart() {
+    return new Chart(
+        "Latency of actions",
+        "percentile",
+        "ms",
+        true,
+        Stream.of(Action.OPEN_ROOM, Action.SCROLL_BACK, Action.POST, Action.SEARCH)
+            .filter(action -> count(action) > 0)
+            .map(this::percentiles)
+            .toList());
+  }
+
+  private Chart.Series percentiles(Action action) {
+    return new Chart.Series(
+        action.label(),
+        Stream.of(10, 25, 50, 75, 90, 95, 99)
+            .map(at -> new Chart.Point(at, millis(measured.latencies(action), at)))
+            .toList());
   }
 
   /** Returns the tables as plain text. */

@@ -80,7 +80,7 @@ public final class WorkdayScenario implements Scenario {
     return new ScenarioResult(
         report.metrics(),
         report.tables(),
-        List.of(),
+        List.of(report.chart()),
         workday.reconcile(target.api()),
         problems,
         notes);

@@ -54,6 +54,16 @@ public record Repository(Path root) {
             : "Commit '%s' was not found. Check the name, or run: git fetch".formatted(revision));
   }
 
+  /** Returns the changed and untracked files outside the given paths, one per line. */
+  public String changesExcept(String... paths) throws IOException {
+    ProcessBuilder git =
+        command(root, "git", "status", "--porcelain", "--untracked-files=all", "--");
+    for (String path : paths) {
+      git.command().add(":(exclude)" + path);
+    }
+    return Subprocess.output(git);
+  }
+
   /** Returns the server of a release such as 0.3.0, and builds it if necessary. */
   public ServerProgram release(String version, Consumer<String> progress) throws IOException {
     Map<String, String> commits = new LinkedHashMap<>();
