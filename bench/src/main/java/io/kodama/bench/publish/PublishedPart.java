@@ -61,12 +61,12 @@ record PublishedPart(
                   + CAPACITY_RATES,
               "capacity --cluster --gateways 1 --users 10 --warm-up 3 --seconds 1 --rates 20,40",
               "capacity capacity_p99",
-              List.of("Delivery latency during ramp-up", "CPU time per message, µs")),
+              List.of("Delivery latency during ramp-up")),
           new PublishedPart(
               "burst",
               "Burst, cluster",
               "burst --cluster --users 200 --warm-up 45",
-              "burst --cluster --gateways 1 --users 10 --warm-up 0 --messages 5000",
+              "burst --cluster --gateways 1 --users 10 --warm-up 0 --messages 20000",
               "drain_seconds longest_queue refused",
               List.of("Queue lengths")),
           new PublishedPart(

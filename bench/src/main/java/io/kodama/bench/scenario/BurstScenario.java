@@ -31,8 +31,9 @@ public final class BurstScenario implements Scenario {
     String warmUp = run.warmUp(WARM_UP_RATE, messages / WARM_UP_MESSAGES);
     LatencyRecorder latencies = run.ledger().newLatencyRecorder();
     run.reportProgress("sending %,d messages at once".formatted(messages));
-    CpuSnapshot before = run.target().cpu();
     QueueSampler sampler = new QueueSampler(run.target(), run.ledger());
+    CpuSnapshot before = run.target().cpu();
+    CpuSnapshot after;
     double seconds;
     boolean drained;
     try (sampler) {
@@ -41,8 +42,8 @@ public final class BurstScenario implements Scenario {
       sending.join();
       drained = run.awaitDrained();
       seconds = (System.nanoTime() - start) / 1e9;
+      after = run.target().cpu();
     }
-    CpuSnapshot after = run.target().cpu();
     double rejected =
         run.ledger().rejections().values().stream().mapToDouble(Long::doubleValue).sum();
     return new ScenarioResult(

@@ -26,27 +26,34 @@ final class QueueSampler implements AutoCloseable {
   private final Thread thread;
 
   QueueSampler(ServerUnderTest target, MessageLedger ledger) {
+    // The first scrape is slow, so it must precede the load.
+    samples.add(toSample(target.scrape(), 0, ledger));
     long start = System.nanoTime();
     thread = Thread.ofVirtual().start(() -> sample(target, ledger, start));
   }
 
   private void sample(ServerUnderTest target, MessageLedger ledger, long start) {
     try {
+      boolean last;
       do {
+        last = stopped.await(SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         MetricsSnapshot scrape = target.scrape();
-        samples.add(
-            new Sample(
-                (System.nanoTime() - start) / 1e9,
-                scrape.value("kodama_ingest_queue_drafts"),
-                scrape.value("kodama_ingest_window_drafts"),
-                ledger.expectedDeliveries() - ledger.completedDeliveries()));
-      } while (!stopped.await(SAMPLE_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
+        samples.add(toSample(scrape, (System.nanoTime() - start) / 1e9, ledger));
+      } while (!last);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /** Stops sampling. The series are complete when this method returns. */
+  private static Sample toSample(MetricsSnapshot scrape, double seconds, MessageLedger ledger) {
+    return new Sample(
+        seconds,
+        scrape.value("kodama_ingest_queue_drafts"),
+        scrape.value("kodama_ingest_window_drafts"),
+        ledger.expectedDeliveries() - ledger.completedDeliveries());
+  }
+
+  /** Takes a last sample. The series are complete when this method returns. */
   @Override
   public void close() {
     stopped.countDown();
