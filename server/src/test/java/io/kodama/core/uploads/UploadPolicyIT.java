@@ -300,9 +300,17 @@ class UploadPolicyIT {
   private static void assertRejected(TestResponse response, int status, String reason) {
     assertThat(response.status()).as(response.body()).isEqualTo(status);
     assertThat(response.text("detail")).startsWith(reason);
-    assertThat(response.text("reason"))
+    assertThat(response.json().path("reason").textValue())
         .isEqualTo(
-            Map.of(MALWARE, "malware", LIMIT, "scan_limit", OUTAGE, "scanner_unavailable")
-                .getOrDefault(reason, "file_type"));
+            Map.of(
+                    TYPE,
+                    "file_type",
+                    MALWARE,
+                    "malware",
+                    LIMIT,
+                    "scan_limit",
+                    OUTAGE,
+                    "scanner_unavailable")
+                .get(reason));
   }
 }
