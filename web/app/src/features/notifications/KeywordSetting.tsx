@@ -7,7 +7,7 @@ import { useSettingsChange } from "./useSettingsChange";
 
 const MAX_KEYWORDS = 50;
 const MAX_LENGTH = 50;
-const SEPARATOR = /[,，、､\t]/;
+const SEPARATOR = /[,，、､\u060c\t]/;
 
 /** Edits the words and phrases that count as a mention of the user. */
 export function KeywordSetting({ keywords }: { readonly keywords: readonly string[] }) {
