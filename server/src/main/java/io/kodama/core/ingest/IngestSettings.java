@@ -20,8 +20,8 @@ public final class IngestSettings {
           "8",
           integer(1, 256),
           "Number of ingest queues that rooms are distributed across, which is also the maximum"
-              + " number of workers that can share the load. Do not change it after messages have"
-              + " been sent: that would break the order within rooms.");
+              + " number of workers that can share the load. Do not change it while messages are"
+              + " queued: that would break the order within rooms.");
   private static final Setting<Integer> WINDOW_DRAFTS =
       GROUP.add(
           "ingest.window-drafts",
