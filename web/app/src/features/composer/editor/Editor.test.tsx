@@ -95,11 +95,11 @@ async function openBanner() {
   return banner;
 }
 
-function rejectedEdit(code: string, text = ""): PendingChange {
+function rejectedEdit(code: string, reason = ""): PendingChange {
   return {
     ...{ clientId: "c", roomId: "r1", seq: 1, createdAtMs: 0, state: "refused" },
     deed: { kind: "edit", content: "mine", rev: 0 },
-    refusal: { code, message: text },
+    refusal: { code, reason, message: "" },
   };
 }
 
@@ -215,10 +215,10 @@ describe("rejected text", () => {
   test.each([
     ["changed", "", /edited on another device/],
     ["not_allowed", "", /can no longer be edited/],
-    ["not_allowed", "only admins may name @all", /Only room admins can mention this many/],
-  ])("of an edit has a reason and can be edited again (%s %s)", async (code, text, reason) => {
-    const { client } = load([own(1)], { changes: [rejectedEdit(code, text)] });
-    expect(await screen.findByText(reason)).toBeVisible();
+    ["not_allowed", "mention_limit", /Only room admins can mention this many/],
+  ])("of an edit has a reason and can be edited again (%s %s)", async (code, reason, text) => {
+    const { client } = load([own(1)], { changes: [rejectedEdit(code, reason)] });
+    expect(await screen.findByText(text)).toBeVisible();
     expect(screen.getByText("message 1")).toBeVisible();
     await click("Edit again");
     expect(await editor()).toHaveValue("mine");
