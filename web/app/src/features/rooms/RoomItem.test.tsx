@@ -26,9 +26,10 @@ test("the preview of a small room loads its author", () => {
 test("the preview of a large room omits an unknown author instead of loading them", () => {
   expect(showUnreadRoom(101, "stranger")).not.toHaveBeenCalled();
   expect(screen.getByText("Hello")).toBeVisible();
+  expect(screen.getByText("Hello").parentElement).toHaveTextContent(/^Hello$/);
 });
 
 test("the preview of a large room names a known author", () => {
   expect(showUnreadRoom(101, "ben")).not.toHaveBeenCalled();
-  expect(screen.getByText(/ben.*Hello/)).toBeVisible();
+  expect(screen.getByText("Hello").parentElement).toHaveTextContent(/ben.*Hello/);
 });

@@ -156,7 +156,7 @@ function Detail({ text, translate }: { readonly text: string; readonly translate
   return (
     <>
       <span>{" · "}</span>
-      <bdi translate={translate} className="flex-1 whitespace-nowrap!">
+      <bdi translate={translate} className="max-w-fit flex-1 whitespace-nowrap!">
         <InlineText text={text} />
       </bdi>
     </>

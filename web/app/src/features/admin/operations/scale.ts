@@ -46,8 +46,8 @@ export function formatBytes(value: number): string {
 function trim(value: number): string {
   const size = Math.abs(value);
   const digits = size >= 100 || Number.isInteger(value) ? 0 : size >= 10 ? 1 : 2;
-  return value
-    .toFixed(digits)
-    .replace(/(\.\d*?)0+$/, "$1")
-    .replace(/\.$/, "");
+  return value.toLocaleString(document.documentElement.lang || "en", {
+    maximumFractionDigits: digits,
+    useGrouping: false,
+  });
 }
