@@ -62,7 +62,7 @@ function pollView(message: Message, poll: Poll, context: ExtrasContext) {
         onclick: () => context.onVote(message, index),
       },
       element("bdi", {}, text),
-      `${count}`,
+      element("span", {}, `${count}`),
     );
     // A button cannot contain links, so they follow it.
     return [button, ...view.querySelectorAll("a")];
