@@ -152,11 +152,11 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
   }
   await room.getByText("1 confirmed").waitFor();
   await ann.api.changes.vote(roomId, 1, [1]);
-  await room.getByRole("button", { name: "Sun, votes: 2" }).waitFor();
+  await room.getByRole("button", { name: "Sun, 2 votes" }).waitFor();
   expect(await room.getByRole("button", { pressed: true }).count()).toBe(3);
   await room.getByRole("button", { name: "Sun" }).press("Enter");
   await room
-    .getByRole("button", { name: "Sun, votes: 1", pressed: false })
+    .getByRole("button", { name: "Sun, 1 vote", pressed: false })
     .and(room.locator(":focus"))
     .waitFor();
   await ann.api.changes.closePoll(roomId, 1);
