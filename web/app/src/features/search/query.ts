@@ -1,7 +1,7 @@
 /** The filters of a search query. `queryParser.ts` parses queries. */
 export type Filter = "from" | "in" | "after" | "before" | "has";
 
-export const QUOTE = '"“”„＂«»';
+export const QUOTE = '"“”„＂';
 
 /** Formats a filter. A value that contains whitespace is quoted; values cannot contain quotes. */
 export function formatFilter(filter: Filter, value: string): string {

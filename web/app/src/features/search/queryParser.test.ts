@@ -68,3 +68,13 @@ describe("a search query", () => {
     expect(withoutTerm("from:b c", 0, 6)).toBe("c");
   });
 });
+
+it("reads guillemets and corner brackets as quotes only at the start of a term", () => {
+  const terms = parseQuery('«le jardin» 「a b」 in:企画「春」 in:"Projet «Été»"');
+  expect(terms.map(({ value }) => value)).toEqual([
+    "le jardin",
+    "a b",
+    "企画「春」",
+    "Projet «Été»",
+  ]);
+});

@@ -28,9 +28,12 @@ const NAME = FILTERS.join("|").replace(
   /\w/g,
   (char) => `[${char}${String.fromCharCode(char.charCodeAt(0) + 0xfee0)}]`,
 );
+/** These quotes open a phrase only at the start of a term, because names can contain them. */
+const BRACKET = "«»「」";
 const TERM = new RegExp(
   `([-－](?=[^\\s\\-－]))?(?:(${NAME})[:：](?:[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]*))` +
-    `|[${QUOTE}]([^${QUOTE}]*)([${QUOTE}])?|([^\\s${QUOTE}]+))`,
+    `|[${QUOTE}${BRACKET}]((?<=[${QUOTE}])[^${QUOTE}]*|[^${QUOTE}${BRACKET}]*)([${QUOTE}${BRACKET}])?` +
+    `|([^\\s${QUOTE}]+))`,
   "giu",
 );
 

@@ -328,4 +328,14 @@ class SearchServiceTest {
         messages,
         search -> assertThat(texts(page(search, "schlauch", Order.BEST))).isEqualTo(messages));
   }
+
+  @Test
+  void shouldReadBracketsAsQuotesOnlyAtStartOfTerm() {
+    SearchQuery query = parse("「a b」 in:企画「春」");
+
+    assertThat(query.phrases()).isEqualTo(parse("\"a b\"").phrases());
+    assertThat(query.filters())
+        .extracting(SearchQuery.Filter::condition)
+        .containsExactly(new SearchQuery.Condition.In("企画「春」"));
+  }
 }

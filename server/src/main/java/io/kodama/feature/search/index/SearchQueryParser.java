@@ -51,7 +51,7 @@ public final class SearchQueryParser {
     while (skipWhitespace()) {
       int start = position;
       boolean included = !consumeMinus();
-      if (isQuote(text.charAt(position))) {
+      if (isQuote(text.charAt(position)) || isBracket(text.charAt(position))) {
         add(start, new Phrase(stripSeparators(readQuoted()), Mode.QUOTED), included);
         continue;
       }
@@ -76,7 +76,11 @@ public final class SearchQueryParser {
       (included ? phrases : excluded).add(phrase);
     }
     // A pasted text may end in the middle of a quoted word.
-    boolean isCutOff = phrase.mode() == Mode.QUOTED && !isQuote(text.charAt(position - 1));
+    char last = text.charAt(position - 1);
+    boolean isCutOff =
+        phrase.mode() == Mode.QUOTED
+            && !isQuote(last)
+            && !(isBracket(last) && isBracket(text.charAt(start)));
     parts.add(new Part(start, position, null, !included || isCutOff));
   }
 
@@ -104,8 +108,11 @@ public final class SearchQueryParser {
   }
 
   private String readQuoted() {
+    boolean isBracketed = isBracket(text.charAt(position));
     int start = ++position;
-    while (position < text.length() && !isQuote(text.charAt(position))) {
+    while (position < text.length()
+        && !isQuote(text.charAt(position))
+        && !(isBracketed && isBracket(text.charAt(position)))) {
       position++;
     }
     String content = text.substring(start, position);
@@ -206,6 +213,11 @@ public final class SearchQueryParser {
   }
 
   private static boolean isQuote(char c) {
-    return c == '"' || c == '“' || c == '”' || c == '„' || c == '＂' || c == '«' || c == '»';
+    return c == '"' || c == '“' || c == '”' || c == '„' || c == '＂';
+  }
+
+  /** These quotes open a phrase only at the start of a term, because names can contain them. */
+  private static boolean isBracket(char c) {
+    return "«»「」".indexOf(c) >= 0;
   }
 }
