@@ -1,6 +1,5 @@
-package io.kodama.model.text;
+package io.kodama.model;
 
-import io.kodama.model.Normalization;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 
