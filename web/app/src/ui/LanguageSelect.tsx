@@ -24,14 +24,15 @@ export function LanguageSelect({
       .catch(() => setHasFailed(true))
       .finally(() => setLoading((latest) => (latest === tag ? undefined : latest)));
   };
-  const options = (isModelTranslated: boolean) =>
+  const [mainSlot, modelTranslatedSlot] = [false, true].map((isModelTranslated) =>
     languages
       .filter(({ modelTranslated = false }) => modelTranslated === isModelTranslated)
       .map(({ tag, name }) => (
         <option key={tag} value={tag} lang={tag} translate="no">
           {name}
         </option>
-      ));
+      )),
+  );
   return (
     <div className="w-48 max-w-full">
       <select
@@ -41,8 +42,8 @@ export function LanguageSelect({
         className="h-10 w-full rounded-lg border border-edge bg-raise px-2 max-md:text-base md:h-9"
       >
         {hasAutomatic && <option value="">{t("profile.language.browser")}</option>}
-        {options(false)}
-        <optgroup label={t("language.modelTranslated")}>{options(true)}</optgroup>
+        {mainSlot}
+        <optgroup label={t("language.modelTranslated")}>{modelTranslatedSlot}</optgroup>
       </select>
       {hasFailed && (
         <p role="alert" className="mt-1 text-fine text-danger">

@@ -1,9 +1,9 @@
 import type { Message, OutboxEntry, Room, User } from "@kodama/client";
 import { mentionsUser } from "../../chat/store/mentions";
 
-/** Matches questions and requests in English and Japanese. A `?` inside a URL does not count. */
+/** Matches questions, and requests in English and Japanese. A `?` inside a URL does not count. */
 const QUESTION =
-  /[?？](?![\w=&%#])|お願い(?:し|いた|致)|ください|下さい|(?:ます|です|でしょう|ません)か(?![\p{L}])|\b(?:please|(?:could|can|would|will) you)\b/iu;
+  /[?？\u061f](?![\w=&%#])|お願い(?:し|いた|致)|ください|下さい|(?:ます|です|でしょう|ません)か(?![\p{L}])|\b(?:please|(?:could|can|would|will) you)\b/iu;
 
 export function isQuestion(content: string): boolean {
   return QUESTION.test(content);
