@@ -18,7 +18,10 @@ let isCachingRest = false;
 /** Adds the base path, and omits the texts of other languages. */
 function urlsOf(paths: readonly string[]): string[] {
   return paths
-    .filter((path) => (/\/texts-(.+)-\w+-\w+\.js$/.exec(path)?.[1] ?? LANGUAGE) === LANGUAGE)
+    .filter(
+      (path) =>
+        (/\/texts-(.+)-(?:initial|lazy|admin|emoji)-/.exec(path)?.[1] ?? LANGUAGE) === LANGUAGE,
+    )
     .map((path) => BASE + path);
 }
 

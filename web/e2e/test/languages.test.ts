@@ -8,7 +8,11 @@ import { NEW_CONTEXT, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 const url = inject("url");
 
 function languagesOf(urls: readonly string[]): string[] {
-  return [...new Set(urls.flatMap((url) => /\/texts-(.+)-\w+-\w+\.js$/.exec(url)?.[1] ?? []))];
+  return [
+    ...new Set(
+      urls.flatMap((url) => /\/texts-(.+)-(?:initial|lazy|admin|emoji)-/.exec(url)?.[1] ?? []),
+    ),
+  ];
 }
 
 test("downloads only the user's language, and opens offline in a newly chosen one", async () => {

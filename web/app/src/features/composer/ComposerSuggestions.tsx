@@ -1,7 +1,7 @@
 import type { Room, RoomCommand } from "@kodama/client";
 import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from "react";
 import { usePlainText } from "../../content/useSummary";
-import { type Translate, useLanguage, useT } from "../../i18n/i18n";
+import { type Translate, useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
@@ -156,7 +156,6 @@ function Option({
   readonly othersCount: number;
   readonly t: Translate;
 }) {
-  const language = useLanguage((state) => state.language);
   if (item.kind === "emoji") {
     return (
       <>
@@ -164,7 +163,7 @@ function Option({
           <EmojiGlyph glyph={item.emoji.glyph} />
         </span>
         <span translate="no" className="truncate">
-          {language === "ja" ? item.emoji.japanese : item.emoji.name}
+          {item.emoji.label}
         </span>
       </>
     );

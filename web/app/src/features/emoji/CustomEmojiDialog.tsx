@@ -42,7 +42,7 @@ export default function CustomEmojiDialog({ onClose }: { readonly onClose: () =>
 function NewEmoji({ taken }: { readonly taken: ReadonlyMap<string, CustomEmoji> }) {
   const t = useT();
   const chat = useChat();
-  const { value: all = [] } = useLoad(() => loadEmoji(), []);
+  const { value: all = [] } = useLoad(() => loadEmoji("en"), []);
   const [image, setImage] = useState<File | null>(null);
   const [typed, setTyped] = useState("");
   const [failure, setFailure] = useState<"emoji.large" | "emoji.unreadable" | PolicyReason | null>(

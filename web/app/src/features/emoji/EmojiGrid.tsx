@@ -1,6 +1,6 @@
 import { type KeyboardEvent, useId, useMemo, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { useCurrentLanguage, useT } from "../../i18n/i18n";
+import { useT } from "../../i18n/i18n";
 import { logicalKey } from "../../ui/direction";
 import { EmojiGlyph } from "./EmojiGlyph";
 import type { Emoji } from "./emoji";
@@ -30,7 +30,6 @@ export function EmojiGrid({
   /** Called for ↑ in the first row. */
   readonly onExit: () => void;
 }) {
-  const isJapanese = useCurrentLanguage() === "ja";
   const rows = useMemo(() => sections.flatMap(rowsOf), [sections]);
   const scroller = useRef<HTMLDivElement>(null);
   const [top, setTop] = useState(0);
@@ -90,13 +89,7 @@ export function EmojiGrid({
                   type="button"
                   translate="no"
                   title={`:${emoji.name}:`}
-                  aria-label={
-                    emoji.group === undefined
-                      ? emoji.glyph
-                      : isJapanese
-                        ? emoji.japanese
-                        : emoji.name
-                  }
+                  aria-label={emoji.group === undefined ? emoji.glyph : emoji.label}
                   tabIndex={index === activeRow && column === activeColumn ? 0 : -1}
                   onFocus={() => setCell([index, column])}
                   onKeyDown={onKeyDown}

@@ -48,10 +48,23 @@ test("a word without an emoji matches nothing, not a similar prefix", () => {
   expect(findEmoji(all, "だいじょうぶ", 8)).toEqual([]);
 });
 
-test("the best match comes first", () => {
+test("the best match comes first", async () => {
   expect(findEmoji(all, "heart", 1)[0]?.names).toContain("heart");
   expect(findEmoji(all, "qqq", 8)).toEqual([]);
   expect(findEmojiByName(all, "tada")?.glyph).toBe("🎉");
-  expect(findEmojiByName(all, "祈り")).toMatchObject({ glyph: "🙏", japanese: "祈り" });
+  expect(findEmojiByName(await loadEmoji("ja"), "祈り")).toMatchObject({
+    glyph: "🙏",
+    label: "祈り",
+  });
   expect(findEmojiByName(all, "qqq")).toBeUndefined();
+});
+
+test.each([
+  ["de", "danke", "🙏"],
+  ["de", "pray", "🙏"],
+  ["ar", "pray", "🙏"],
+  ["zh-Hant", "謝謝", "🙏"],
+  ["pt-BR", "Brasil", "🇧🇷"],
+] as const)("in %s, %s finds %s", async (language, query, glyph) => {
+  expect(findEmoji(await loadEmoji(language), query, 8).map(({ glyph }) => glyph)).toContain(glyph);
 });

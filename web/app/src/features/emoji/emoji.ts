@@ -1,4 +1,5 @@
 import type { CustomEmoji } from "@kodama/client";
+import { type Language, useLanguage } from "../../i18n/i18n";
 import { fold } from "../../text/fold";
 import { toRomaji } from "../../text/romaji";
 
@@ -7,9 +8,9 @@ export interface Emoji {
   /** The shortcode, without colons: `pray`. */
   readonly name: string;
   readonly names: readonly string[];
-  /** The Japanese name. */
-  readonly japanese: string;
-  /** Normalized English and Japanese keywords. The last is the reading in canonical romaji. */
+  /** The name in the user's language, or else the shortcode. */
+  readonly label: string;
+  /** Normalized keywords in the user's language, English and Japanese. The last is in romaji. */
   readonly words: readonly string[];
   /** The number of its Unicode group. A custom emoji has none. */
   readonly group?: number;
@@ -17,37 +18,37 @@ export interface Emoji {
   readonly lightSkin?: string;
 }
 
-let loading: Promise<readonly Emoji[]> | undefined;
+const loaded: { [L in Language]?: readonly Emoji[] } = {};
 
 /** Loads all emoji, in their standard order, on first use. */
-export function loadEmoji(): Promise<readonly Emoji[]> {
-  loading ??= import("virtual:emoji").then(
-    ({ default: lines }) => lines.split("\n").map(parse),
-    (failure: unknown) => {
-      loading = undefined; // The next call retries.
-      throw failure;
-    },
-  );
-  return loading;
+export async function loadEmoji(
+  language: Language = useLanguage.getState().language,
+): Promise<readonly Emoji[]> {
+  const { default: lines, keywords } = await import("virtual:emoji");
+  const translated = (await keywords[language]?.())?.default.split("\n");
+  loaded[language] ??= lines
+    .split("\n")
+    .map((line, i) => parse(line, language, translated?.[i]?.split("\t")));
+  return loaded[language];
 }
 
-function parse(line: string): Emoji {
+function parse(line: string, language: Language, translated: readonly string[] = []): Emoji {
   const [emoji = "", names = "", words = "", group, lightSkin = ""] = line.split("\t");
   const all = names.split(" ");
-  const [japanese = ""] = words.split(",", 1);
+  const [japanese = "", ...others] = words.split(",");
   return {
     glyph: emoji,
     name: all[0] ?? "",
     names: all,
     group: Number(group),
     lightSkin,
-    japanese,
-    words: words.split(",").map(fold),
+    label: language === "ja" ? japanese : (translated[0] ?? all[0] ?? ""),
+    words: [...translated, japanese, ...others].map(fold),
   };
 }
 
 /**
- * Searches emoji by name, keyword or prefix, in English, Japanese or romaji. Best matches come
+ * Searches emoji by name, keyword or prefix, also in romaji. Best matches come
  * first, and equal ones keep their order.
  */
 export function findEmoji(all: readonly Emoji[], requested: string, max: number): readonly Emoji[] {
@@ -102,5 +103,5 @@ export function findEmojiByName(all: readonly Emoji[], name: string): Emoji | un
  * together.
  */
 export function asEmoji({ name }: CustomEmoji): Emoji {
-  return { glyph: `:${name}:`, name, names: [name], japanese: name, words: [fold(name)] };
+  return { glyph: `:${name}:`, name, names: [name], label: name, words: [fold(name)] };
 }
