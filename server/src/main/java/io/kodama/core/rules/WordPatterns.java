@@ -1,7 +1,7 @@
 package io.kodama.core.rules;
 
 import io.kodama.model.FoldedText;
-import io.kodama.model.text.ArabicPrefixes;
+import io.kodama.model.spelling.ArabicPrefixes;
 import io.kodama.model.text.SearchCharacters;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.kodama.platform.db;
 
 import io.kodama.model.SearchFolding;
-import io.kodama.model.Umlauts;
+import io.kodama.model.spelling.Umlauts;
 import java.lang.Character.UnicodeScript;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.kodama.feature.search.index;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.model.FoldedText;
 import io.kodama.model.FoldedText.Span;
-import io.kodama.model.Umlauts;
+import io.kodama.model.spelling.Umlauts;
 import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.BitSet;

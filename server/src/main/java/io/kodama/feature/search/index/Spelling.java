@@ -1,8 +1,8 @@
 package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
-import io.kodama.model.Umlauts;
-import io.kodama.model.text.ArabicPrefixes;
+import io.kodama.model.spelling.ArabicPrefixes;
+import io.kodama.model.spelling.Umlauts;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package io.kodama.feature.search.index;
 
 import io.kodama.model.FoldedText;
-import io.kodama.model.text.ArabicPrefixes;
+import io.kodama.model.spelling.ArabicPrefixes;
 import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.List;

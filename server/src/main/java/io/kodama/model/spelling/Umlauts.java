@@ -1,5 +1,6 @@
-package io.kodama.model;
+package io.kodama.model.spelling;
 
+import io.kodama.model.Normalization;
 import java.text.Normalizer;
 import java.util.regex.Pattern;
 

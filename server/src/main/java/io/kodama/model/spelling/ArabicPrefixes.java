@@ -1,4 +1,4 @@
-package io.kodama.model.text;
+package io.kodama.model.spelling;
 
 import java.util.List;
 import java.util.stream.Stream;
