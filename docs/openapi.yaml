@@ -4626,7 +4626,8 @@ paths:
         as a word.
 
         A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
-        `NullPointerException`.
+        `NullPointerException`. A word of four or more Latin letters also matches inside a compound word. Umlauts can be spelled out,
+        and the Arabic article is optional.
 
         A message also matches if it contains the query exactly as typed, starting at the beginning of a word: `tar -xzf seeds.tgz`
         finds that command. Filters before and after such text still apply. `sort=best` returns these messages first.
@@ -5640,7 +5641,8 @@ paths:
         in the room's unread mentions, and for push notifications and email. The message's own `mentions` do not change. The server matches
         shortly after delivery, and then sends a `state` frame with `changed: mentions`.
         Matching ignores case, width, accents and the difference between hiragana and katakana. In scripts with spaces, only whole words
-        match. Keywords that match the same texts are stored once.
+        match. Accents must match in a keyword with `ñ` or a Vietnamese letter, or with at most three letters.
+        Keywords that match the same texts are stored once.
       requestBody:
         required: true
         content:
