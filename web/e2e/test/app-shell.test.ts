@@ -112,10 +112,11 @@ test("repeats no request before it is connected", async () => {
       requested.push(`${request.method()} ${request.url()}`);
     }
   };
-  page.on("request", note);
+  // Until it is replaced, the old page can still send requests.
+  page.once("framenavigated", () => page.on("request", note));
   // After connecting, the app refetches what may have changed.
   page.once("websocket", () => page.off("request", note));
-  await page.reload();
+  await Promise.all([page.waitForEvent("websocket"), page.reload()]);
   await message(page, "Here we are").waitFor();
   expect(requested).toContain(`GET ${url}/api/v1/rooms`);
   expect(requested).toEqual([...new Set(requested)]);
