@@ -7456,7 +7456,7 @@ paths:
       parameters:
         - name: language
           in: query
-          description: The language of the email, unless one of the user's devices specifies another. A BCP 47 tag. The server uses the closest language that it has, or else English.
+          description: The language of the email, unless one of the user's devices specifies another. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks.
           schema: {type: string, default: en}
       responses:
         "200":
@@ -10292,7 +10292,7 @@ components:
       required: [email, password]
       properties:
         email: {type: string}
-        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses the closest language that it has, or else English."}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
         password: {type: string, description: The current password. Empty if the caller has none.}
         ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
@@ -11465,7 +11465,7 @@ components:
                 app displays them, and one per room is kept while the device is offline.
               enum: [notification, data, null]
         language:
-          description: The language of server-generated text in notifications. A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are stored as English.
+          description: The language of server-generated text in notifications. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks. While a server of 0.3.0 runs, languages that it lacks are stored as English.
           type: [string, "null"]
     Notify:
       description: |
@@ -11578,14 +11578,14 @@ components:
       type: object
       required: [language]
       properties:
-        language: {type: string, description: "A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are rejected."}
+        language: {type: string, description: "A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks. While a server of 0.3.0 runs, languages that it lacks are rejected."}
         time_zone: {type: string, description: An IANA time zone. An absent or unknown one clears the stored value.}
     EmailNotificationChange:
       type: object
       description: Absent fields stay unchanged.
       properties:
         enabled: {type: boolean}
-        language: {type: string, description: "A BCP 47 tag. The server uses the closest language that it has, or else English. While a server of 0.3.0 runs, languages that it lacks are stored as English."}
+        language: {type: string, description: "A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks. While a server of 0.3.0 runs, languages that it lacks are stored as English."}
     Cursors:
       type: object
       required: [rooms]
@@ -12617,7 +12617,7 @@ components:
           minItems: 1
           maxItems: 200
           items: {type: string, maxLength: 254}
-        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses the closest language that it has, or else English."}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
         room_ids:
           type: [array, "null"]
           maxItems: 100
@@ -12640,13 +12640,13 @@ components:
       required: [name]
       properties:
         name: {type: string, description: A username or email address.}
-        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses the closest language that it has, or else English."}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
     Joining:
       type: object
       required: [email]
       properties:
         email: {type: string}
-        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses the closest language that it has, or else English."}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
     Invites:
       type: object
       required: [invites]

@@ -40,9 +40,9 @@ describe("translator", () => {
 });
 
 it.each([
-  ["fi-FI ja-JP en", "ja"],
+  ["tlh ja-JP en", "ja"],
   ["en-US ja", "en"],
-  ["fi", "en"],
+  ["tlh", "en"],
   ["DE-at", "de"],
   ["zh", "zh-Hans"],
   ["zh-CN", "zh-Hans"],

@@ -11,6 +11,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
+import io.kodama.platform.i18n.Language;
 import io.kodama.platform.i18n.Languages;
 import java.net.URI;
 import java.time.Instant;
@@ -34,9 +35,6 @@ public final class RequestFields {
   static final String DEFAULT_CHANNEL_NAME = "channel";
 
   private static final int MAX_URL_LENGTH = 2_000;
-
-  private static final Pattern LANGUAGE_TAG =
-      Pattern.compile("[A-Za-z]{2,3}(-[A-Za-z0-9]{1,8}){0,15}");
 
   private static final Pattern UUID_PATTERN =
       Pattern.compile(
@@ -142,12 +140,18 @@ public final class RequestFields {
     }
   }
 
-  /** Returns the tag of the supported language that best matches a BCP 47 tag, or English. */
+  /** Returns the tag of the supported language that best matches a BCP 47 tag. Null is English. */
   public static String language(@Nullable String text) {
-    if (text != null && !LANGUAGE_TAG.matcher(text).matches()) {
-      throw ApiException.invalid("language must be a BCP 47 tag, such as en or pt-BR");
+    if (text == null) {
+      return Languages.ENGLISH.tag();
     }
-    return (text == null ? Languages.ENGLISH : Languages.match(text)).tag();
+    return Languages.find(text)
+        .orElseThrow(
+            () ->
+                ApiException.invalid(
+                    "language must be one of "
+                        + Languages.ALL.stream().map(Language::tag).toList()))
+        .tag();
   }
 
   public static String newPassword(@Nullable String text, String name) {

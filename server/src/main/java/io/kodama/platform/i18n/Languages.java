@@ -40,7 +40,8 @@ public final class Languages {
     }
   }
 
-  private static Optional<Language> find(String tag) {
+  /** Returns the best match for a tag, or empty if its primary language is not supported. */
+  public static Optional<Language> find(String tag) {
     return ALL.stream()
         .filter(language -> language.ranges().stream().anyMatch(range -> isInRange(tag, range)))
         .findFirst()

@@ -134,7 +134,7 @@ class DevicesIT {
             "{\"kind\":\"fcm\",\"subscription\":{\"token\":\"a b\"}}",
             "{\"kind\":\"fcm\",\"subscription\":{\"token\":\"a\",\"payload\":\"both\"}}",
             "{\"kind\":\"fcm\",\"subscription\":{\"token\":\"" + "x".repeat(2049) + "\"}}",
-            "{\"kind\":\"log\",\"language\":\"not a tag\"}",
+            "{\"kind\":\"log\",\"language\":\"tlh\"}",
             "{\"kind\":\"webpush\",\"subscription\":{\"endpoint\":\"https://push.example/\"}}",
             subscription("ftp://push.example/", POINT, SECRET),
             subscription("https:///x", POINT, SECRET),

@@ -56,11 +56,10 @@ class LanguageSettingsIT {
   }
 
   @Test
-  void shouldStoreTheClosestLanguageAndRejectMalformedTags() {
+  void shouldStoreTheClosestLanguageAndRejectOthers() {
     subscribe("zh-TW");
     assertThat(storedTag()).isEqualTo("zh-Hant");
-    report("tlh");
-    assertThat(storedTag()).isEqualTo("en");
+    assertThat(report("tlh").status()).isEqualTo(422);
     assertThat(report("de_DE").status()).isEqualTo(422);
   }
 
