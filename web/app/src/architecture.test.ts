@@ -16,7 +16,7 @@ const SHARED: Dependencies = {
   ui: ["browser", "i18n"],
   markdown: ["i18n", "requests", "ui"],
   requests: ["i18n", "ui"],
-  chat: ["browser", "i18n", "requests", "ui"],
+  chat: ["browser", "i18n", "requests", "text", "ui"],
   content: ["chat", "i18n", "markdown"],
 };
 
