@@ -36,7 +36,7 @@ class AuditReferenceTest {
     for (String action : ACTIONS) {
       table.append(
           "| `%s` | %s | %s |\n"
-              .formatted(action, label(action, "enAdmin.ts"), label(action, "jaAdmin.ts")));
+              .formatted(action, label(action, "en.json"), label(action, "ja.json")));
     }
 
     GeneratedPage.assertCurrent("audit-actions.md", table.toString());
@@ -45,7 +45,7 @@ class AuditReferenceTest {
   private static String label(String action, String file) throws IOException {
     Matcher label =
         Pattern.compile("\"audit\\." + action + "\":\\s+\"(.+)\"")
-            .matcher(Files.readString(ADMIN.resolve("texts").resolve(file)));
+            .matcher(Files.readString(Path.of("../locales/catalogs", file)));
     assertThat(label.find()).as("%s has the text audit.%s", file, action).isTrue();
     return label.group(1);
   }
