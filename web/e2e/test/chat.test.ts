@@ -59,7 +59,10 @@ test("follows the end of a room during a burst of messages", async () => {
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, `/r/${roomId}`);
-  await composer(page).waitFor();
+  // A burst that arrives before the user has seen the room counts as skipped.
+  await ken.api.sendMessage(roomId, { clientId: randomUUID(), content: "Ready?" });
+  const readSeq = async () => (await ann.api.room(roomId)).readSeq;
+  await expect.poll(readSeq).toBe(1);
 
   // Small bursts, faster than the page renders them.
   const count = 36;
@@ -71,7 +74,7 @@ test("follows the end of a room during a burst of messages", async () => {
   }
 
   // Only messages that were on screen count as read.
-  await expect.poll(async () => (await ann.api.room(roomId)).readSeq).toBe(count);
+  await expect.poll(readSeq).toBe(count + 1);
   expect(await jump(page).count()).toBe(0);
 });
 

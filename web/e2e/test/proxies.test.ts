@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
-import { composer, message, sendMessage, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { composer, message, NEW_CONTEXT, sendMessage, Visitor } from "../src/browser.js";
 import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort } from "../src/ports.js";
 import { KodamaServer } from "../src/server.js";
@@ -93,19 +93,12 @@ async function caddy(server: KodamaServer): Promise<string> {
   return `https://localhost:${https}`;
 }
 
-/**
- * Browsers refuse to load a service worker with an untrusted certificate, even when told to ignore
- * HTTPS errors.
- */
-function errorsOf(visitor: Visitor): string[] {
-  return visitor.consoleErrors.filter((item) => !item.includes("SSL certificate error"));
-}
-
 const BEHIND = ["--http.trusted-proxies", "127.0.0.1"];
 
 /** Registers a user, sends a message, and finds it again after a reload. */
 async function use(url: string, path = ""): Promise<void> {
-  const visitor = await Visitor.open(url, { ...WITH_SERVICE_WORKER, ignoreHTTPSErrors: true });
+  // The service worker stays blocked, because browsers refuse it with an untrusted certificate.
+  const visitor = await Visitor.open(url, { ...NEW_CONTEXT, ignoreHTTPSErrors: true });
   const { page } = visitor;
   await page.goto(`${path}/`);
   await page.getByLabel("Team name").fill("Hinoki");
@@ -131,7 +124,7 @@ async function use(url: string, path = ""): Promise<void> {
   expect(upload).toBe(200);
   await page.reload();
   await message(page, "Through the proxy").waitFor();
-  expect(errorsOf(visitor)).toEqual([]);
+  expect(visitor.consoleErrors).toEqual([]);
   await page.context().close();
 }
 
@@ -170,12 +163,12 @@ test("works under a base path, whether or not the proxy strips it", async (conte
     );
     const url = await nginx(server, taken, "/team/chat");
     const visitor = await Visitor.open(url, {
-      ...WITH_SERVICE_WORKER,
+      ...NEW_CONTEXT,
       ignoreHTTPSErrors: true,
     });
     await visitor.page.goto("/team/chat/settings");
     await visitor.page.getByLabel("Username").waitFor();
-    expect(errorsOf(visitor)).toEqual([]);
+    expect(visitor.consoleErrors).toEqual([]);
     await visitor.page.context().close();
   } finally {
     await server.close();
