@@ -20,7 +20,13 @@ test("downloads only the user's language, and opens offline in a newly chosen on
   const { page } = visitor;
   const requested: string[] = [];
   page.on("request", (request) => requested.push(request.url()));
-  const workerScript = () => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL);
+  // A new worker waits while the old one is still caching scripts.
+  const workerScript = () =>
+    page.evaluate(
+      async () =>
+        (await navigator.serviceWorker.ready).waiting?.scriptURL ??
+        navigator.serviceWorker.controller?.scriptURL,
+    );
   await visitor.storeSession(await account(url, "Ann"));
 
   await page.goto("/settings");
