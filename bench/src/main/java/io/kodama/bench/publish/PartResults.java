@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Stores the result of each part in a directory of its own, so that a later run can resume.
+ * Stores the result of each part in a separate directory, so that a later run can resume.
  *
  * @param conditions the commit and the machine; results from other conditions are ignored
  */
