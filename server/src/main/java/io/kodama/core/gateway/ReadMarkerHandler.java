@@ -50,9 +50,9 @@ final class ReadMarkerHandler {
   /**
    * The time for a batch to fill. It precedes the batch, so that the head and the marker of an
    * opened room share one even on a quiet gateway. A commit costs about as much for one marker as
-   * for ten.
+   * for ten. This pause is most of the time that opening a room takes.
    */
-  private static final Duration BATCH_PAUSE = Duration.ofMillis(20);
+  private static final Duration BATCH_PAUSE = Duration.ofMillis(16);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
