@@ -21,6 +21,17 @@ public final class S3Server extends ClusterComponent {
   /** The resource directory of its libraries, which are kept off the main class path. */
   private static final String LIBRARIES = "s3proxy";
 
+  /** The library has no logging configuration, and its debug log grows faster than its data. */
+  private static final String LOGGING =
+      """
+      <configuration>
+        <appender name="out" class="ch.qos.logback.core.ConsoleAppender">
+          <encoder><pattern>%date{ISO8601} %-5level %logger{0} %msg%n</pattern></encoder>
+        </appender>
+        <root level="WARN"><appender-ref ref="out"/></root>
+      </configuration>
+      """;
+
   private final int port;
   private String extraProperties = "";
 
@@ -84,7 +95,8 @@ public final class S3Server extends ClusterComponent {
         "-XX:+UseSerialGC",
         "-XX:TieredStopAtLevel=1",
         "--sun-misc-unsafe-memory-access=allow",
-        "-DLOG_LEVEL=warn",
+        "-Dlogback.configurationFile="
+            + Files.writeString(folder().resolve("logback.xml"), LOGGING),
         "-cp",
         SystemPrograms.resourceDirectory(LIBRARIES, folder().resolve("lib")) + "/*",
         "org.gaul.s3proxy.Main",
