@@ -45,11 +45,24 @@ final class ArchiveDeadlines {
       WHERE (room_id, seq) IN (SELECT room_id, seq FROM message_changes WHERE extras -> 'streaming' IS NOT NULL);
       """;
 
+  private static final String RELEASE_4 =
+      """
+      UPDATE api_keys SET expires_at = now() + interval '90 days' WHERE expires_at IS NOT NULL;
+      UPDATE email_changes SET expires_at = now() + interval '1 day';
+      UPDATE former_usernames SET replaced_at = now();
+      UPDATE bot_views SET expires_at = now() + interval '1 hour' WHERE expires_at IS NOT NULL;
+      UPDATE files SET embedded_at = now() WHERE embedded_at IS NOT NULL;
+      UPDATE reports SET state_changed_at = now();
+      UPDATE device_cursors SET updated_at = now();
+      UPDATE notification_options SET paused_until = now() + interval '1 day' WHERE paused_until IS NOT NULL;
+      """;
+
   private ArchiveDeadlines() {}
 
   /** Runs the statements of a release and of all earlier ones. */
   static void move(Connection connection, Release release) throws SQLException {
-    for (String sql : Stream.of(RELEASE_1, RELEASE_2, RELEASE_3).limit(release.number()).toList()) {
+    for (String sql :
+        Stream.of(RELEASE_1, RELEASE_2, RELEASE_3, RELEASE_4).limit(release.number()).toList()) {
       new ArchiveDatabase(connection).execute(sql);
     }
   }

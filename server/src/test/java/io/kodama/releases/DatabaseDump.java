@@ -63,14 +63,12 @@ public final class DatabaseDump {
    * @param migrations the migration scripts in order
    */
   static String schema(Connection connection, List<String> migrations) throws SQLException {
-    // The dump is loaded in one transaction.
-    StringBuilder text =
-        new StringBuilder(String.join("\n", migrations).replace("INDEX CONCURRENTLY", "INDEX"));
-    text.append("\n-- Flyway's own.\n");
+    StringBuilder text = new StringBuilder("-- Flyway's history, which a migration refers to.\n");
     for (List<String> row : query(connection, HISTORY)) {
       text.append(row.getFirst()).append(";\n");
     }
-    return text.toString();
+    // The dump is loaded in one transaction.
+    return text + String.join("\n", migrations).replace("INDEX CONCURRENTLY", "INDEX");
   }
 
   /** Dumps all rows. Loading them fires no triggers and checks no foreign keys. */

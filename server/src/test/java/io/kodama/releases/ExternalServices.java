@@ -167,6 +167,19 @@ public final class ExternalServices implements AutoCloseable {
     return calls.call("POST", "/auth/providers/company/identity", null, callback).text("identity");
   }
 
+  /** Ends a session at the identity provider, which sends a back-channel logout. */
+  void logOut(PlainApiClient calls, String session) {
+    String form = "logout_token=" + provider.logoutToken(claims -> claims.claim("sid", session));
+    calls
+        .send(
+            "POST",
+            "/openid/company/backchannel-logout",
+            null,
+            form.getBytes(StandardCharsets.UTF_8),
+            Map.of("Content-Type", "application/x-www-form-urlencoded"))
+        .requireSuccess();
+  }
+
   /** Waits for a request that contains the text and is signed with the secret. */
   void awaitSigned(String path, String secret, String text) {
     awaitRequest(path, text, request -> isSigned(request, secret));

@@ -7,6 +7,8 @@ import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchRequest;
 import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.Attribute;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.Modification;
+import com.unboundid.ldap.sdk.ModificationType;
 import com.unboundid.ldap.sdk.ResultCode;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +36,8 @@ final class FakeDirectory extends InMemoryOperationInterceptor implements AutoCl
     server.add(BASE, new Attribute("objectClass", "domain"));
     addUser("noriko");
     addUser("operator");
+    server.modify(
+        dn("noriko"), new Modification(ModificationType.ADD, "mail", "noriko@example.com"));
     add("accounting", "groupOfNames", new Attribute("member", dn("noriko")));
     server.startListening();
   }

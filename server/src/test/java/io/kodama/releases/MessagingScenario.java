@@ -18,7 +18,7 @@ import java.util.UUID;
 
 /**
  * The part of a {@link ReleaseScenario} with polls, forwards, link previews, streamed answers,
- * finished calls, scheduled messages and sidebars.
+ * finished calls, scheduled messages, drafts, notification options and sidebars.
  */
 record MessagingScenario(
     ReleaseScenario scene, ExternalServices services, ArchiveDatabase database) {
@@ -34,6 +34,8 @@ record MessagingScenario(
     calls(room);
     scheduledMessages(room);
     draft(room);
+    notificationOptions(room);
+    noteToSelf();
     Map<String, ?> section = Map.of("name", "仕事", "room_ids", List.of(room), "collapsed", true);
     scene.call(
         "hana",
@@ -181,7 +183,29 @@ record MessagingScenario(
     return client.online().toCompletableFuture().join().sessionId();
   }
 
-  /** Leaves one message that was cancelled, one that was sent and one that failed. */
+  private void notificationOptions(String room) {
+    String path = "/users/me/notifications";
+    scene.call("ken", "PUT", path + "/keywords", Map.of("keywords", List.of("予算")));
+    scene.post("sakura", room, Map.of("content", "来期の予算です"));
+    database.awaitRow("mentions WHERE via_keyword");
+    scene.call("ken", "PUT", path + "/pause", Map.of("until", tomorrow()));
+    scene.call("ken", "PUT", path + "/large-channels", Map.of("level", "all"));
+    scene.call(
+        "ken",
+        "PUT",
+        "/users/me/locale",
+        Map.of("language", "pt-BR", "time_zone", "America/Sao_Paulo"));
+    scene.view("ken", path + "/email");
+  }
+
+  private void noteToSelf() {
+    Map<String, ?> body =
+        Map.of("room_type", "direct", "member_ids", List.of(scene.id("hana")), "unique", true);
+    String room = scene.call("hana", "POST", "/rooms", body).text("room_id");
+    scene.addRoom(room);
+    scene.post("hana", room, Map.of("content", "A note to self"));
+  }
+
   private void draft(String room) {
     String file =
         scene
@@ -209,6 +233,7 @@ record MessagingScenario(
     scene.view("hana", "/drafts");
   }
 
+  /** Leaves one message that was cancelled, one that was sent and one that failed. */
   private void scheduledMessages(String room) throws SQLException {
     scene.call(
         "ken", "DELETE", schedule(scene, "ken", room, Map.of("content", "Never mind")), null);

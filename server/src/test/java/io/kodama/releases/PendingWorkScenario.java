@@ -24,8 +24,8 @@ record PendingWorkScenario(
   private static final String ROOM = "pending room";
 
   void run() throws SQLException {
-    List.of("mio", "taro", "jiro").forEach(scene::signUpUnlisted);
-    String room = scene.room("mio", "group", "Night shift", "taro", "jiro");
+    List.of("mio", "taro", "jiro", "busy").forEach(scene::signUpUnlisted);
+    String room = scene.room("mio", "group", "Night shift", "taro", "jiro", "busy");
     scene.store(ROOM, room);
     scene.admin("PATCH", "/users/" + scene.id("jiro"), Map.of("email", "jiro@example.com"));
     for (String user : List.of("taro", "jiro")) {
@@ -108,7 +108,7 @@ record PendingWorkScenario(
     scene.admin("PUT", members + scene.id("wary"), null);
   }
 
-  /** Leaves two participants, and a third user whose device rings. */
+  /** Leaves two participants, a user who has declined, and one whose device rings. */
   private void startMeeting(String call) throws SQLException {
     scene.admin(
         "PATCH",
@@ -121,6 +121,7 @@ record PendingWorkScenario(
         scene.store("call session of " + user, session);
       }
     }
+    scene.call("busy", "POST", call + "/decline", null);
     database.execute("SELECT FROM call_participants FOR SHARE");
     scene.view("jiro", call);
   }

@@ -28,7 +28,7 @@ public record PlainApiClient(HttpClient http, URI server) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String BASE = "/api/v1";
   private static final Pattern OTHER_PROTOCOLS =
-      Pattern.compile("/(slack|scim|oauth|\\.well-known)/");
+      Pattern.compile("/(slack|scim|oauth|openid|\\.well-known)/");
 
   /**
    * An HTTP response.
@@ -58,7 +58,8 @@ public record PlainApiClient(HttpClient http, URI server) {
   }
 
   /**
-   * @param path a path under {@code /api/v1}, or the whole path of a Slack, SCIM or OAuth endpoint
+   * @param path a path under {@code /api/v1}, or the whole path of a Slack, SCIM, OAuth or OpenID
+   *     endpoint
    * @param body the JSON fields, or null for no body
    */
   public Response call(

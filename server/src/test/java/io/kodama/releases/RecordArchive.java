@@ -42,7 +42,8 @@ class RecordArchive {
       Path.of(System.getProperty("kodama.server.jar", "target/kodama.jar"));
 
   /** Fields that depend on the day on which an archive is opened. */
-  private static final List<String> VOLATILE = List.of("expires_at", "last_seen", "until");
+  private static final List<String> VOLATILE =
+      List.of("expires_at", "last_seen", "paused_until", "until");
 
   private static final List<String> ROOM_PARTS =
       List.of(
@@ -66,7 +67,7 @@ class RecordArchive {
 
   /** Records a team that uses every feature. */
   @Test
-  void recordTeam() throws Exception {
+  void recordTeam(@TempDir Path scannerFolder) throws Exception {
     Set<String> unused =
         record(
             "team",
@@ -76,6 +77,7 @@ class RecordArchive {
               scenario.createConversations();
               new ContentScenario(scenario).run();
               new IntegrationScenario(scenario, services).run();
+              new AdministrationScenario(scenario, services).run(scannerFolder);
               new AccountScenario(scenario, services).run();
               for (String permission : List.of("read", "write", "manage")) {
                 scenario.store(
@@ -88,10 +90,12 @@ class RecordArchive {
               new TokenScenario(scenario).run();
               new OAuthScenario(scenario).run();
               new SlackScenario(scenario, services, database).run();
+              new SlackViewScenario(scenario, services).run();
               scenario.configureDevices();
               new MessagingScenario(scenario, services, database).run();
               new PendingWorkScenario(scenario, services, database).run();
               new AccountScenario(scenario, services).settings();
+              new AdministrationScenario(scenario, services).settings();
               database.awaitRow("push_notices");
               database.awaitRow("file_figures WHERE NOT EXISTS (SELECT FROM file_moves)");
             },

@@ -150,6 +150,10 @@ public final class ReleaseArchiveVerifier {
       SlackScenario.verify(server);
       DirectoryScenario.verify(server);
     }
+    if (release.number() >= 4) {
+      AdministrationScenario.verify(server);
+      SlackViewScenario.verify(server);
+    }
   }
 
   private void post(String username, String path, String clientId, String content) {

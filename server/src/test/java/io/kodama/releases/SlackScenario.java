@@ -208,12 +208,12 @@ record SlackScenario(ReleaseScenario scene, ExternalServices services, ArchiveDa
     }
   }
 
-  private static JsonNode requireOk(Response response) {
+  static JsonNode requireOk(Response response) {
     assertThat(response.body().path("ok").asBoolean()).as("%s", response.body()).isTrue();
     return response.body();
   }
 
-  private static String path(JsonNode url) {
+  static String path(JsonNode url) {
     return url.asText().substring(url.asText().indexOf("/slack/"));
   }
 

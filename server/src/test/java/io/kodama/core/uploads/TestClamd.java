@@ -48,7 +48,7 @@ public final class TestClamd implements AutoCloseable {
     return folder.resolve("socket").toString();
   }
 
-  String tcpAddress() {
+  public String tcpAddress() {
     return "127.0.0.1:" + port;
   }
 
