@@ -4,6 +4,7 @@ import WebSocket from "ws";
 import { chat } from "../../../server/src/test/resources/releases/1/programs/chat.js";
 import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
 import { community } from "../../../server/src/test/resources/releases/3/programs/community.js";
+import { catchUp } from "../../../server/src/test/resources/releases/4/programs/catch-up.js";
 import { registeredInBrowser } from "../src/accounts.js";
 
 it("runs a client program written for release 1", async () => {
@@ -36,4 +37,16 @@ it("runs a client program written for release 3", async () => {
   );
 
   expect(messages).toEqual(["What do we plant?", "Bring gloves", "Remember", "Sow in May"]);
+});
+
+it("runs a client program written for release 4", async () => {
+  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+
+  const messages = await catchUp(
+    admin.api,
+    WebSocket as unknown as typeof globalThis.WebSocket,
+    randomUUID().slice(0, 8),
+  );
+
+  expect(messages).toEqual(["Welcome", "The budget is approved"]);
 });
