@@ -108,7 +108,8 @@ class BenchIT {
 
     assertThat(result.reconciliation().sent()).isGreaterThanOrEqualTo(2000);
     assertThat(metric(result, "drain_seconds")).isPositive();
-    assertThat(compare("burst", "burst")).containsPattern("2000 messages drained in .* s +1\\R");
+    assertThat(compare("burst", "burst"))
+        .containsPattern("time to drain 2,000 messages .* s +1\\R");
   }
 
   private static String compare(String before, String after) {
