@@ -31,14 +31,16 @@ record SlackViewScenario(ReleaseScenario scene, ExternalServices services) {
       oauth_config:
         scopes: {bot: ["chat:write", "files:write", "im:history", "channels:read", commands]}
       settings:
-        event_subscriptions: {request_url: "%1$s", bot_events: [channel_created]}
-        interactivity: {is_enabled: true, request_url: "%1$s"}
+        event_subscriptions: {request_url: "REQUEST_URL", bot_events: [channel_created]}
+        interactivity: {is_enabled: true, request_url: "REQUEST_URL"}
       """;
 
   void run() throws IOException {
     Response bot =
         scene.admin(
-            "POST", "/bots", Map.of("manifest", MANIFEST.formatted(services.receiver(RECEIVER))));
+            "POST",
+            "/bots",
+            Map.of("manifest", MANIFEST.replace("REQUEST_URL", services.receiver(RECEIVER))));
     scene.store(BOT, "xoxb-" + bot.text("token"));
     scene.store(SECRET, bot.text("secret"));
     String botPath = "/bots/" + bot.text("user_id");
