@@ -32,25 +32,7 @@ class VersionGatingIT {
   private static final String ERROR = "until all servers are upgraded";
 
   /** New writing routes whose effects the previous release handles correctly. */
-  private static final Set<String> SAFE_NEW_ROUTES =
-      Set.of(
-          "POST /admin/user-actions",
-          "POST /admin/uploads/test", // stores nothing
-          "PATCH /admin/config", // gated by key
-          "POST /admin/email/test",
-          "POST /admin/slack/manifest-preview", // stores nothing
-          "POST /admin/sso/test",
-          "POST /rooms/:room_id/messages/:seq/thread/unread",
-          "POST /auth/enrollment/two-factor/new",
-          "POST /auth/enrollment/two-factor",
-          "POST /auth/enrollment/passkey/new",
-          "POST /auth/enrollment/passkey",
-          "POST /admin/api-keys", // gated if the key expires
-          "DELETE /admin/api-keys/:key_id",
-          "DELETE /users/me/email/pending",
-          "PUT /users/me/locale", // gated by language
-          "POST /inbox/read",
-          "POST /inbox/unread");
+  private static final Set<String> SAFE_NEW_ROUTES = Set.of();
 
   private final ApiFixture api = ApiFixture.shared();
   private final ClusterVersions versions = api.database.versions();
