@@ -71,8 +71,7 @@ class FuzzIT {
                       new NewUser("aiko", null),
                       new NewUser("ben", null),
                       new NewUser("eve", null),
-                      new NewUser("finn", null),
-                      new NewUser("gina", null)))
+                      new NewUser("finn", null)))
               .stream()
               .map(user -> user.userId())
               .toList();
@@ -80,13 +79,15 @@ class FuzzIT {
           api.admin().createTokens(users, Duration.ofHours(5)).stream()
               .map(token -> token.accessToken())
               .toList();
+      // Created separately, so that one mutated digit does not turn her ID into another user's.
+      String gina = api.admin().createUsers(List.of(new NewUser("gina", null))).getFirst().userId();
       String quiet = room(api, users.subList(0, 2));
       FuzzTarget.Caller eve = new FuzzTarget.Caller(users.get(2), tokens.get(2), KEY);
       FuzzTarget.Caller finn = new FuzzTarget.Caller(users.get(3), tokens.get(3), KEY);
       String open = room(api, List.of(eve.userId(), finn.userId()));
       // Two users, so that the one who reconnects constantly is not a member of every room that the
       // requests create. The requests target a third user, whom they may deactivate.
-      FuzzTarget calls = new FuzzTarget(server, eve, users.get(4), open, quiet);
+      FuzzTarget calls = new FuzzTarget(server, eve, gina, open, quiet);
       FuzzTarget live = new FuzzTarget(server, finn, eve.userId(), open, quiet);
 
       try (BackgroundChat backgroundChat =

@@ -78,6 +78,10 @@ final class FuzzTarget {
         .replace("18236051738625", otherUser);
   }
 
+  String otherUser() {
+    return otherUser;
+  }
+
   String openRoom() {
     return openRoom;
   }

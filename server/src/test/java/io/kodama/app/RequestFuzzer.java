@@ -46,6 +46,8 @@ final class RequestFuzzer {
   private static final Pattern CHUNKED =
       Pattern.compile("transfer-encoding: *chunked", Pattern.CASE_INSENSITIVE);
 
+  private static final Pattern ROOM_ID = Pattern.compile("\"room_id\":\"(\\d+)\"");
+
   private final FuzzTarget target;
   private final Random random;
   private final List<FuzzTarget.Example> examples;
@@ -93,7 +95,11 @@ final class RequestFuzzer {
     byte[] body = "{\"room_type\":\"group\"}".getBytes(UTF_8);
     String response =
         exchange(socket, in, request("POST", "/api/v1/rooms", target.caller().token(), body));
-    return response == null ? "1" : response.replaceFirst("(?s).*?\"room_id\":\"(\\d+)\".*", "$1");
+    Matcher id = ROOM_ID.matcher(String.valueOf(response));
+    if (!id.find()) {
+      throw new AssertionError("the fuzzer can no longer create a room: " + response);
+    }
+    return id.group(1);
   }
 
   private byte[] request() {
@@ -120,6 +126,10 @@ final class RequestFuzzer {
           default -> isAdminRoute ? target.caller().apiKey() : target.caller().token();
         };
     String body = target.withRealIds(example.body(), in);
+    if (example.path().endsWith("/admin/user-actions")) {
+      // A deactivated caller would get only 401 responses for the rest of the run.
+      body = body.replace(target.caller().userId(), target.otherUser());
+    }
     return request(
         example.method(),
         path,
@@ -152,7 +162,7 @@ final class RequestFuzzer {
       String body = new String(readBody(head, in), UTF_8);
       check(head + body, request);
       return CLOSING_RESPONSE.matcher(head).find() ? null : body;
-    } catch (SocketTimeoutException e) {
+    } catch (IOException e) {
       throw new AssertionError("no answer to " + describe(request), e);
     }
   }
