@@ -1,5 +1,5 @@
-import type { FollowedThread } from "@kodama/client";
-import { beforeEach, describe, expect, it } from "vitest";
+import { type FollowedThread, ProblemError } from "@kodama/client";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { FakeServer } from "../../test/fake-server";
 import { joined, member, message, OTHER, room, SELF } from "../../test/values";
 import { NO_MEMBERS, ReadCounter } from "./store/members";
@@ -145,6 +145,17 @@ describe("opening a room", () => {
     };
     await open("r1");
     await expect.poll(() => server.settle().then(memberIds), { timeout: 60_000 }).toEqual([SELF]);
+  });
+
+  it("does not retry if the user has lost the room", async () => {
+    await visitBoth();
+    const messages = vi
+      .spyOn(server.chat.client.api, "messages")
+      .mockRejectedValue(new ProblemError(404, "not_found", "", undefined));
+    server.rooms = server.rooms.slice(0, 1);
+    server.send({ type: "room", roomId: "r2", change: "removed" });
+    await server.connect();
+    expect(messages).toHaveBeenCalledOnce();
   });
 
   it("refetches the pins after missed changes, and drops expired ones", async () => {
@@ -297,5 +308,21 @@ describe("threads", () => {
     expect(await server.settle()).toEqual([]);
     server.rooms = [room({ lastSeq: 2 })];
     expect(await changeThreads(thread("r1", 1, 2))).toContain("/rooms/r1/messages/1/thread/read");
+  });
+});
+
+describe("an unread mention", () => {
+  it("is checked once after an edit, and not for later reactions", async () => {
+    const mentions = [{ seq: 1, userId: OTHER }];
+    server.rooms = [room({ lastSeq: 1, mentions, unreadMentions: 1 })];
+    await server.connect();
+    const change = (rev: number) => {
+      const editedAt = "2026-01-16T00:00:00.000Z";
+      const messages = [message(1, { rev, editedAt, mentions: [{ from: 0, to: 4 }] })];
+      server.send({ type: "changes", roomId: "r1", afterRev: rev - 1, rev, messages });
+      return server.settle();
+    };
+    expect(await change(1)).toContain("/rooms/r1");
+    expect(await change(2)).not.toContain("/rooms/r1");
   });
 });

@@ -3,11 +3,10 @@ import {
   type KodamaClient,
   type MarkedUnread,
   type Message,
-  ProblemError,
   type Room,
 } from "@kodama/client";
 import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
-import type { Refresher } from "./refresher";
+import { type Refresher, unlessRejected } from "./refresher";
 import type { RoomList } from "./roomList";
 import { readUpTo, withMentions, withUpdate } from "./rooms";
 import type { ChatStore } from "./store";
@@ -275,12 +274,5 @@ export class ReadTracker {
     } catch {
       return {};
     }
-  }
-}
-
-/** Ignores that the room or message is gone, which no retry changes. */
-function unlessRejected(error: unknown): void {
-  if (!(error instanceof ProblemError && /^(not_|invalid$)/.test(error.code))) {
-    throw error;
   }
 }

@@ -1,3 +1,5 @@
+import { ProblemError } from "@kodama/client";
+
 /** `isLatest` returns false once another task with the same key has started. */
 type Task = (isLatest: () => boolean) => Promise<unknown>;
 
@@ -79,5 +81,12 @@ export class Refresher {
     if (this.#waiting.size > 0) {
       this.#scheduleFlush();
     }
+  }
+}
+
+/** Ignores that the room or message is gone, which no retry changes. */
+export function unlessRejected(error: unknown): void {
+  if (!(error instanceof ProblemError && /^(not_|invalid$)/.test(error.code))) {
+    throw error;
   }
 }

@@ -12,6 +12,7 @@ import { INCLUDED_MEMBERS } from "./members";
 import type { Membership } from "./membership";
 import { withPin } from "./pins";
 import type { ChatParts } from "./readTracker";
+import { unlessRejected } from "./refresher";
 import { withOlderEvents } from "./roomEvents";
 import type { ChatState } from "./store";
 import type { UserCache } from "./users";
@@ -158,7 +159,9 @@ export class RoomCache {
       for (const part of differs(entry) ? parts : []) {
         entry.stale.add(part);
       }
-      void this.#chat.refresher.runNow(`parts ${roomId}`, () => this.#refresh(roomId));
+      void this.#chat.refresher.runNow(`parts ${roomId}`, () =>
+        this.#refresh(roomId).catch(unlessRejected),
+      );
     });
   }
 

@@ -118,6 +118,16 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     }
   }
 
+  /** The last edit of each unread mention, which every later reaction or vote repeats. */
+  const checkedEdits = new Map<string, string | undefined>();
+
+  /** An edit can end a mention unnoticed: `@all` does not count for members who joined later. */
+  function isNewEdit({ messageId, editedAt }: Message): boolean {
+    const isNew = checkedEdits.get(messageId) !== editedAt;
+    checkedEdits.set(messageId, editedAt);
+    return isNew;
+  }
+
   function onChanged(message: Message): void {
     const { roomId, seq } = message;
     const room = roomOf(roomId);
@@ -135,8 +145,11 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
     const wasCounted =
       (isInRoom(message) && seq > (room?.readSeq ?? 0)) ||
       (message.threadSeq !== undefined && room?.unreadThreads);
+    const wasMention = isUnreadMention(room, seq);
     const changesMention =
-      hasGroupMention(message) || isUnreadMention(room, seq) !== mentionsUser(message, selfId);
+      hasGroupMention(message) ||
+      wasMention !== mentionsUser(message, selfId) ||
+      (wasMention && isNewEdit(message));
     if (isDeleted ? wasCounted || changesMention : mayHaveNewText && changesMention) {
       rooms.invalidate(roomId);
     } else if (isDeleted || message.editedAt || seq >= (room?.lastMessage?.seq ?? 0)) {
