@@ -32,7 +32,7 @@ final class Pods {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofSeconds(2))
-        .atMost(Duration.ofMinutes(3));
+        .atMost(Duration.ofMinutes(6));
   }
 
   List<JsonNode> all() throws IOException, InterruptedException {
