@@ -165,8 +165,7 @@ worker:
 push:
   replicas: 1
   resources:
-    # Sized for startup: with a smaller share of a busy node, the first connections time out.
-    requests: {cpu: 300m, memory: 512Mi}
+    requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
 
 # A TURN relay (coturn) for calls between different networks. Add the key turn-secret to `secret`. See

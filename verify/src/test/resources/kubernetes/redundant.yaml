@@ -2,4 +2,4 @@
 gateway: {replicas: 2, resources: {requests: {cpu: 250m}}}
 api: {replicas: 2, resources: {requests: {cpu: 125m}}}
 worker: {replicas: 2, resources: {requests: {cpu: 125m}}}
-push: {resources: {requests: {cpu: 75m}}}
+push: {resources: {requests: {cpu: 25m}}}
