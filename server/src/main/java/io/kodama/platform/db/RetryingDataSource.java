@@ -26,6 +26,7 @@ final class RetryingDataSource extends PGSimpleDataSource {
   private static final long serialVersionUID = 1L;
   private static final Logger LOG = LoggerFactory.getLogger(RetryingDataSource.class);
   private static final Duration MAX_RETRY_DELAY = Duration.ofMillis(500);
+  private static final int MIN_LOGIN_SECONDS = 10;
 
   @SuppressWarnings("serial") // never serialized
   private final JdbcHostFilter reachable = new JdbcHostFilter(new HostResolver());
@@ -53,6 +54,21 @@ final class RetryingDataSource extends PGSimpleDataSource {
     setApplicationName("kodama/" + Release.CURRENT);
     // Otherwise a row that violates a constraint would appear in the exception and in the logs.
     setLogServerErrorDetail(false);
+  }
+
+  /**
+   * Called by the pool with its own timeout. A starting JVM on a busy machine needs longer to hash
+   * the password, and an abandoned login keeps running and slows the next one.
+   */
+  @Override
+  public void setLoginTimeout(int seconds) {
+    super.setLoginTimeout(Math.max(seconds, MIN_LOGIN_SECONDS));
+  }
+
+  /** Returns how long the pool waits for a pending login when it closes. */
+  @Override
+  public int getLoginTimeout() {
+    return (int) statementTimeout.toSeconds();
   }
 
   /**

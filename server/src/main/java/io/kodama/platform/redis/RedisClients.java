@@ -40,7 +40,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,7 +64,8 @@ public final class RedisClients implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RedisClients.class);
   private static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
-  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+  private static final StartupRetry STARTUP_RETRY =
+      new StartupRetry(System::nanoTime, LockSupport::parkNanos);
   private static final Duration TCP_USER_TIMEOUT = Duration.ofSeconds(10);
   private static final long PING_INTERVAL_MILLIS = 1000;
   private static final int MAX_QUEUED_COMMANDS = 100_000;
@@ -88,7 +88,7 @@ public final class RedisClients implements AutoCloseable {
     this.timing = timing;
     this.client = client;
     this.sockets = sockets;
-    this.connection = connectWithRetry(() -> firstConnection(client, sockets.replaceable));
+    this.connection = STARTUP_RETRY.connect(() -> firstConnection(client, sockets.replaceable));
     RedisChecks.rejectClusterMode(connection);
     this.lastPongNanos = timing.nanoTime();
     every(Duration.ofMillis(PING_INTERVAL_MILLIS), this::healthCheck);
@@ -265,7 +265,7 @@ public final class RedisClients implements AutoCloseable {
    * the same timeout as {@link #connect}.
    */
   public StatefulRedisPubSubConnection<String, byte[]> openPubSubConnection() {
-    return connectWithRetry(() -> client.connectPubSub(CODEC));
+    return STARTUP_RETRY.connect(() -> client.connectPubSub(CODEC));
   }
 
   /** Registers a non-blocking action to run whenever the command connection is reestablished. */
@@ -367,24 +367,5 @@ public final class RedisClients implements AutoCloseable {
   private static Throwable cause(Throwable failure) {
     Throwable cause = failure.getCause();
     return failure instanceof CompletionException && cause != null ? cause : failure;
-  }
-
-  private static <T> T connectWithRetry(Supplier<T> connect) {
-    long deadline = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
-    boolean logged = false;
-    while (true) {
-      try {
-        return connect.get();
-      } catch (RedisException e) {
-        if (System.nanoTime() > deadline || Thread.currentThread().isInterrupted()) {
-          throw e;
-        }
-        if (!logged) {
-          LOG.atInfo().log("Waiting for Redis");
-          logged = true;
-        }
-        LockSupport.parkNanos(250_000_000);
-      }
-    }
   }
 }
