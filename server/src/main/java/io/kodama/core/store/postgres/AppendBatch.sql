@@ -19,18 +19,11 @@ WITH draft AS (
 ), stored AS (
   INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
   SELECT room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at FROM fresh
-), slowed AS (
-  INSERT INTO slow_mode_posts (room_id, user_id, client_id, accepted_at)
-  SELECT DISTINCT ON (room_id, user_id) room_id, user_id, client_id, accepted_at FROM fresh WHERE slow_mode_s > 0
-  ORDER BY room_id, user_id, accepted_at DESC
-  ON CONFLICT (room_id, user_id) DO UPDATE
-  SET client_id = excluded.client_id, accepted_at = excluded.accepted_at, stored_at = excluded.stored_at
-  WHERE slow_mode_posts.accepted_at <= excluded.accepted_at
 ), advanced AS (
   UPDATE rooms SET last_seq = newest.seq, last_message_at = newest.accepted_at
   FROM (SELECT DISTINCT ON (room_id) room_id, seq, accepted_at FROM fresh ORDER BY room_id, seq DESC) newest
   WHERE rooms.room_id = newest.room_id
 )
-SELECT place, seq, false FROM fresh
+SELECT place, seq, false, CASE WHEN slow_mode_s > 0 THEN record_slow_mode_post(room_id, user_id, client_id, accepted_at) END FROM fresh
 UNION ALL
-SELECT place, known_seq, true FROM draft WHERE known_seq IS NOT NULL
+SELECT place, known_seq, true, NULL FROM draft WHERE known_seq IS NOT NULL

@@ -59,11 +59,7 @@ ON CONFLICT (room_id, user_id) DO UPDATE
 SET recent_seqs = (excluded.recent_seqs || a.recent_seqs)[1 : CASE WHEN cardinality(a.recent_seqs) < 150 THEN 150 ELSE 100 END]
 
 -- name: record_slow_mode_posts
-INSERT INTO slow_mode_posts (room_id, user_id, client_id, accepted_at)
-SELECT DISTINCT ON (room_id, user_id) d.*
+SELECT record_slow_mode_post(room_id, user_id, client_id, accepted_at)
 FROM unnest(:post_rooms::bigint[], :post_users::bigint[], :post_clients::uuid[], :post_times::timestamptz[])
   AS d (room_id, user_id, client_id, accepted_at)
-WHERE (SELECT slow_mode_s FROM rooms WHERE room_id = d.room_id) > 0 ORDER BY room_id, user_id, accepted_at DESC
-ON CONFLICT (room_id, user_id) DO UPDATE
-SET client_id = excluded.client_id, accepted_at = excluded.accepted_at, stored_at = excluded.stored_at
-WHERE slow_mode_posts.accepted_at <= excluded.accepted_at
+WHERE (SELECT slow_mode_s FROM rooms WHERE room_id = d.room_id) > 0
