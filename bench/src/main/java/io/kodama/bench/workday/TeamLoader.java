@@ -60,6 +60,10 @@ final class TeamLoader {
       writeHistory(connection);
       progress.accept("building the indexes of the history");
       constraints.restore(connection);
+      // The triggers of threads look up messages, so they need the indexes.
+      for (Rows rows : List.of(roots, replies, followers)) {
+        rows.copy(connection);
+      }
       // The server ignores messages until their room exists.
       progress.accept("writing %,d rooms and their members".formatted(team.roomCount()));
       writeMembers(connection);
@@ -86,9 +90,7 @@ final class TeamLoader {
     for (int i = 0; i < order.length; i++) {
       addMessage(team.rooms().get(order[i]), ++lastSeq[order[i]], i);
       if ((i + 1) % BATCH_SIZE == 0 || i + 1 == order.length) {
-        for (Rows rows : List.of(messages, roots, replies, followers)) {
-          rows.copy(connection);
-        }
+        messages.copy(connection);
         progress.accept("writing history: %,d of %,d messages".formatted(i + 1, order.length));
       }
     }
