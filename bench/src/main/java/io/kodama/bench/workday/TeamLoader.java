@@ -27,6 +27,20 @@ final class TeamLoader {
 
   private static final int BATCH_SIZE = 50_000;
 
+  /**
+   * Otherwise, the usage statistics would read the whole history ten minutes after the server's
+   * start, during a measurement. Servers before 0.4.0 lack the table.
+   */
+  private static final String MARK_HISTORY_AS_COUNTED =
+      """
+      DO $$ BEGIN
+        IF to_regclass('usage_cursors') IS NOT NULL THEN
+          INSERT INTO usage_cursors (room_id, seq) SELECT room_id, last_seq FROM rooms
+          ON CONFLICT DO NOTHING;
+        END IF;
+      END $$
+      """;
+
   private final Team team;
   private final Consumer<String> progress;
   private final SplittableRandom random = new SplittableRandom(Team.SEED);
@@ -68,6 +82,7 @@ final class TeamLoader {
       progress.accept("writing %,d rooms and their members".formatted(team.roomCount()));
       writeMembers(connection);
       writeRooms(connection);
+      statement.execute(MARK_HISTORY_AS_COUNTED);
       writePushDevices(connection);
       progress.accept("vacuuming and analyzing");
       statement.execute("VACUUM (ANALYZE)");
