@@ -4334,3 +4334,71 @@ CALL backfill('group_search_keys', 'user_groups', 'octet_length(search_key) > le
     U&'\0027\53F0\0627\064A\0647' || '01234567890123456789')
   WHERE ctid = ANY ($1)
 $$);
+
+-- Skips the update of a room that the transaction has already changed. Even an UPDATE of no rows runs the statement triggers of rooms.
+CREATE OR REPLACE FUNCTION change_state_rev_of_rows() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF TG_LEVEL = 'ROW' THEN
+    PERFORM change_state_rev(ARRAY[room_id]) FROM rooms WHERE room_id = NEW.room_id AND state_rev <> current_state_rev();
+  ELSIF TG_TABLE_NAME = 'room_members' THEN
+    PERFORM change_state_rev(ARRAY(SELECT room_id FROM changed WHERE left_at IS NULL));
+  ELSE
+    PERFORM change_state_rev(ARRAY(SELECT room_id FROM changed));
+  END IF;
+  RETURN NULL;
+END $$;
+
+-- PostgreSQL parses every CHECK constraint of a table again for each UPDATE, whichever columns it sets, and each batch of messages updates rooms.
+CREATE FUNCTION check_room() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF NEW.events_from NOT IN ('members', 'admins', 'backend') OR (CASE
+      WHEN NEW.room_type = 'direct' THEN NEW.direct_low <= NEW.direct_high AND NEW.name IS NULL
+      WHEN NEW.room_type IN ('group', 'channel') THEN NEW.direct_low IS NULL AND NEW.direct_high IS NULL END) IS NOT TRUE THEN
+    RAISE check_violation USING MESSAGE = format('room %s has an invalid type, name, pair or events_from', NEW.room_id);
+  END IF;
+  RETURN NULL;
+END $$;
+
+CREATE TRIGGER check_room AFTER INSERT OR UPDATE OF room_type, name, direct_low, direct_high, events_from ON rooms
+  FOR EACH ROW EXECUTE FUNCTION check_room();
+COMMENT ON TRIGGER check_room ON rooms IS 'Rejects an invalid room. Replaces CHECK constraints, which would slow every batch of messages.';
+
+ALTER TABLE rooms DROP CONSTRAINT rooms_room_type_check, DROP CONSTRAINT rooms_pair, DROP CONSTRAINT rooms_events_from_check;
+
+-- A function, so that a batch without slow mode does not initialize this statement's plan.
+CREATE FUNCTION record_slow_mode_post(room bigint, author bigint, client uuid, accepted timestamptz) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  INSERT INTO slow_mode_posts AS p (room_id, user_id, client_id, accepted_at) VALUES (room, author, client, accepted)
+  ON CONFLICT (room_id, user_id) DO UPDATE
+  SET client_id = excluded.client_id, accepted_at = excluded.accepted_at, stored_at = excluded.stored_at
+  WHERE p.accepted_at <= excluded.accepted_at;
+END $$;
+
+-- A group sync inserts thousands of room events and audit entries, so their triggers run once per statement.
+CREATE OR REPLACE FUNCTION queue_bot_room_event() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  INSERT INTO bot_events (subscription_id, after_seq, kind, user_id, detail)
+  SELECT s.subscription_id, e.after_seq, e.kind, e.user_id, coalesce(e.name, e.by_user_id::text)
+  FROM added e JOIN bot_subscriptions s USING (room_id) ORDER BY e.number;
+  RETURN NULL;
+END $$;
+
+CREATE OR REPLACE TRIGGER bot_room_event_added AFTER INSERT ON room_events
+  REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION queue_bot_room_event();
+
+CREATE OR REPLACE FUNCTION queue_audit_entry() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  IF TG_LEVEL = 'ROW' THEN
+    INSERT INTO audit_log_queue (number) VALUES (NEW.number);
+  ELSE
+    INSERT INTO audit_log_queue (number) SELECT number FROM added ORDER BY number;
+  END IF;
+  RETURN NULL;
+END $$;
+
+CREATE OR REPLACE TRIGGER queue_audit_entry AFTER UPDATE OF repeats ON audit_log FOR EACH ROW EXECUTE FUNCTION queue_audit_entry();
+COMMENT ON TRIGGER queue_audit_entry ON audit_log IS 'Adds a repeated entry to audit_log_queue.';
+
+CREATE TRIGGER queue_audit_entries AFTER INSERT ON audit_log
+  REFERENCING NEW TABLE AS added FOR EACH STATEMENT EXECUTE FUNCTION queue_audit_entry();
+COMMENT ON TRIGGER queue_audit_entries ON audit_log IS 'Adds new entries to audit_log_queue.';
