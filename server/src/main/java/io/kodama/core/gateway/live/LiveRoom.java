@@ -21,6 +21,8 @@ import java.util.function.Supplier;
  */
 public final class LiveRoom {
 
+  private static final int MIXED_COUNTS = -1;
+
   private final RoomId roomId;
   private final RetainedValues retained;
   private final Map<LiveEventScheduler, LiveFanout> fanouts = new HashMap<>(4);
@@ -35,7 +37,7 @@ public final class LiveRoom {
   private int remoteSubscribers;
   private volatile int localSubscribers;
 
-  /** The subscriber count that was last sent to subscribers. */
+  /** The subscriber count that all subscribers last received, or {@link #MIXED_COUNTS}. */
   private int sentCount;
 
   LiveRoom(RoomId roomId, LiveConfig limits) {
@@ -170,7 +172,11 @@ public final class LiveRoom {
       return List.of(); // all subscribers receive the state as soon as it is known
     }
     List<LiveEvent> state = new ArrayList<>(retained.list(System.nanoTime()));
-    state.add(LiveEventFrames.watchers(roomId, localSubscribers + remoteSubscribers));
+    int count = localSubscribers + remoteSubscribers;
+    if (count != sentCount) {
+      sentCount = MIXED_COUNTS; // the recipient needs an update even if the count changes back
+    }
+    state.add(LiveEventFrames.watchers(roomId, count));
     return state;
   }
 }

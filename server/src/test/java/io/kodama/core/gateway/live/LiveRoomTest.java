@@ -76,6 +76,20 @@ class LiveRoomTest {
         .doesNotContain("flood", "heart", "price=1");
   }
 
+  @Test
+  void shouldUpdateNewWatcherWhenCountChangesBack() {
+    room.replaceState(List.of(), 1, Instant.EPOCH);
+    room.subscribe(
+        new LiveSubscription(new LiveEventWriter(connection, loop, 1 << 20), room), loop);
+    assertThat(connection.drainOutput()).contains("\"data\":2");
+
+    room.setRemoteSubscribers(0);
+    room.sendCountIfChanged();
+    room.sendCountIfChanged();
+
+    assertThat(connection.drainOutput()).containsOnlyOnce("\"data\":1");
+  }
+
   /** A room that was watched until a moment ago still receives events. */
   @Test
   void shouldSendRetainedEventOnceWhenItArrivedBeforeSnapshot() {
