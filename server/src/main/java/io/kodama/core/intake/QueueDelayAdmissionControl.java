@@ -51,7 +51,7 @@ public final class QueueDelayAdmissionControl implements AdmissionControl {
   /**
    * @param partitions the partition count of the ingest log
    * @param limit the maximum delay of a draft
-   * @param alive how long after its last message a partition still counts as making progress
+   * @param alive how long after startup or its last message a partition counts as making progress
    * @param nanoTime {@link System#nanoTime}
    */
   public QueueDelayAdmissionControl(
@@ -91,7 +91,7 @@ public final class QueueDelayAdmissionControl implements AdmissionControl {
     private final Deque<Sample> samples = new ArrayDeque<>(MAX_SAMPLES);
 
     private long lastSampleNanos = nanoTime.getAsLong() - limitNanos;
-    private long lastArrivalNanos = nanoTime.getAsLong() - aliveNanos;
+    private long lastArrivalNanos = nanoTime.getAsLong();
 
     synchronized boolean admits(MessageKey message, long now) {
       if (now - lastSampleNanos >= limitNanos / SAMPLES_PER_LIMIT) {

@@ -87,6 +87,24 @@ class StoredDelayTest {
   }
 
   @Test
+  void shouldRejectDraftsIfBacklogExistsAtStartup() {
+    for (int i = 0; i < 10_000; i++) {
+      queue.addLast(new MessageKey(new RoomId(7), new UserId(2), UUID.randomUUID()));
+    }
+
+    run(LIMIT, 1, 1);
+    assertThat(rejected).isZero();
+
+    run(LIMIT, 1, 1);
+    assertThat(rejected).isPositive();
+
+    run(Duration.ofMinutes(2), 1, 1);
+    rejected = 0;
+    run(Duration.ofMinutes(1), 1, 1);
+    assertThat(rejected).isZero();
+  }
+
+  @Test
   void shouldAdmitWhileStoreIsUnavailable() {
     run(Duration.ofSeconds(5), 1, 1);
     isUnavailable = true;
