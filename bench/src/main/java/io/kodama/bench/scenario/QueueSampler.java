@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Samples the server's queue lengths and the outstanding deliveries every 200 ms, on a dedicated
+ * Samples the server's queue lengths and the undelivered messages every 200 ms, on a dedicated
  * thread.
  */
 final class QueueSampler implements AutoCloseable {
@@ -50,7 +50,14 @@ final class QueueSampler implements AutoCloseable {
         seconds,
         scrape.value("kodama_ingest_queue_drafts"),
         scrape.value("kodama_ingest_window_drafts"),
-        ledger.expectedDeliveries() - ledger.completedDeliveries());
+        undeliveredMessages(ledger));
+  }
+
+  /** A message that has reached half of its room counts as half a message. */
+  private static double undeliveredMessages(MessageLedger ledger) {
+    long completed = ledger.completedDeliveries();
+    long expected = ledger.expectedDeliveries();
+    return (double) (expected - completed) * ledger.sent() / Math.max(1, expected);
   }
 
   /** Takes a last sample. The series are complete when this method returns. */
