@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
+import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { createServer } from "node:net";
+import { createServer } from "node:http";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
@@ -9,15 +10,43 @@ import { nginxPath } from "./executables.js";
 import { freePort } from "./ports.js";
 
 /** How the proxy blocks WebSocket, or how it responds to a request without its cookie. */
-export type ProxyRule = "reject" | "strip" | "hang" | "redirect" | "redirect-away" | "deny";
+export type ProxyRule =
+  | "reject"
+  | "strip"
+  | "hang"
+  | "drop-frames"
+  | "redirect"
+  | "redirect-away"
+  | "deny";
 
 export const PROXY_SIGN_IN = "Company sign-in";
+
+/** See RFC 6455, section 4.2.2. */
+function handshakeResponse(key: string): string {
+  const hash = createHash("sha1").update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`);
+  return [
+    "HTTP/1.1 101 Switching Protocols",
+    "Upgrade: websocket",
+    "Connection: Upgrade",
+    "Sec-WebSocket-Protocol: kodama.v1",
+    `Sec-WebSocket-Accept: ${hash.digest("base64")}`,
+    "\r\n",
+  ].join("\r\n");
+}
 
 /** Starts a buffering Nginx for one test. `/company/done` sets its session cookie. */
 export async function startCompanyProxy(upstream: string) {
   const folder = await mkdtemp(join(tmpdir(), "company-proxy-"));
   const [port, silentPort] = [await freePort(), await freePort()];
-  const silent = createServer((socket) => socket.resume().on("error", () => undefined));
+  const silent = createServer().on("upgrade", ({ url, headers }, socket) => {
+    socket
+      .resume()
+      .on("error", () => undefined)
+      .on("end", () => socket.destroy());
+    if (url === "/accept") {
+      socket.write(handshakeResponse(String(headers["sec-websocket-key"])));
+    }
+  });
   silent.listen(silentPort, "127.0.0.1");
   const url = `http://127.0.0.1:${port}`;
   const page = `<h1>${PROXY_SIGN_IN}</h1>`;
@@ -48,6 +77,7 @@ export async function startCompanyProxy(upstream: string) {
           if (-f $socket_rules/reject) { return 403; }
           if (-f $socket_rules/strip) { set $upgrade ""; }
           if (-f $socket_rules/hang) { set $target http://127.0.0.1:${silentPort}; }
+          if (-f $socket_rules/drop-frames) { set $target http://127.0.0.1:${silentPort}/accept; }
           proxy_pass $target;
           proxy_http_version 1.1;
           proxy_set_header Host $http_host;

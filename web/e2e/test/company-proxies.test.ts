@@ -26,7 +26,7 @@ async function setUp() {
   return { ann, ken, proxy: await startCompanyProxy(url) };
 }
 
-test.each(["reject", "strip", "hang"] as const)(
+test.each(["reject", "strip", "hang", "drop-frames"] as const)(
   "the client polls while the proxy blocks WebSocket (%s), and then returns to it",
   async (rule) => {
     const { ann, ken, proxy } = await setUp();

@@ -24,6 +24,8 @@ export interface TransportOptions {
 
 /** After this time without a completed handshake, HTTP is tried in parallel. */
 const HANDSHAKE_WAIT_MS = 1_000;
+/** After this time without a frame, a second WebSocket tests whether frames pass at all. */
+const FIRST_FRAME_WAIT_MS = 1_000;
 /** How much longer WebSocket gets once a gateway has responded over HTTP. */
 const SECOND_CHANCE_MS = 500;
 
@@ -39,7 +41,8 @@ export class Transport {
     () => this.#newWebSocket(),
     () => this.#onProbeSuccess(),
   );
-  #state: "opening" | "websocket" | "polling" | "closed" = "opening";
+  /** In "suspect", the WebSocket is open, but its first frame is overdue. */
+  #state: "opening" | "websocket" | "suspect" | "polling" | "closed" = "opening";
   #http: "untried" | "opening" | "open" | "failed" = "untried";
   #socket: WebSocket | undefined;
   #polling: PollingSocket | undefined;
@@ -107,14 +110,18 @@ export class Transport {
     const socket = this.#newWebSocket();
     this.#socket = socket;
     socket.onopen = () => {
-      this.#state = "websocket";
       this.#finding = "silent";
-      this.#timer.stop();
-      this.#polling?.close();
+      this.#useWebSocket();
+      if (this.#options.fetch && this.#options.finding !== "works") {
+        this.#timer.set(FIRST_FRAME_WAIT_MS, () => this.#testSilence());
+      }
       this.#listener.onOpen();
     };
     socket.onmessage = ({ data }) => {
-      this.#finding = undefined;
+      if (this.#finding === "silent") {
+        this.#finding = undefined;
+        this.#useWebSocket();
+      }
       this.#listener.onMessage(data);
     };
     socket.onclose = ({ code, reason }) => {
@@ -122,7 +129,7 @@ export class Transport {
       if (code !== CloseCode.ABNORMAL) {
         this.#finding = undefined; // A close frame has arrived.
       }
-      if (this.#state === "websocket" || this.#http === "failed" || !this.#options.fetch) {
+      if (this.#state !== "opening" || this.#http === "failed" || !this.#options.fetch) {
         this.#listener.onClose(code, reason || "closed");
       } else if (this.#http === "open") {
         this.#startPolling();
@@ -130,6 +137,22 @@ export class Transport {
         void this.#tryHttp();
       }
     };
+  }
+
+  #useWebSocket(): void {
+    this.#state = "websocket";
+    this.#timer.stop();
+    this.#probe.stop();
+    this.#polling?.close();
+    this.#polling = undefined;
+  }
+
+  /** A busy gateway delays the welcome, but responds to the probe at once. */
+  #testSilence(): void {
+    this.#state = "suspect";
+    this.#http = "untried";
+    this.#probe.run();
+    this.#timer.set(SECOND_CHANCE_MS, () => void this.#tryHttp());
   }
 
   async #tryHttp(): Promise<void> {
@@ -145,6 +168,9 @@ export class Transport {
     };
     this.#polling = fetch && new PollingSocket(url, fetch, { ...this.#listener, onMessage });
     this.#http = (await this.#polling?.open()) ? "open" : "failed";
+    if (this.#state === "suspect" && this.#http === "open") {
+      this.#timer.set(SECOND_CHANCE_MS, () => this.#startPolling());
+    }
     if (this.#state !== "opening") {
       return;
     }
@@ -163,10 +189,14 @@ export class Transport {
   }
 
   #startPolling(): void {
+    if (this.#state === "suspect") {
+      discard(this.#socket);
+    } else {
+      this.#finding = this.#options.finding === "silent" ? "silent" : undefined;
+      this.#probe.run(this.#socket);
+    }
     this.#state = "polling";
-    this.#finding = this.#options.finding === "silent" ? "silent" : undefined;
     this.#timer.stop();
-    this.#probe.run(this.#socket);
     this.#socket = undefined;
     this.#listener.onOpen();
     void this.#polling?.receive();
@@ -176,6 +206,8 @@ export class Transport {
     if (this.isPolling) {
       this.#finding = "works";
       this.#offerUpgrade();
+    } else if (this.#state === "suspect") {
+      this.#useWebSocket();
     } else {
       this.#timer.stop();
       this.#tryWebSocket();

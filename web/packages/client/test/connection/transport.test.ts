@@ -46,6 +46,37 @@ function open(finding?: WebSocketFinding) {
   return { transport, ...events };
 }
 
+test("should poll if a WebSocket opens but carries no frames", async () => {
+  network = "silent";
+  const { transport, onOpen, onMessage, onUpgradable } = open();
+  await elapse(2_100);
+  expect(transport.isPolling).toBe(true);
+  expect(onOpen).toHaveBeenCalledTimes(2);
+  expect(onMessage).toHaveBeenCalledWith("welcome");
+  expect(onUpgradable).not.toHaveBeenCalled();
+  network = "open";
+  await elapse(16_000);
+  expect(onUpgradable).toHaveBeenCalled();
+});
+
+test("should wait for a slow welcome without opening a polling session", async () => {
+  isServerUp = vi.fn(() => true);
+  const { transport, onOpen } = open();
+  await elapse(10_000);
+  expect(onOpen).toHaveBeenCalledOnce();
+  expect(transport.isPolling).toBe(false);
+  expect(isServerUp).not.toHaveBeenCalled();
+});
+
+test("should keep a silent WebSocket if HTTP fails too", async () => {
+  [network, isServerUp] = ["silent", () => false];
+  const { transport, onOpen, onClose } = open();
+  await elapse(10_000);
+  expect(onOpen).toHaveBeenCalledOnce();
+  expect(onClose).not.toHaveBeenCalled();
+  expect(transport.isPolling).toBe(false);
+});
+
 test.each(["rejected", "hanging"] as const)("should poll while WebSocket is %s", async (block) => {
   network = block;
   const { transport, onMessage, onUpgradable } = open();
@@ -98,6 +129,7 @@ test.each([
   network = "silent";
   const first = open();
   await elapse(10);
+  first.transport.close();
   network = next;
   const second = open(first.transport.finding);
   await elapse(1_000);
