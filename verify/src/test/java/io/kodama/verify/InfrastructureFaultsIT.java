@@ -39,6 +39,11 @@ class InfrastructureFaultsIT {
             "--faults=" + String.join(",", FAULTS));
 
     assertThat(lines.getLast()).contains(" 21 guarantees held, 0 broken");
-    assertThat(folder.resolve("reliability.md")).content().contains(FAULTS);
+    for (String fault : FAULTS) {
+      assertThat(folder.resolve("reliability.md"))
+          .content()
+          .as("the recovery time of %s in isolation", fault)
+          .containsPattern("`%s` \\|[^|]+\\| \\d+ \\| [\\d.]+ s ".formatted(fault));
+    }
   }
 }

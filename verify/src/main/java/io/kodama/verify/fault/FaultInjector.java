@@ -53,16 +53,23 @@ public final class FaultInjector {
   }
 
   /**
-   * Runs the faults one at a time, ignoring their start times. No fault starts after the given
-   * duration.
+   * Runs the faults one at a time, ignoring their start times. No fault starts after the time
+   * limit.
+   *
+   * @param checksAllRequirements whether faults with a requirement are exempt from the limit
    */
-  public void runSequentially(FaultSchedule schedule, Duration timeLimit) {
+  public void runSequentially(
+      FaultSchedule schedule, Duration timeLimit, boolean checksAllRequirements) {
     for (ScheduledFault scheduled : schedule.faults()) {
-      if (now().plus(PAUSE_BETWEEN_FAULTS).compareTo(timeLimit) > 0) {
-        return;
+      Requirement requirement = scheduled.fault().requirement();
+      if ((checksAllRequirements && requirement != Requirement.NONE)
+          || now().plus(PAUSE_BETWEEN_FAULTS).compareTo(timeLimit) <= 0) {
+        LockSupport.parkNanos(PAUSE_BETWEEN_FAULTS.toNanos());
+        runFault(scheduled, requirement);
+      } else if (requirement != Requirement.NONE) {
+        progress.accept(
+            scheduled.kind().flag() + ": the run is too short to check its requirement");
       }
-      LockSupport.parkNanos(PAUSE_BETWEEN_FAULTS.toNanos());
-      runFault(scheduled, scheduled.fault().requirement());
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Checks the {@link Requirement} of each isolated fault, and collects the failures. Blocking. */
@@ -20,9 +21,12 @@ public final class RequirementChecker {
   private final LocalCluster cluster;
   private final Canaries canaries;
   private final AccessProbe access;
+  private final Consumer<String> progress;
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
-  public RequirementChecker(LocalCluster cluster, Canaries canaries, AccessProbe access) {
+  public RequirementChecker(
+      LocalCluster cluster, Canaries canaries, AccessProbe access, Consumer<String> progress) {
+    this.progress = progress;
     this.cluster = cluster;
     this.canaries = canaries;
     this.access = access;
@@ -78,6 +82,8 @@ public final class RequirementChecker {
   }
 
   private void fail(FaultKind kind, String failure) {
-    failures.add("%s: %s within %d s".formatted(kind.flag(), failure, LIMIT.toSeconds()));
+    String line = "%s: %s within %d s".formatted(kind.flag(), failure, LIMIT.toSeconds());
+    progress.accept("FAILED " + line);
+    failures.add(line);
   }
 }

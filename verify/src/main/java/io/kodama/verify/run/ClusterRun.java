@@ -48,9 +48,15 @@ public final class ClusterRun {
 
   private final RunConfig plan;
   private final boolean usesHaproxy;
+  private final boolean checksAllRequirements;
   private final Consumer<String> progress;
 
-  public ClusterRun(RunConfig plan, boolean usesHaproxy, Consumer<String> progress) {
+  public ClusterRun(
+      RunConfig plan,
+      boolean usesHaproxy,
+      boolean checksAllRequirements,
+      Consumer<String> progress) {
+    this.checksAllRequirements = checksAllRequirements;
     this.usesHaproxy = usesHaproxy;
     this.plan = plan;
     this.progress = progress;
@@ -158,13 +164,14 @@ public final class ClusterRun {
         harness.start();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.seconds());
         RequirementChecker requirements =
-            new RequirementChecker(bare.cluster(), harness.canaries(), access);
+            new RequirementChecker(bare.cluster(), harness.canaries(), access, progress);
         FaultInjector injector =
             new FaultInjector(site, harness.journal(), harness.canaries(), requirements, progress);
         progress.accept("injecting one fault at a time");
         injector.runSequentially(
             FaultSchedule.oneOfEach(plan.seed(), plan.faults()),
-            Duration.ofSeconds(plan.seconds()).multipliedBy(3).dividedBy(4));
+            Duration.ofSeconds(plan.seconds()).multipliedBy(3).dividedBy(4),
+            checksAllRequirements);
         progress.accept("injecting overlapping faults");
         int left = (int) TimeUnit.NANOSECONDS.toSeconds(end - System.nanoTime());
         injector.runConcurrently(FaultSchedule.random(plan.seed(), left, plan.faults()));

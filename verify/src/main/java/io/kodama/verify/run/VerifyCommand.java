@@ -142,7 +142,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     return embedded
         ? new EmbeddedRun(plan, progress).run(folder)
-        : new ClusterRun(plan, haproxy, progress).run(folder);
+        : new ClusterRun(plan, haproxy, haproxy || !faults.isEmpty(), progress).run(folder);
   }
 
   private void applyUpgradeOptions(String release) {
