@@ -29,6 +29,7 @@ import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.redis.RedisPresence;
 import io.kodama.core.relay.GatewayRelay;
 import io.kodama.core.relay.redis.RedisGatewayRelay;
+import io.kodama.core.store.RemoteMessageStoreProvider.ConnectedStore;
 import io.kodama.core.worker.WorkerSettings;
 import io.kodama.feature.health.HealthCheck;
 import io.kodama.feature.health.HealthProbe;
@@ -36,6 +37,7 @@ import io.kodama.feature.health.HealthProblem;
 import io.kodama.feature.health.Symptom;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.db.ActiveLock;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.redis.RedisNodeNumber;
@@ -46,7 +48,6 @@ import io.kodama.platform.preflight.UnmetRequirement;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.ratelimit.redis.RedisRateLimiter;
 import io.kodama.platform.redis.RedisClients;
-import io.kodama.platform.redis.RedisPreflight;
 import io.kodama.platform.runtime.InstanceName;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.Lifecycle;
@@ -55,6 +56,7 @@ import io.kodama.platform.telemetry.Metrics;
 import io.kodama.platform.version.Release;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,7 @@ final class ClusterComposition implements ServerPorts {
   private final LongSupplier ids;
   private final CoreStores stores;
   private final ServiceOwnership ownership;
+  private final Optional<ConnectedStore> cassandra;
   private final LazyResource<RedisDelivery> delivery = new LazyResource<>(this::openDelivery);
   private final LazyResource<RedisDeliveryInbox> inbox = new LazyResource<>(this::openInbox);
   private final LazyResource<RedisPresence> presence = new LazyResource<>(this::openPresence);
@@ -107,16 +110,20 @@ final class ClusterComposition implements ServerPorts {
     lifecycle.onStop("Redis", redis::close);
     readiness.add("redis", redis::isReady);
     Preflight.run(config, STARTUP_TIMEOUT)
-        .and(config, RedisPreflight.run(redis))
+        .and(Preflight.checkServices(config, redis))
         .enforce()
         .logWarnings();
     ids = generatesIds(config) ? leasedIds() : ClusterComposition::noIds;
     stores = DatabaseStartup.open(config.db().orElseThrow(), STARTUP_TIMEOUT, ids);
     lifecycle.onStop("the database pool", stores::close);
+    if (ActiveLock.isTaken(stores.database())) {
+      throw new StartupException(
+          "A standalone server is running on the database at db.url. Stop it and its standby before you start a cluster.");
+    }
     ownership = ServiceOwnership.of(config, stores.database());
     ownership.acquire(redis, new RedisProcessSampleRegistry(redis, clock));
-    RemoteStoreConnector.open(config, stores, STARTUP_TIMEOUT, metrics)
-        .ifPresent(cassandra -> readiness.add("cassandra", cassandra::isReady));
+    cassandra = RemoteStoreConnector.open(config, stores, STARTUP_TIMEOUT, metrics);
+    cassandra.ifPresent(store -> readiness.add("cassandra", store::isReady));
     config.standby().ifPresent(standby -> stores.database().useStandby(standby, metrics));
     readiness.add("database", stores.database()::isReady);
     DatabaseStartup.requirePartitionCount(
@@ -345,7 +352,9 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public List<UnmetRequirement> checkRequirements() {
-    return RedisPreflight.run(redis);
+    List<UnmetRequirement> unmet = new ArrayList<>(Preflight.checkServices(config, redis));
+    cassandra.ifPresent(store -> unmet.addAll(store.checkRequirements()));
+    return unmet;
   }
 
   @Override

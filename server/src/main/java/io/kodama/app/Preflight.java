@@ -1,16 +1,22 @@
 package io.kodama.app;
 
+import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.DatabasePreflight;
 import io.kodama.platform.preflight.PreflightSettings;
 import io.kodama.platform.preflight.Requirement;
 import io.kodama.platform.preflight.UnmetRequirement;
+import io.kodama.platform.rabbit.RabbitPreflight;
+import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.redis.RedisPreflight;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,11 +51,32 @@ public record Preflight(boolean isNewDatabase, List<UnmetRequirement> unmet) {
         .toList();
   }
 
-  /** Adds the results for another service. */
-  Preflight and(Config config, List<UnmetRequirement> others) {
-    return new Preflight(
-        isNewDatabase,
-        Stream.concat(unmet.stream(), withoutIgnored(config, others).stream()).toList());
+  /** Checks a cluster's Redis and RabbitMQ, and skips one that is unavailable. */
+  public static List<UnmetRequirement> checkServices(Config config, @Nullable RedisClients redis) {
+    List<UnmetRequirement> unmet =
+        new ArrayList<>(RabbitPreflight.run(config.rabbitUrls(), config.serverName()));
+    if (redis != null) {
+      unmet.addAll(RedisPreflight.run(redis));
+    }
+    return withoutIgnored(config, unmet);
+  }
+
+  /**
+   * Adds {@link #checkServices} for a command that must not wait for Redis, and may lack its
+   * password.
+   */
+  public Preflight andReachableServices(Config config) {
+    if (config.composition() != Composition.CLUSTER) {
+      return this;
+    }
+    try (RedisClients redis =
+        RedisClients.tryConnect(config.redisUrl(), config.redisSentinel()).orElse(null)) {
+      return and(checkServices(config, redis));
+    }
+  }
+
+  Preflight and(List<UnmetRequirement> others) {
+    return new Preflight(isNewDatabase, Stream.concat(unmet.stream(), others.stream()).toList());
   }
 
   public boolean fails(Requirement requirement) {

@@ -15,12 +15,15 @@ import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.core.installation.InstallationIdentityStore;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.local.ClusterComponent;
+import io.kodama.local.RabbitNode;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.ActiveLock;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
+import io.kodama.platform.preflight.Requirement;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.runtime.Json;
 import io.kodama.platform.runtime.StartupException;
@@ -39,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -178,6 +182,42 @@ class SharedServicesIT {
     assertThat(channelOn(3)).endsWith("/3:name");
   }
 
+  @Test
+  void shouldNameUnmetRequirementsOfRabbitMqAndRedisInEveryCommand() throws Exception {
+    RabbitNode broker = TestBroker.shared().node();
+    String user = UUID.randomUUID().toString();
+    broker.rabbitmqctl("add_user", user, "sesame");
+    // Publishing also needs the exchange amq.default.
+    broker.rabbitmqctl("set_permissions", user, "^kodama[.]", "^kodama[.]", "^kodama[.]");
+    assertThat(doctor(production)).contains("ok requirements");
+    production.put("rabbit.urls", "amqp://%s:sesame@127.0.0.1:%d".formatted(user, broker.port()));
+    services.redis().execute("CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lru", 3);
+    String[] expected = {
+      "amq.default", Requirement.RABBITMQ_PERMISSIONS.remedy(), Requirement.REDIS_EVICTION.remedy()
+    };
+
+    assertThat(run(production, List.of("migrate"))).contains(expected).contains("up to date");
+    assertThat(doctor(production)).contains(expected);
+    try (Server server = start(production, "api")) {
+      TestJobs.run(server.jobs().find("health-checks").orElseThrow());
+      ValidatingApiClient client = new ValidatingApiClient(URI.create(server.url()));
+      assertThat(client.call(token, "GET", "/admin/health", null).json().toString())
+          .contains(expected);
+    }
+
+    services.redis().kill();
+    assertThat(run(production, List.of("migrate"))).contains("amq.default", "up to date");
+  }
+
+  @Test
+  void shouldRefuseToStartBesideAStandaloneServer() throws Exception {
+    try (ActiveLock standalone = new ActiveLock(services.database(), () -> {})) {
+      await().until(() -> standalone.tryAcquire(() -> {}));
+      assertThatThrownBy(() -> start(production, ALL_ROLES).close())
+          .hasMessageContaining("A standalone server is running");
+    }
+  }
+
   private String channelOn(int redisDatabase) throws StartupException {
     Config config = TestServers.config(folder, settings(services.database(), redisDatabase));
     try (Database database = new Database(services.database());
@@ -213,10 +253,13 @@ class SharedServicesIT {
   }
 
   private String command(Map<String, String> settings, String... arguments) throws IOException {
+    return run(settings, Stream.concat(Stream.of("installation"), Stream.of(arguments)).toList());
+  }
+
+  private String run(Map<String, String> settings, List<String> arguments) throws IOException {
     Path file =
         Files.writeString(folder.resolve("kodama.yaml"), Json.JSON.writeValueAsString(settings));
-    List<String> words = new ArrayList<>(List.of(arguments));
-    words.addFirst("installation");
+    List<String> words = new ArrayList<>(arguments);
     words.add("--config=" + file);
     StringWriter output = new StringWriter();
     PrintWriter writer = new PrintWriter(output);

@@ -43,7 +43,8 @@ final class MigrateCommand implements Callable<Integer> {
       throw new StartupException(
           "db.url is not set. An embedded server migrates its own database at startup.");
     }
-    Preflight preflight = Preflight.run(config, STARTUP_TIMEOUT).enforce();
+    Preflight preflight =
+        Preflight.run(config, STARTUP_TIMEOUT).andReachableServices(config).enforce();
     if (preflight.fails(Requirement.CREATE_PRIVILEGE)) {
       throw preflight.refusal();
     }
@@ -52,7 +53,7 @@ final class MigrateCommand implements Callable<Integer> {
         line.getOut()
             .println("Advanced the sequence " + sequence + ", which was behind its table.");
       }
-      preflight = Preflight.run(config, STARTUP_TIMEOUT);
+      preflight = Preflight.run(config, STARTUP_TIMEOUT).andReachableServices(config);
     }
     preflight.unmet().forEach(found -> line.getErr().println("warning: " + found.describe()));
     line.getErr().flush();

@@ -9,7 +9,6 @@ import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
 import io.kodama.platform.preflight.UnmetRequirement;
 import io.kodama.platform.redis.RedisClients;
-import io.kodama.platform.redis.RedisPreflight;
 import io.kodama.platform.runtime.StartupException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ record ClusterDiagnosis(Config config, InstantSource clock, Diagnosis diagnosis)
       List<ProcessSample> processes =
           new RedisProcessSampleRegistry(redis, clock).list().toCompletableFuture().join();
       diagnosis.ok("redis", "");
-      unmet.accept(Preflight.withoutIgnored(config, RedisPreflight.run(redis)));
+      unmet.accept(Preflight.checkServices(config, redis));
       ownership.readServices(redis);
       processes.forEach(this::checkReadiness);
       checkRoles(processes);

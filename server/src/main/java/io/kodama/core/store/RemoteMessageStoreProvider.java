@@ -1,6 +1,8 @@
 package io.kodama.core.store;
 
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.preflight.UnmetRequirement;
+import java.util.List;
 
 /**
  * Connects to a {@link RemoteMessageStore}. The adapter is a separate library, which the server
@@ -21,5 +23,8 @@ public interface RemoteMessageStoreProvider {
 
     /** Returns whether the store responded recently. Does not block. */
     boolean isReady();
+
+    /** Checks the nodes that respond and disclose their settings. Blocks. */
+    List<UnmetRequirement> checkRequirements();
   }
 }

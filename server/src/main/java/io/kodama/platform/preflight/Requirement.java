@@ -39,7 +39,12 @@ public enum Requirement {
   LOGGED_TABLES(Enforcement.NEVER, "Run ALTER TABLE NAME SET LOGGED for each of them."),
   SEQUENCES(Enforcement.NEVER, "Run `kodama migrate` as the schema's owner, which advances them."),
   REDIS_VERSION(Enforcement.NEVER, "Upgrade to Redis 7 or newer, or to Valkey."),
-  REDIS_EVICTION(Enforcement.NEVER, "Set maxmemory-policy noeviction.");
+  REDIS_EVICTION(Enforcement.NEVER, "Set maxmemory-policy noeviction."),
+  RABBITMQ_VERSION(Enforcement.NEVER, "Upgrade to RabbitMQ 3.10 or newer."),
+  RABBITMQ_PERMISSIONS(
+      Enforcement.NEVER,
+      "Grant the permissions in docs/admin/shared-services.md with rabbitmqctl set_permissions."),
+  CASSANDRA_COMMITLOG(Enforcement.NEVER, "Set commitlog_sync to batch or group on every node.");
 
   /** When an unmet requirement prevents the start. Otherwise it is a health problem. */
   public enum Enforcement {

@@ -30,6 +30,7 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -78,12 +79,16 @@ public final class RedisClients implements AutoCloseable {
       RedisClient client,
       boolean hasSentinels,
       RedisFailoverMonitor monitor,
-      RedisTiming timing) {
+      RedisTiming timing,
+      boolean waits) {
     this.resources = resources;
     this.timing = timing;
     this.client = client;
     this.monitor = monitor;
-    this.connection = STARTUP_RETRY.connect(() -> firstConnection(client, hasSentinels));
+    this.connection =
+        waits
+            ? STARTUP_RETRY.connect(() -> firstConnection(client, hasSentinels))
+            : firstConnection(client, hasSentinels);
     RedisChecks.rejectClusterMode(connection);
     monitor.recordSuccess();
     every(RedisFailoverMonitor.COMMAND_INTERVAL, () -> monitor.checkCommands(connection));
@@ -129,9 +134,26 @@ public final class RedisClients implements AutoCloseable {
     return connect(url, sentinels, new SystemRedisTiming());
   }
 
+  /** Makes one attempt, and returns empty if Redis cannot be used. */
+  public static Optional<RedisClients> tryConnect(String url, ServiceCredentials sentinels) {
+    try {
+      return Optional.of(open(() -> url, () -> sentinels, new SystemRedisTiming(), false));
+    } catch (RedisException | ConfigException _) {
+      return Optional.empty();
+    }
+  }
+
   /** Connects with the given timing, which {@link #close} closes. */
   static RedisClients connect(
       Supplier<String> url, Supplier<ServiceCredentials> sentinels, RedisTiming timing) {
+    return open(url, sentinels, timing, true);
+  }
+
+  private static RedisClients open(
+      Supplier<String> url,
+      Supplier<ServiceCredentials> sentinels,
+      RedisTiming timing,
+      boolean waits) {
     RedisEndpoint endpoint = new RedisEndpoint(url, sentinels, timing.commandTimeout());
     RedisFailoverMonitor monitor = new RedisFailoverMonitor(endpoint, timing::nanoTime);
     ClientResources resources =
@@ -155,7 +177,7 @@ public final class RedisClients implements AutoCloseable {
             .socketOptions(socketOptions(timing.commandTimeout()))
             .build());
     try {
-      return new RedisClients(resources, client, endpoint.hasSentinels(), monitor, timing);
+      return new RedisClients(resources, client, endpoint.hasSentinels(), monitor, timing, waits);
     } catch (RuntimeException e) {
       timing.close();
       client.shutdown();

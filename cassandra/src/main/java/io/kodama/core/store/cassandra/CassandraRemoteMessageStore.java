@@ -18,6 +18,7 @@ import io.kodama.core.store.cassandra.Partitions.MessagePartition;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
+import io.kodama.platform.preflight.UnmetRequirement;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,6 +226,11 @@ final class CassandraRemoteMessageStore implements RemoteMessageStoreProvider.Co
   private static Stream<List<Long>> chunks(List<Long> values) {
     return IntStream.iterate(0, from -> from < values.size(), from -> from + MAX_IN_VALUES)
         .mapToObj(from -> values.subList(from, Math.min(from + MAX_IN_VALUES, values.size())));
+  }
+
+  @Override
+  public List<UnmetRequirement> checkRequirements() {
+    return CassandraPreflight.run(sessions.session());
   }
 
   @Override

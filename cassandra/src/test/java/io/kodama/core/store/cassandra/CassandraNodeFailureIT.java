@@ -85,7 +85,7 @@ class CassandraNodeFailureIT {
 
   @Test
   @Order(2)
-  void shouldReconnectToNodeAtNewAddress() {
+  void shouldReconnectToNodeAtNewAddressAndCheckItsSettings() {
     nodes = List.of(TestCassandra.sharedNode());
     CassandraNode node = nodes.getFirst();
     AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
@@ -95,16 +95,22 @@ class CassandraNodeFailureIT {
       Message first = CassandraRemoteMessageStoreIT.message(ROOM, 1);
       Message second = CassandraRemoteMessageStoreIT.message(ROOM, 2);
       store.put(1, List.of(first));
+      assertThat(store.checkRequirements()).isEmpty();
 
       node.kill();
       await().until(() -> !store.isReady());
+      assertThat(store.checkRequirements()).isEmpty();
       node.setAddress("127.0.0.2");
+      node.configure("commitlog_sync: periodic\ncommitlog_sync_period: 10s\n");
       node.start();
       address.set("127.0.0.2");
 
       await().until(store::isReady);
       store.put(2, List.of(second));
       assertThat(store.readRange(ROOM, 1, 9)).containsExactly(first, second);
+      assertThat(store.checkRequirements())
+          .singleElement()
+          .satisfies(unmet -> assertThat(unmet.describe()).contains("periodic", "127.0.0.2"));
     }
   }
 

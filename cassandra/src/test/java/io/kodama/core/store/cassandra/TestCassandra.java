@@ -65,6 +65,7 @@ final class TestCassandra {
   static CassandraNode sharedNode() {
     if (!Shared.NODE.isRunning()) {
       Shared.NODE.setAddress("127.0.0.1");
+      Shared.NODE.configure(Shared.encryption());
       Shared.NODE.start();
     }
     return Shared.NODE;
