@@ -40,6 +40,8 @@ test("the holiday data opens with three requests, stays small, and is cleared wi
     const upstream = socket.connectToServer();
     socket.onMessage((frame) => mayConnect.then(() => upstream.send(frame)));
   });
+  // Long polling would connect earlier.
+  await page.route(/\/ws\?polling=/, (route) => route.fulfill({ body: "" }));
   const requests: string[] = [];
   await page.route("**/api/v1/**", async (route) => {
     const path = new URL(route.request().url()).pathname.replace("/api/v1", "");

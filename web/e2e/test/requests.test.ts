@@ -56,11 +56,13 @@ class Traffic {
     );
     await page.clock.install();
     await page.routeWebSocket(/\/ws$/, (socket) => {
-      this.socket = socket;
       socket.connectToServer().onMessage((frames) => {
         socket.send(frames);
         for (const [, type] of String(frames).matchAll(/"type":"(\w+)"/g)) {
           this.#frames.add(type);
+          if (type === "welcome") {
+            this.socket = socket; // The client may also open a socket as a probe.
+          }
         }
       });
     });
