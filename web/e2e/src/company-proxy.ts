@@ -1,11 +1,11 @@
 import { spawn } from "node:child_process";
-import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { WebSocketServer } from "ws";
 import { nginxPath } from "./executables.js";
 import { freePort } from "./ports.js";
 
@@ -21,30 +21,17 @@ export type ProxyRule =
 
 export const PROXY_SIGN_IN = "Company sign-in";
 
-/** See RFC 6455, section 4.2.2. */
-function handshakeResponse(key: string): string {
-  const hash = createHash("sha1").update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`);
-  return [
-    "HTTP/1.1 101 Switching Protocols",
-    "Upgrade: websocket",
-    "Connection: Upgrade",
-    "Sec-WebSocket-Protocol: kodama.v1",
-    `Sec-WebSocket-Accept: ${hash.digest("base64")}`,
-    "\r\n",
-  ].join("\r\n");
-}
-
 /** Starts a buffering Nginx for one test. `/company/done` sets its session cookie. */
 export async function startCompanyProxy(upstream: string) {
   const folder = await mkdtemp(join(tmpdir(), "company-proxy-"));
   const [port, silentPort] = [await freePort(), await freePort()];
-  const silent = createServer().on("upgrade", ({ url, headers }, socket) => {
+  const silent = createServer().on("upgrade", (request, socket, head) => {
     socket
       .resume()
       .on("error", () => undefined)
       .on("end", () => socket.destroy());
-    if (url === "/accept") {
-      socket.write(handshakeResponse(String(headers["sec-websocket-key"])));
+    if (request.url === "/accept") {
+      new WebSocketServer({ noServer: true }).handleUpgrade(request, socket, head, () => undefined);
     }
   });
   silent.listen(silentPort, "127.0.0.1");
