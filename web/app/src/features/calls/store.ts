@@ -5,6 +5,9 @@ import { onCallAnswered } from "../notifications/push";
 import type { MediaCall } from "./media/mediaCall";
 import type { CallFailure, JoinOptions } from "./media/types";
 
+/** How long a request outlasts the connection. A deploy or a change of transport is shorter. */
+export const OFFLINE_REQUEST_MS = 20_000;
+
 interface OwnCall {
   /** The call that the user asked to join. `CallLayer` takes it once that code has loaded. */
   readonly request?: JoinOptions | undefined;
@@ -27,18 +30,32 @@ export function requestCall(chat: Chat, roomId: string, meeting = false): void {
   });
 }
 
+/** If the code is still loading, the microphone must not open long after the click. */
+function dropRequestWhenOffline(chat: Chat): () => void {
+  const { connection } = chat.client;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const drop = () => {
+    timer = undefined;
+    ownCallOf(chat).setState({ request: undefined });
+  };
+  return connection.subscribe(() => {
+    const { status } = connection.get();
+    if (status === "waiting") {
+      timer ??= setTimeout(drop, OFFLINE_REQUEST_MS);
+    } else if (status === "online") {
+      clearTimeout(timer);
+      timer = undefined;
+    }
+  });
+}
+
 export const callsPlugin: ChatPlugin = {
   start(chat) {
     const own = ownCallOf(chat);
-    const { calls, connection } = chat.client;
+    const { calls } = chat.client;
     return [
       calls.subscribe(() => chat.store.setState({ calls: calls.get() })),
-      connection.subscribe(() => {
-        if (connection.get().status === "waiting") {
-          // If the code is still loading, the microphone must not open long after the click.
-          own.setState({ request: undefined });
-        }
-      }),
+      dropRequestWhenOffline(chat),
       onCallAnswered((request) => own.setState({ request })),
       () => own.getState().call?.leave(),
     ];
