@@ -9,8 +9,13 @@ import java.util.function.Supplier;
  * @param login reads the secret files, so call it once for each new connection
  * @param poolSize the maximum number of connections of this process
  * @param timeout how long a call may wait for a connection or a response
+ * @param idleInTransactionTimeout PostgreSQL ends a session that is idle in a transaction for this
+ *     long, which releases the room locks of a paused process
  */
-public record DbConfig(Supplier<Login> login, int poolSize, Duration timeout) {
+public record DbConfig(
+    Supplier<Login> login, int poolSize, Duration timeout, Duration idleInTransactionTimeout) {
+
+  public static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * The address and the credentials at one time.
@@ -24,6 +29,10 @@ public record DbConfig(Supplier<Login> login, int poolSize, Duration timeout) {
     public String toString() {
       return "Login[url=" + PasswordRedactor.redact(url) + ", user=" + user + "]";
     }
+  }
+
+  public DbConfig(Supplier<Login> login, int poolSize, Duration timeout) {
+    this(login, poolSize, timeout, IDLE_IN_TRANSACTION_TIMEOUT);
   }
 
   /** Creates a configuration whose login never changes. */

@@ -216,7 +216,7 @@ public final class ActiveLock implements SessionGuard, AutoCloseable {
       session = connection;
       connection.setNetworkTimeout(
           Runnable::run, (int) STATEMENT_TIMEOUT.multipliedBy(2).toMillis());
-      SessionSettings.apply(connection, STATEMENT_TIMEOUT);
+      SessionSettings.apply(connection, STATEMENT_TIMEOUT, DbConfig.IDLE_IN_TRANSACTION_TIMEOUT);
       Sql.of("configure_session").on(connection).run();
       expireWhenIdle(connection, TIMEOUT);
     }

@@ -60,7 +60,7 @@ public final class DatabasePreflight {
       boolean keepsSessions = SessionPooling.keepsSessions(source::open);
       try (Connection connection = source.open()) {
         if (keepsSessions) {
-          SessionSettings.apply(connection, config.timeout());
+          SessionSettings.apply(connection, config.timeout(), config.idleInTransactionTimeout());
         } else {
           connection.unwrap(PGConnection.class).setPrepareThreshold(0);
           preflight.fail(

@@ -41,6 +41,7 @@ final class RetryingDataSource extends PGSimpleDataSource {
   private final String setting;
   private final boolean needsPrimary;
   private final Duration statementTimeout;
+  private final Duration idleInTransactionTimeout;
 
   /** The pool's connections, each with its {@link SessionState#server}. */
   private final Map<Connection, String> servers = new ConcurrentHashMap<>();
@@ -65,6 +66,7 @@ final class RetryingDataSource extends PGSimpleDataSource {
     this.setting = setting;
     this.needsPrimary = needsPrimary;
     this.statementTimeout = config.timeout();
+    this.idleInTransactionTimeout = config.idleInTransactionTimeout();
     var _ = getUrl(); // rejects an invalid URL before a pool starts
   }
 
@@ -159,7 +161,7 @@ final class RetryingDataSource extends PGSimpleDataSource {
     Connection connection = open();
     try {
       String server = checkServer(connection);
-      SessionSettings.apply(connection, statementTimeout);
+      SessionSettings.apply(connection, statementTimeout, idleInTransactionTimeout);
       SessionPooling.mark(connection);
       guard.admit(connection);
       onConnect.run(connection);

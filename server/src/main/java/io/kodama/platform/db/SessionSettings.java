@@ -11,12 +11,6 @@ import java.time.Duration;
  */
 public final class SessionSettings {
 
-  /**
-   * PostgreSQL ends a session that is idle in a transaction for this long, which releases the room
-   * locks of a paused process.
-   */
-  public static final Duration IDLE_IN_TRANSACTION_TIMEOUT = Duration.ofSeconds(5);
-
   private static final Sql OVERRIDE_DEFAULTS = Sql.of("override_defaults");
   private static final Sql CONFIGURE = Sql.combine(OVERRIDE_DEFAULTS, Sql.of("configure_session"));
 
@@ -29,11 +23,13 @@ public final class SessionSettings {
   }
 
   /** Applies the settings to a connection in autocommit mode. */
-  static void apply(Connection connection, Duration statementTimeout) throws SQLException {
+  static void apply(
+      Connection connection, Duration statementTimeout, Duration idleInTransactionTimeout)
+      throws SQLException {
     CONFIGURE
         .on(connection)
         .set("statement_timeout", String.valueOf(statementTimeout.toMillis()))
-        .set("idle_timeout", String.valueOf(IDLE_IN_TRANSACTION_TIMEOUT.toMillis()))
+        .set("idle_timeout", String.valueOf(idleInTransactionTimeout.toMillis()))
         .run();
   }
 }

@@ -9,7 +9,6 @@ import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Database.Work;
 import io.kodama.platform.db.SessionGuard;
-import io.kodama.platform.db.SessionSettings;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.JobRunner;
 import java.sql.Connection;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class ChatDatabase extends Database {
   /** The timeout for calls to the external store while a transaction holds locks. */
-  static final Duration REMOTE_TIMEOUT_IN_TRANSACTION =
-      SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT.minusSeconds(1);
+  final Duration remoteTimeoutInTransaction;
 
   private final Map<String, Work<Boolean>> cleanupTasks = new ConcurrentHashMap<>();
   private final RoomChangeFeed roomChanges;
@@ -44,6 +42,7 @@ public class ChatDatabase extends Database {
   @SuppressWarnings("this-escape") // the feed and the epochs only store the reference
   public ChatDatabase(DbConfig config, SessionGuard guard) {
     super(config, guard);
+    remoteTimeoutInTransaction = config.idleInTransactionTimeout().minusSeconds(1);
     roomChanges = new RoomChangeFeed(this);
     epochs = new DatabaseEpochs(this);
   }

@@ -65,7 +65,7 @@ record RemoteTier(
    */
   RemoteTier withDeadline() {
     RemoteMessageStore deadlineStore =
-        new DeadlineRemoteStore(store, ChatDatabase.REMOTE_TIMEOUT_IN_TRANSACTION);
+        new DeadlineRemoteStore(store, database.remoteTimeoutInTransaction);
     return new RemoteTier(
         database,
         deadlineStore,

@@ -34,7 +34,6 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
-import io.kodama.platform.db.SessionSettings;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -202,8 +201,8 @@ class RemoteMessagesIT {
         .isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("timed out with rooms locked");
 
-    assertThat(ChatDatabase.REMOTE_TIMEOUT_IN_TRANSACTION)
-        .isLessThan(SessionSettings.IDLE_IN_TRANSACTION_TIMEOUT);
+    assertThat(store.database.remoteTimeoutInTransaction)
+        .isLessThan(DbConfig.IDLE_IN_TRANSACTION_TIMEOUT);
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1);
   }
 

@@ -178,6 +178,15 @@ public final class TestPostgres {
     return open(ChatDatabase::new);
   }
 
+  /** Like {@link #withoutRemote}, but a stalled JVM does not end its open transactions. */
+  static ChatDatabase withLongTransactions() {
+    return open(
+        config ->
+            new ChatDatabase(
+                new DbConfig(
+                    config.login(), config.poolSize(), config.timeout(), config.timeout())));
+  }
+
   private static ChatDatabase open(Function<DbConfig, ChatDatabase> constructor) {
     dropClosed();
     String name = nextName();

@@ -62,7 +62,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class TierMigrationIT {
 
-  private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture store = new StoreFixture(TestPostgres.withLongTransactions());
   private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
   private final TierMigration migration = new PostgresTierMigration(store.database);
   private final List<UserId> users = store.users(3);
