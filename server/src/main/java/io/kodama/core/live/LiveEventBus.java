@@ -9,7 +9,8 @@ import java.util.concurrent.CompletionStage;
  * values. Thread-safe and non-blocking.
  *
  * <p>Events of one publisher arrive in order. Lost events are not redelivered, but after a possible
- * loss {@link Receiver#onState} delivers each room's retained values again.
+ * loss {@link Receiver#onState} delivers each room's retained values again, and the latest
+ * per-connection values may be repeated.
  */
 public interface LiveEventBus extends AutoCloseable {
 

@@ -1,6 +1,7 @@
 package io.kodama.core.live;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,6 +54,12 @@ public final class RetainedValues {
       bytes -= oldest.next().event().dataBytes();
       oldest.remove();
     }
+  }
+
+  /** Returns whether this exact frame, which includes its timestamp, is retained. */
+  public boolean contains(LiveEvent event) {
+    Retained current = values.get(event.key());
+    return current != null && Arrays.equals(current.event().frame(), event.frame());
   }
 
   public boolean isEmpty() {

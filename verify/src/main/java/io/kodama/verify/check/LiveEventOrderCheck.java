@@ -9,11 +9,15 @@ import java.util.Map;
 /**
  * Checks that the live events that one connection publishes in a room reach every other connection
  * in order. Events may be missing. A connection that watches a room again receives its retained
- * values again, which may be older than the last event it received.
+ * values again, which may be older than the last event it received. So may a per-connection value
+ * that a gateway restores after a fault.
  */
 final class LiveEventOrderCheck implements GuaranteeCheck {
 
   private record Last(long n, long line) {}
+
+  /** A value, and how often a fault had started or ended when it was received. */
+  private record Version(long n, int faultEvents) {}
 
   private record Origin(int from, int room) {}
 
@@ -26,6 +30,19 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
 
     /** The number of watch requests. Each allows every retained value to be sent once more. */
     int watchRequests;
+
+    /** The latest received version of each per-connection value. */
+    final Map<Slot, Version> connectionValues = new HashMap<>();
+
+    /**
+     * Records a value, and returns whether a fault since the slot's last value explains a repeat.
+     */
+    boolean isRestoredValue(Slot slot, Version version) {
+      Version previous = slot.conn() == Event.HTTP ? null : connectionValues.put(slot, version);
+      return previous != null
+          && previous.faultEvents() < version.faultEvents()
+          && previous.n() <= version.n();
+    }
 
     /**
      * Returns whether a value can be part of a snapshot instead of a new event.
@@ -42,6 +59,7 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
   private final Map<Integer, ReceiverState> receivers = new HashMap<>();
   private final LiveEventIndex values;
   private long missed;
+  private int faultEvents;
 
   LiveEventOrderCheck(LiveEventIndex values) {
     this.values = values;
@@ -59,6 +77,7 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
           onReceived(received, value, line);
         }
       }
+      case Event.Fault _ -> faultEvents++;
       case Event.Closed closed -> receivers.remove(closed.conn());
       default -> {}
     }
@@ -70,6 +89,10 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
     Origin origin = new Origin(value.event.conn(), received.room());
     Last last = receiver.last.get(origin);
     boolean isOutOfOrder = last != null && received.n() <= last.n();
+    if (receiver.isRestoredValue(value.slot(), new Version(received.n(), faultEvents))
+        && isOutOfOrder) {
+      return;
+    }
     boolean isSnapshotValue =
         value.isRetained() && receiver.isSnapshotValue(value.slot(), isOutOfOrder);
     if (last == null || !isOutOfOrder) {

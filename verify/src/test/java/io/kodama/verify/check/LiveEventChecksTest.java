@@ -106,6 +106,39 @@ class LiveEventChecksTest {
   }
 
   @ForEachSeed
+  void shouldAllowConnectionValueOnceMoreAfterFault(long seed) {
+    HistoryScenario scenario = HistoryScenario.of(seed);
+    fault(scenario, "redis-outage");
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_CURSOR, LiveEventScenario.CURSOR);
+
+    assertThat(scenario.violatedGuarantees()).isEmpty();
+
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_CURSOR, LiveEventScenario.CURSOR);
+
+    assertThat(scenario.violatedGuarantees()).containsExactly(IN_ORDER);
+  }
+
+  @ForEachSeed
+  void shouldDetectOutdatedConnectionValueAfterFault(long seed) {
+    HistoryScenario scenario = HistoryScenario.of(seed);
+    publish(scenario, LiveEventScenario.FIRST, 9_100, LiveEventScenario.CURSOR, "here");
+    receiveOnAll(scenario, 9_100, LiveEventScenario.CURSOR);
+    fault(scenario, "redis-outage");
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_CURSOR, LiveEventScenario.CURSOR);
+
+    assertThat(scenario.violatedGuarantees()).contains(IN_ORDER);
+  }
+
+  @ForEachSeed
+  void shouldDetectRoomValueRepeatedAfterFault(long seed) {
+    HistoryScenario scenario = HistoryScenario.of(seed);
+    fault(scenario, "redis-outage");
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_PRICE, LiveEventScenario.PRICE);
+
+    assertThat(scenario.violatedGuarantees()).containsExactly(IN_ORDER);
+  }
+
+  @ForEachSeed
   void shouldAllowAnyOrderAcrossPublishers(long seed) {
     HistoryScenario scenario = HistoryScenario.of(seed);
     publish(scenario, LiveEventScenario.FIRST, 9_100, LiveEventScenario.PRICE, "last");

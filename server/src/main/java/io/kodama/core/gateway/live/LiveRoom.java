@@ -2,6 +2,7 @@ package io.kodama.core.gateway.live;
 
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
+import io.kodama.core.live.RetainMode;
 import io.kodama.core.live.RetainedValues;
 import io.kodama.core.protocol.LiveEventFrames;
 import io.kodama.model.RoomId;
@@ -112,6 +113,9 @@ public final class LiveRoom {
   synchronized void onEvent(LiveEvent event) {
     if (!initialized) {
       return; // the initial state includes this event or supersedes it
+    }
+    if (event.keep() == RetainMode.HERE && retained.contains(event)) {
+      return; // its server has restored a value that this one had kept
     }
     retained.apply(event, System.nanoTime());
     fanouts.forEach(

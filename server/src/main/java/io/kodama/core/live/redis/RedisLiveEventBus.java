@@ -2,7 +2,6 @@ package io.kodama.core.live.redis;
 
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
-import io.kodama.core.live.RetainMode;
 import io.kodama.core.live.RetainedValues;
 import io.kodama.model.RoomId;
 import io.kodama.platform.redis.LuaScript;
@@ -29,6 +28,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  * channels separate from those of messages. Thread-safe; only {@link #open} blocks. The receiver is
  * called on Redis I/O threads.
  *
- * <p>While Redis is unavailable, events are lost and nothing is retained. Each room's state is
- * reloaded when Redis is back, and when a server involved in the room disappears.
+ * <p>While Redis is unavailable, events are lost, except for the latest per-connection values. Each
+ * room's state is reloaded when Redis is back, and when a server involved in the room disappears.
  *
  * <table>
  * <caption>Keys and channels, all prefixed with {@code kodama:live:}</caption>
@@ -56,13 +56,12 @@ import org.slf4j.LoggerFactory;
 public final class RedisLiveEventBus implements LiveEventBus {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisLiveEventBus.class);
-  private static final LuaScript KEEP = LuaScript.load("live_keep");
   private static final LuaScript ENTER = LuaScript.load("live_enter");
   private static final LuaScript COUNT = LuaScript.load("live_count");
 
-  private static final String PREFIX = "kodama:live:";
+  static final String PREFIX = "kodama:live:";
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(5);
-  private static final Duration LEASE = Duration.ofSeconds(15);
+  static final Duration LEASE = Duration.ofSeconds(15);
   private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(3);
 
   /**
@@ -71,17 +70,14 @@ public final class RedisLiveEventBus implements LiveEventBus {
    */
   private static final byte[] HEARTBEAT_VALUE = "here".getBytes(StandardCharsets.US_ASCII);
 
-  /** Maximum bytes of events in one publish. */
-  private static final int MAX_BATCH_BYTES = 256 * 1024;
-
   private final RedisClients redis;
   private final String channelPrefix;
   private final String server;
-  private final int maxNames;
-  private final int maxBytes;
+  private final RestoringPublisher publisher;
   private final Map<RoomId, RedisLiveSubscription> rooms = new ConcurrentHashMap<>();
   private final LogThrottle overdueLog = new LogThrottle();
   private final AtomicLong marks = new AtomicLong();
+  private final AtomicBoolean renewalFailed = new AtomicBoolean();
   private volatile @Nullable Receiver receiver;
   private volatile @Nullable StatefulRedisPubSubConnection<String, byte[]> channels;
   private volatile @Nullable Future<?> heartbeatTask;
@@ -96,8 +92,9 @@ public final class RedisLiveEventBus implements LiveEventBus {
     this.redis = redis;
     this.channelPrefix = redis.channel("live:room:");
     this.server = server;
-    this.maxNames = maxNames;
-    this.maxBytes = maxBytes;
+    this.publisher =
+        new RestoringPublisher(
+            new RedisLivePublisher(redis, channelPrefix, server, maxNames, maxBytes), 2 * maxNames);
   }
 
   /** Blocks until connected, like {@link RedisClients#openPubSubConnection}. */
@@ -244,74 +241,15 @@ public final class RedisLiveEventBus implements LiveEventBus {
 
   @Override
   public CompletionStage<Void> publish(List<LiveEvent> events) {
-    List<CompletableFuture<?>> told = new ArrayList<>();
-    int from = 0;
-    int bytes = 0;
-    for (int i = 0; i < events.size(); i++) {
-      LiveEvent event = events.get(i);
-      boolean isOtherRoom = !event.roomId().equals(events.get(from).roomId());
-      if (isOtherRoom || (i > from && bytes + event.frame().length > MAX_BATCH_BYTES)) {
-        told.add(publishBatch(events.subList(from, i)));
-        from = i;
-        bytes = 0;
-      }
-      bytes += event.frame().length;
-    }
-    if (from < events.size()) {
-      told.add(publishBatch(events.subList(from, events.size())));
-    }
-    return CompletableFuture.allOf(told.toArray(CompletableFuture<?>[]::new));
-  }
-
-  /** All events use one connection, which preserves their order. */
-  private CompletableFuture<?> publishBatch(List<LiveEvent> events) {
-    RoomId roomId = events.getFirst().roomId();
-    byte[] word = new LiveChannelMessage.Events(events).write();
-    List<LiveEvent> retained =
-        events.stream().filter(event -> event.keep() != RetainMode.NO).toList();
-    if (retained.isEmpty()) {
-      return redis.send(commands -> commands.publish(channelPrefix + roomId, word));
-    }
-    List<Object> arguments =
-        new ArrayList<>(
-            List.of(
-                channelPrefix + roomId,
-                word,
-                maxNames,
-                maxBytes,
-                RetainedValues.TTL.toSeconds(),
-                LEASE.toSeconds()));
-    for (LiveEvent event : retained) {
-      arguments.add(field(event));
-      arguments.add(event.dataBytes());
-      arguments.add(event.isRemoval() ? "" : new LiveChannelMessage.Events(List.of(event)).write());
-    }
-    return redis.runInOrder(
-        KEEP,
-        List.of(PREFIX + "kept:" + roomId, PREFIX + "age:" + roomId, PREFIX + "server:" + server),
-        arguments);
-  }
-
-  private static String field(LiveEvent event) {
-    return event.keep() == RetainMode.HERE
-        ? "h" + event.name() + "\n" + event.from()
-        : "l" + event.name();
+    return publisher.publish(events);
   }
 
   /**
    * Renews this server's lease, and resynchronizes rooms whose snapshot is overdue or whose remote
-   * server is gone. If the previous heartbeat is missing, Redis has lost its data or this server
-   * paused for longer than its lease, so all rooms are resynchronized.
+   * server is gone.
    */
   private void heartbeat() {
-    renewLease()
-        .thenAccept(
-            before -> {
-              if (!Arrays.equals(before, HEARTBEAT_VALUE)) {
-                rooms.values().forEach(this::resync);
-              }
-            })
-        .whenComplete(RedisLiveEventBus::logFailure);
+    renewLease().whenComplete(this::onRenewal).whenComplete(RedisLiveEventBus::logFailure);
     List<RoomId> overdue = new ArrayList<>();
     Set<String> others = new HashSet<>();
     rooms.forEach(
@@ -327,6 +265,22 @@ public final class RedisLiveEventBus implements LiveEventBus {
     }
     subscribe(overdue);
     others.forEach(this::resyncIfGone);
+  }
+
+  /**
+   * If the previous heartbeat is missing, Redis has lost its data, or the lease expired and other
+   * servers may have removed this server's values. A renewal whose reply was lost can hide either
+   * case.
+   */
+  private void onRenewal(byte @Nullable [] before, @Nullable Throwable failure) {
+    if (failure != null) {
+      renewalFailed.set(true);
+    } else if (renewalFailed.getAndSet(false) || !Arrays.equals(before, HEARTBEAT_VALUE)) {
+      publisher.restoreAll();
+      rooms.values().forEach(this::resync);
+    } else {
+      publisher.retryFailed();
+    }
   }
 
   /** Completes with the previous value of the heartbeat key, if it still exists. */

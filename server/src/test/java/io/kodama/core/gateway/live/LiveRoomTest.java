@@ -6,6 +6,8 @@ import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.live.LiveConfig;
+import io.kodama.core.live.LiveEvent;
+import io.kodama.core.live.RetainMode;
 import io.kodama.platform.config.Rate;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -99,5 +101,21 @@ class LiveRoomTest {
     room.replaceState(List.of(last("price", "1")), 0, Instant.EPOCH);
 
     assertThat(connection.drainOutput()).containsOnlyOnce("price=1");
+  }
+
+  @Test
+  void shouldSendRestoredConnectionValueOnlyIfItWasRemoved() {
+    LiveEvent cursor = event(ROOM, "cursor", "1", RetainMode.HERE, "there:1");
+    room.replaceState(List.of(cursor), 0, Instant.EPOCH);
+    room.subscribe(
+        new LiveSubscription(new LiveEventWriter(connection, loop, 1 << 20), room), loop);
+    assertThat(connection.drainOutput()).contains("cursor=1");
+
+    room.onEvent(event(ROOM, "cursor", "1", RetainMode.HERE, "there:1"));
+    assertThat(connection.drainOutput()).isEmpty();
+
+    room.replaceState(List.of(), 0, Instant.EPOCH);
+    room.onEvent(cursor);
+    assertThat(connection.drainOutput()).contains("cursor=1");
   }
 }

@@ -7,6 +7,7 @@ import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.live.LiveBusContractTest;
+import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.RecordingLiveReceiver;
 import io.kodama.core.live.RetainMode;
@@ -19,7 +20,9 @@ import io.kodama.testing.Requires;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.protocol.CommandType;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -192,5 +195,106 @@ class RedisLiveBusIT extends LiveBusContractTest {
     bus.watch(ROOM, 1);
     eventually().until(() -> receiver.received().size() == 1);
     assertThat(receiver.received()).containsExactly("state [cursor=1] 0");
+  }
+
+  @Test
+  void shouldRestoreConnectionValuesAfterLeaseExpired() {
+    other.open(new RecordingLiveReceiver());
+    other.publish(List.of(cursor("1"), last("price", "2"))).toCompletableFuture().join();
+    admin.send(commands -> commands.del("kodama:live:server:there")).join();
+    RecordingLiveReceiver receiver = watchUntil("state [price=2] 0");
+
+    runHeartbeats();
+
+    assertThat(eventsUpToMarker(receiver)).containsExactly("cursor=1");
+    bus.watch(ROOM, 1);
+    eventually().until(() -> receiver.received().contains("state [price=2, cursor=1] 0"));
+  }
+
+  @Test
+  void shouldRestoreConnectionValuesIfReplyToRenewalWasLost() {
+    other.open(new RecordingLiveReceiver());
+    other.publish(List.of(cursor("1"))).toCompletableFuture().join();
+    admin.send(commands -> commands.del("kodama:live:server:there")).join();
+    RecordingLiveReceiver receiver = watchUntil("state [] 0");
+    TIME.whilePaused(
+        server,
+        () -> {
+          TIME.advance(Duration.ofSeconds(5));
+          TIME.awaitReplies();
+        });
+
+    TIME.runUntil(() -> receiver.received().toString().contains("cursor=1"));
+  }
+
+  @Test
+  void shouldNotRestoreRemovedConnectionValue() {
+    other.open(new RecordingLiveReceiver());
+    other.publish(List.of(cursor("1"), cursor("null"))).toCompletableFuture().join();
+    admin.send(commands -> commands.del("kodama:live:server:there")).join();
+    RecordingLiveReceiver receiver = watchUntil("state [] 0");
+
+    runHeartbeats();
+
+    assertThat(eventsUpToMarker(receiver)).isEmpty();
+  }
+
+  @Test
+  void shouldRetryFailedRemovalOnce() {
+    other.open(new RecordingLiveReceiver());
+    other.publish(List.of(cursor("1"))).toCompletableFuture().join();
+    RecordingLiveReceiver receiver = watchUntil("state [cursor=1] 0");
+    publishWhileRejected(cursor("null"));
+
+    runHeartbeats();
+
+    eventually().until(() -> receiver.received().contains("cursor=null"));
+    assertThat(eventsUpToMarker(receiver)).containsExactly("cursor=null");
+  }
+
+  @Test
+  void shouldRetryLatestFailedConnectionValueBeforeLaterEvents() {
+    other.open(new RecordingLiveReceiver());
+    RecordingLiveReceiver receiver = watchUntil("state [] 0");
+    publishWhileRejected(cursor("1"), event("heart", "2"), last("price", "3"), cursor("4"));
+
+    assertThat(eventsUpToMarker(receiver)).containsExactly("cursor=4");
+  }
+
+  private static LiveEvent cursor(String data) {
+    return event(ROOM, "cursor", data, RetainMode.HERE, "there:1");
+  }
+
+  private RecordingLiveReceiver watchUntil(String state) {
+    RecordingLiveReceiver receiver = new RecordingLiveReceiver();
+    bus.open(receiver);
+    bus.watch(ROOM, 1);
+    eventually().until(() -> receiver.received().contains(state));
+    return receiver;
+  }
+
+  /** The second round would reveal an event that is published again without a reason. */
+  private static void runHeartbeats() {
+    for (int round = 0; round < 2; round++) {
+      TIME.runOnce();
+      TIME.awaitReplies();
+    }
+  }
+
+  private void publishWhileRejected(LiveEvent... events) {
+    setPermissions(AclSetuserArgs.Builder.removeCommand(CommandType.EVAL));
+    CompletionStage<Void> published = other.publish(List.of(events));
+    TIME.awaitReplies();
+    setPermissions(AclSetuserArgs.Builder.addCommand(CommandType.EVAL));
+    assertThat(published).isCompletedExceptionally();
+  }
+
+  private List<String> eventsUpToMarker(RecordingLiveReceiver receiver) {
+    other.publish(List.of(event("marker", "0")));
+    eventually().until(() -> receiver.received().contains("marker=0"));
+    return receiver.received().stream()
+        .takeWhile(text -> !text.equals("marker=0"))
+        .filter(text -> !text.startsWith("state"))
+        .toList();
   }
 }
