@@ -150,6 +150,9 @@ info:
 
     A direct room has no owner. Renaming, deleting or leaving it, or changing its members, returns 403.
 
+    A group without a name is a group message. With `equal_rights`, it has no owner either: each member except guests and bots can add
+    members and set the topic or the name. The member who names it becomes its owner. The room administration API treats it as a direct room.
+
     A server administrator can delete any group or channel, but otherwise has the same rights in a room as any other user.
 
     ## Guests
@@ -158,8 +161,8 @@ info:
     they did not exist: lists omit them, and their IDs return 404 in a path and 422 in a body. Changes apply within a second. The rule also
     applies to an API key that acts for a guest with `Kodama-User`.
 
-    A guest cannot create a group room, channel, invitation, webhook or custom emoji, add members or list user groups (403), even as a room
-    admin.
+    A guest cannot create a group room, channel, invitation, webhook or custom emoji, or list user groups (403). A guest cannot manage a room,
+    even as its owner or a room admin.
 
     ## Rate and size limits
 
@@ -2410,8 +2413,8 @@ paths:
         empty room. A room that receives a message during pagination moves to the front, so it can appear twice or be missing from later
         pages.
 
-        With a query, returns the rooms whose name contains it. Direct rooms match on the other user's names. Matching follows the rules
-        of `GET /users`.
+        With a query, returns the rooms whose name contains it. Direct rooms and group messages match on the other members' names.
+        Matching follows the rules of `GET /users`.
       parameters:
         - $ref: "#/components/parameters/Query"
         - name: limit
@@ -7011,7 +7014,7 @@ paths:
         - $ref: "#/components/parameters/Query"
         - name: state
           in: query
-          description: Filters by state. `ownerless` returns rooms whose owner is missing or deactivated.
+          description: Filters by state. `ownerless` returns rooms whose owner is missing, deactivated or a guest.
           schema: {enum: [live, archived, ownerless]}
         - name: sort
           in: query
@@ -10447,6 +10450,10 @@ components:
             - A channel whose name is taken, ignoring case and character width, returns 409.
             - An unnamed group returns the existing one with exactly these members. A named group is always created.
             - A direct room whose `member_ids` has only the caller returns the caller's notes to self. Its `peer` is the caller.
+        equal_rights:
+          type: [boolean, "null"]
+          description: |
+            Creates a group message without an owner. Only for a group without a name. Implies `unique`; an existing group keeps its roles.
     Room:
       type: object
       required: [room_id, room_type, name, members_count, last_seq, last_rev, read_seq, unread, role, created_at]
@@ -10491,6 +10498,15 @@ components:
         peer:
           $ref: "#/components/schemas/KnownUser"
           description: The other user in a direct room. Absent for groups and channels.
+        peers:
+          type: array
+          maxItems: 20
+          description: The first 20 other members of a group message, by ID. Absent for other rooms, and without the `read` right.
+          items: {$ref: "#/components/schemas/KnownUser"}
+        equal_rights: {type: boolean, x-const: true, description: Present for a group message without an owner.}
+        slow_mode_until:
+          $ref: "#/components/schemas/Timestamp"
+          description: When slow mode lets the caller send again. Absent if there is no wait.
         unread_mentions:
           type: integer
           minimum: 0

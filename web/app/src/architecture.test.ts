@@ -34,7 +34,7 @@ const FEATURES: Dependencies = {
   ],
   agents: [],
   attachments: ["drafts"],
-  blocks: ["channels", "integrations", "messages"],
+  blocks: ["channels", "integrations"],
   calls: ["messages", "notifications"],
   channels: [],
   compliance: [],

@@ -14,7 +14,6 @@ import { reportReconnect } from "../requests/reconnects";
 import type { AvatarSource } from "../ui/avatars";
 import { epochStore } from "./epochStore";
 import { applyEvents } from "./store/events";
-import { GroupMemberLoader } from "./store/groupMembers";
 import { Membership } from "./store/membership";
 import { MentionStore } from "./store/mentions";
 import { MessageCache } from "./store/messageCache";
@@ -61,7 +60,6 @@ export class Chat {
   readonly reads: ReadTracker;
   readonly users: UserCache;
   readonly avatars: AvatarSource;
-  readonly groupMembers: GroupMemberLoader;
   readonly rooms: RoomList;
   readonly members: Membership;
   readonly roomCache: RoomCache = new RoomCache(this);
@@ -124,7 +122,6 @@ export class Chat {
     );
     this.mentions = new MentionStore(api, self.userId, refresher);
     this.saved = new SavedMessageStore(api, changes, refresher);
-    this.groupMembers = new GroupMemberLoader(api, this.store, self.userId);
   }
 
   start(): void {

@@ -223,13 +223,14 @@ describe("a reconnect", () => {
     expect(await open("r1")).toEqual([MEMBERS_AND_EVENTS]);
   });
 
-  it("refetches a hidden unnamed group only if its size has changed", async () => {
-    const group = room({ roomType: "group", name: null, lastSeq: 1 });
+  it("takes the members of a hidden group message from the room list", async () => {
+    const group = room({ roomType: "group", name: null, lastSeq: 1, peers: [] });
     server.rooms = server.rooms.with(0, group);
     await visitBoth();
+    const peers = [{ userId: "7", username: "mei", displayName: "Mei" }];
+    server.rooms = server.rooms.with(0, { ...group, peers });
     expect(await server.connect()).toEqual(RECONNECT);
-    server.rooms = server.rooms.with(0, { ...group, membersCount: 1 });
-    expect(await server.connect()).toContain(MEMBERS_AND_EVENTS);
+    expect(server.chat.store.getState().groupMembers.get("r1")).toEqual(["7"]);
   });
 
   it("refetches a quoted message only if its room has changed", async () => {

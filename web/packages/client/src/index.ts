@@ -48,6 +48,7 @@ export type * from "./api/moderation/types.js";
 export type * from "./api/notifications/types.js";
 export type * from "./api/polls/types.js";
 export { AdminRoomsApi } from "./api/rooms/admin-rooms-api.js";
+export { isDirectMessage, isGroupMessage } from "./api/rooms/kinds.js";
 export type * from "./api/rooms/types.js";
 export type * from "./api/saved/types.js";
 export { ScheduledApi } from "./api/scheduled/scheduled-api.js";

@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import { isGroupMessage, type Room } from "@kodama/client";
 import { useEffect } from "react";
 import { currentTranslator, type Translate, useT } from "../../i18n/i18n";
 import type { Chat } from "../chat";
@@ -7,6 +7,7 @@ import type { ChatState } from "./store";
 
 /** The number of members used to identify an unnamed group in a search. */
 const MAX_SEARCH_MEMBERS = 20;
+const TITLE_MEMBERS = 3;
 
 /** For each version of the known users: the ids of all users with the same name, by user id. */
 const indexes = new WeakMap<ChatState["users"], Map<string, string[]>>();
@@ -68,36 +69,54 @@ export function roomName(room: Room, t: Translate, others: readonly string[] = [
   return room.name ?? room.peer?.displayName ?? groupNameOf(others, room.membersCount - 1, t);
 }
 
-/** Lists the first two names and counts the rest. `count` is the total. */
+/** Lists the names and counts the other members. `count` is the total. */
 function groupNameOf(names: readonly string[], count: number, t: Translate): string {
-  const [first, second] = names;
-  if (first === undefined) {
+  if (names.length === 0) {
     return t("room.unnamed");
   }
-  const shown = second === undefined ? first : t("room.two", { first, second });
-  const more = count - Math.min(names.length, 2);
+  const shown = names.reduce((first, second) => t("room.two", { first, second }));
+  const more = count - names.length;
   return more > 0 ? t("room.more", { names: shown, count: more }) : shown;
 }
 
-/** Returns a room's current display name. An unnamed group uses its loaded members. */
+/**
+ * Returns the members after whom a group message is named. If another one starts with the same two,
+ * returns all members, the distinctive ones first, so that truncated titles and avatars also differ.
+ */
+export function titleMembers(
+  { groupMembers, members, rooms, self }: ChatState,
+  roomId: string,
+): readonly string[] {
+  // A server before 0.5.0 does not return the members with the room.
+  const ids =
+    groupMembers.get(roomId) ??
+    [...(members.get(roomId)?.byId.keys() ?? [])].filter((id) => id !== self.userId);
+  const similar = [...groupMembers].filter(
+    ([id, [first, second]]) =>
+      first === ids[0] && second === ids[1] && rooms.get(id)?.name === null,
+  );
+  const uses = (id: string) => similar.filter(([, others]) => others.includes(id)).length;
+  return similar.length > 1
+    ? ids.toSorted((a, b) => uses(a) - uses(b))
+    : ids.slice(0, TITLE_MEMBERS);
+}
+
+/** Returns a room's display name with the current names of its members. */
+export function nameOfRoom(room: Room, state: ChatState, t: Translate): string {
+  const others = isGroupMessage(room) ? titleMembers(state, room.roomId) : [];
+  return (
+    (room.peer && !isNotes(room) && nameOf(state, room.peer.userId)) ||
+    roomName(
+      room,
+      t,
+      others.map((userId) => nameOf(state, userId) ?? "…"),
+    )
+  );
+}
+
 export function useRoomName(room: Room): string {
   const t = useT();
-  const names = useChatState((state) => {
-    const { members, groupMembers, self } = state;
-    if (room.name !== null || room.peer) {
-      return (room.peer && nameOf(state, room.peer.userId)) ?? "";
-    }
-    const known = members.get(room.roomId)?.byId.keys() ?? groupMembers.get(room.roomId) ?? [];
-    return [...known]
-      .filter((userId) => userId !== self.userId)
-      .slice(0, 2)
-      .map((userId) => nameOf(state, userId) ?? "…")
-      .join("\n");
-  });
-  return (
-    (room.peer && !isNotes(room) && names) ||
-    roomName(room, t, names === "" ? [] : names.split("\n"))
-  );
+  return useChatState((state) => nameOfRoom(room, state, t));
 }
 
 /** Returns a room's name for a search filter. An unnamed group uses the other members' names. */

@@ -14,7 +14,6 @@ import { withPin } from "./pins";
 import type { ChatParts } from "./readTracker";
 import { unlessRejected } from "./refresher";
 import { withOlderEvents } from "./roomEvents";
-import type { ChatState } from "./store";
 import type { UserCache } from "./users";
 
 const ALL_PARTS: readonly HistoryPart[] = ["members", "pins", "events"];
@@ -63,7 +62,7 @@ export class RoomCache {
 
   /** Returns the functions that stop listening. */
   listen(): (() => void)[] {
-    const { client, store, members } = this.#chat;
+    const { client, members } = this.#chat;
     return [
       client.on("welcome", ({ features }) => {
         this.#hasHead = !!features?.includes("head");
@@ -84,7 +83,6 @@ export class RoomCache {
           ? this.#remove(roomId)
           : this.#invalidate(roomId, STATE_PARTS),
       ),
-      store.subscribe((state, before) => this.#onMemberCounts(state, before)),
     ];
   }
 
@@ -130,16 +128,6 @@ export class RoomCache {
     this.#invalidate(roomId, STATE_PARTS, (entry) => entry.stateRev !== stateRev);
   }
 
-  /** A hidden room gets no `head` frame, so only its size reveals a change during a disconnect. */
-  #onMemberCounts({ rooms }: ChatState, before: ChatState): void {
-    for (const roomId of rooms === before.rooms ? [] : this.#entries.keys()) {
-      const count = before.rooms.get(roomId)?.membersCount;
-      if (count && count !== rooms.get(roomId)?.membersCount && this.#isUnnamed(roomId)) {
-        this.#invalidate(roomId, STATE_PARTS);
-      }
-    }
-  }
-
   #changePins(roomId: string, change: (pins: readonly Message[]) => readonly Message[]): void {
     const { store } = this.#chat;
     const apply = () => {
@@ -174,20 +162,11 @@ export class RoomCache {
     }
   }
 
-  /** An unnamed group is always visible, because its members are its name in the sidebar. */
-  #isUnnamed(roomId: string): boolean {
-    const room = this.#chat.store.getState().rooms.get(roomId);
-    return room?.roomType === "group" && room.name === null;
-  }
-
   async #refresh(roomId: string): Promise<void> {
     const { client, members, timelines } = this.#chat;
     await timelines.opened(roomId); // Its first page may include the parts.
     const entry = this.#entries.get(roomId);
-    const isNeeded =
-      roomId === members.shownRoomId
-        ? entry?.stale.size
-        : entry?.stale.has("members") && this.#isUnnamed(roomId);
+    const isNeeded = roomId === members.shownRoomId && entry?.stale.size;
     if (entry?.requests) {
       this.#invalidate(roomId, []);
     } else if (isNeeded) {

@@ -1,4 +1,11 @@
-import { type KodamaApi, type NewRoom, ProblemError, type Room, type User } from "@kodama/client";
+import {
+  isGroupMessage,
+  type KodamaApi,
+  type NewRoom,
+  ProblemError,
+  type Room,
+  type User,
+} from "@kodama/client";
 import type { Refresher } from "./refresher";
 import { mergeRoom, withoutRoom } from "./rooms";
 import type { ChatStore } from "./store";
@@ -161,10 +168,12 @@ export class RoomList {
     }));
   }
 
-  /** Searches by name for rooms that are not loaded yet, and adds them to the list. */
+  /** Searches by name if rooms or members of group messages are not loaded, and adds the results. */
   async find(query: string, signal: AbortSignal): Promise<readonly Room[]> {
-    const { roomsCursor } = this.#store.getState();
-    if (roomsCursor === undefined) {
+    const { roomsCursor, rooms: loaded, groupMembers } = this.#store.getState();
+    const lacksMembers = (room: Room) =>
+      isGroupMessage(room) && room.membersCount > (groupMembers.get(room.roomId)?.length ?? 0) + 1;
+    if (roomsCursor === undefined && ![...loaded.values()].some(lacksMembers)) {
       return [];
     }
     const accept = this.#begin();
@@ -223,7 +232,9 @@ export class RoomList {
       const rooms = new Map(state.rooms);
       const storedRooms = new Set(state.storedRooms);
       const missing = new Set(state.missingRooms);
-      for (const room of fresh) {
+      let { groupMembers } = state;
+      const profiles: User[] = [];
+      for (const { peers, ...room } of fresh) {
         const { roomId } = room;
         if ((this.#fetchedAt.get(roomId) ?? 0) > startedAt) {
           continue;
@@ -240,6 +251,13 @@ export class RoomList {
         this.#fetchedAt.set(roomId, startedAt);
         missing.delete(roomId);
         storedRooms.delete(roomId);
+        if (peers) {
+          groupMembers = new Map(groupMembers).set(
+            roomId,
+            peers.map(({ userId }) => userId),
+          );
+          profiles.push(...peers);
+        }
         const next = this.#withPendingReads(room);
         rooms.set(roomId, isBehind ? mergeRoom(known, next) : next);
       }
@@ -247,15 +265,20 @@ export class RoomList {
         rooms,
         storedRooms,
         missingRooms: missing,
+        groupMembers,
         ...(isList && { roomsStatus: "ready" }),
       });
-      this.#users.update(fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []));
+      this.#users.update([
+        ...profiles,
+        ...fresh.flatMap(({ roomId }) => rooms.get(roomId)?.peer ?? []),
+      ]);
     };
   }
 
-  /** Reuses an unnamed group of the same users, and rejects a channel whose name is taken. */
+  /** Reuses a group message of the same users, and rejects a channel whose name is taken. */
   create(room: NewRoom): Promise<Room> {
-    return this.#put(this.#api.createRoom({ ...room, unique: true }));
+    const equalRights = isGroupMessage({ ...room, name: room.name ?? null }) || undefined;
+    return this.#put(this.#api.createRoom({ ...room, unique: true, equalRights }));
   }
 
   async direct(user: User): Promise<Room> {

@@ -15,6 +15,18 @@ export function trackSlowMode(
     }
   };
   return [
+    // Covers reloads and disconnects. A running countdown is kept, because the clocks may differ.
+    store.subscribe(({ rooms, lastSentAt }, before) => {
+      for (const { roomId, slowModeUntil } of rooms === before.rooms ? [] : rooms.values()) {
+        if (
+          slowModeUntil &&
+          slowModeUntil !== before.rooms.get(roomId)?.slowModeUntil &&
+          (lastSentAt.get(roomId) ?? 0) + intervalMs(roomId) <= Date.now()
+        ) {
+          record(roomId, Math.min(Date.parse(slowModeUntil) - intervalMs(roomId), Date.now()));
+        }
+      }
+    }),
     client.on("outbox", ({ roomId, state, refusal }) => {
       if (state === "acked" || state === "confirmed") {
         record(roomId, Date.now());

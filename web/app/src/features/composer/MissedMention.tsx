@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import { isDirectMessage, type Room } from "@kodama/client";
 import { useState } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useName } from "../../chat/store/names";
@@ -56,12 +56,9 @@ export default function MissedMention({
 }
 
 /** Only the owner and the admins of a group or channel can add members, unless they are guests. */
-function absenceIn(
-  { roomType, role }: Room,
-  isGuest: boolean,
-): "guest" | "direct" | "askAdmin" | "absent" {
+function absenceIn(room: Room, isGuest: boolean): "guest" | "direct" | "askAdmin" | "absent" {
   if (isGuest) {
     return "guest";
   }
-  return roomType === "direct" ? "direct" : role === "member" ? "askAdmin" : "absent";
+  return isDirectMessage(room) ? "direct" : room.role === "member" ? "askAdmin" : "absent";
 }

@@ -197,8 +197,6 @@ function CardHeader({
   const today = useToday();
   const { room, rootSeq, unread, mentions, listed } = card;
   const title = useRoomTitle(room);
-  const { groupMembers } = useChat();
-  useEffect(() => groupMembers.request(room), [groupMembers, room]);
   const replies = listed?.seq === rootSeq ? listed?.replies?.count : undefined;
   const notes = [
     rootSeq && t("thread.title"),

@@ -1,5 +1,6 @@
 import {
   type FollowedThread,
+  isDirectMessage,
   isInRoom,
   type Message,
   type ReadPositions,
@@ -140,7 +141,7 @@ export function unreadCards(
   }
   const rank = ({ room, rootSeq, mentions }: Card) =>
     [
-      room.roomType === "direct" || room.name === null,
+      isDirectMessage(room),
       mentions.length > 0,
       rootSeq !== undefined,
       favorites.includes(room.roomId),

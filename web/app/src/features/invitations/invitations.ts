@@ -1,4 +1,4 @@
-import type { InviteRequest, KodamaApi, Room } from "@kodama/client";
+import { type InviteRequest, isDirectMessage, type KodamaApi, type Room } from "@kodama/client";
 import { dates } from "../../i18n/dates";
 import { type Language, translator } from "../../i18n/i18n";
 
@@ -33,5 +33,5 @@ export function invitationText(invitation: ShareableInvitation, language: Langua
 
 /** Whether the user may invite others to a room. */
 export function mayInviteTo(room: Room): boolean {
-  return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
+  return !isDirectMessage(room) && (room.role === "owner" || room.role === "admin");
 }

@@ -1,7 +1,7 @@
-import type { Message } from "@kodama/client";
+import type { Message, Room } from "@kodama/client";
 import type { ReactNode } from "react";
 import { useChatState } from "../../chat/context";
-import { roomTitle, useName } from "../../chat/store/names";
+import { useName, useRoomTitle } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -48,7 +48,7 @@ export function MessageListItem({
           </bdi>
           <AccountBadge userId={userId} />
           <span className="truncate text-fine text-ink-faint">
-            {room === undefined ? "" : roomTitle(room, t)}
+            {room && <RoomTitle room={room} />}
           </span>
           <time
             dateTime={timestamp}
@@ -84,4 +84,8 @@ export function MessageListItem({
       {actionsSlot && <div className="relative z-1 flex shrink-0 self-center">{actionsSlot}</div>}
     </article>
   );
+}
+
+function RoomTitle({ room }: { readonly room: Room }) {
+  return useRoomTitle(room);
 }

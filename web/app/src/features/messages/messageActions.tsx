@@ -1,4 +1,4 @@
-import { isInRoom, type Message, type Room } from "@kodama/client";
+import { isDirectMessage, isInRoom, type Message, type Room } from "@kodama/client";
 import {
   AlarmClock,
   BellOff,
@@ -103,6 +103,7 @@ export function messageActions(
   const isOwn = message.userId === chat.client.userId;
   const leads = room.role === "admin" || room.role === "owner";
   const { blocked, self, members } = chat.store.getState();
+  const moderates = leads && !self.guest && !isDirectMessage(room);
   const isBlocked = blocked.has(message.userId);
   const list = members.get(room.roomId);
   // A guest cannot block a former member, who is hidden from them.
@@ -145,7 +146,7 @@ export function messageActions(
         icon: <Pencil size={17} aria-hidden="true" />,
         run: () => startEdit(message),
       },
-    (isOwn || leads) &&
+    (isOwn || moderates) &&
       message.poll !== undefined &&
       !message.poll.closed && {
         name: "closePoll",
@@ -240,7 +241,7 @@ export function messageActions(
         icon: <CircleSlash size={17} aria-hidden="true" />,
         run: () => toggleBlock(chat, message.userId),
       },
-    (isOwn || leads) && {
+    (isOwn || moderates) && {
       name: "delete",
       label: "message.delete",
       icon: <Trash2 size={17} aria-hidden="true" />,

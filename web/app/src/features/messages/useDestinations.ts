@@ -1,12 +1,11 @@
-import type { Room, User } from "@kodama/client";
+import { isGroupMessage, type Room, type User } from "@kodama/client";
 import { useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { nameOf, roomName } from "../../chat/store/names";
+import { matchRooms } from "../../chat/store/matchRooms";
+import { nameOfRoom } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
-import type { ChatState } from "../../chat/store/store";
-import { type Translate, useT } from "../../i18n/i18n";
+import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
-import { matchRank } from "../../text/fold";
 import { canPost } from "./permissions";
 
 /** The numbers listed at once. The search finds the others. */
@@ -44,22 +43,15 @@ export function useDestinations(text: string) {
   );
   const [foundUsers = [], foundRooms = []] = search.value ?? [];
 
-  const rooms = [...new Set([...order, ...state.rooms.keys()])]
+  const writable = [...new Set([...order, ...state.rooms.keys()])]
     .flatMap((roomId) => state.rooms.get(roomId) ?? [])
-    .filter((room) => room.role !== null && canPost(chat, room))
-    .map((room) => {
-      const name = nameOfRoom(room, state, t);
-      const isFound = foundRooms.some(({ roomId }) => roomId === room.roomId);
-      const rank = matchRank(`${name} ${room.peer?.username ?? ""}`, query) ?? (isFound ? 9 : -1);
-      return { room, name, rank };
-    })
-    .filter(({ rank }) => rank >= 0)
-    .sort((a, b) => a.rank - b.rank)
+    .filter((room) => room.role !== null && canPost(chat, room));
+  const rooms = matchRooms(writable, query, foundRooms, state, t)
     .slice(0, MAX_ROOMS)
     .map(
-      ({ room, name }): Destination => ({
+      (room): Destination => ({
         key: room.peer ? `@${room.peer.userId}` : room.roomId,
-        title: room.roomType === "channel" ? `#${name}` : name,
+        title: (room.roomType === "channel" ? "#" : "") + nameOfRoom(room, state, t),
         room,
         user: room.peer,
         open: async () => room,
@@ -80,20 +72,16 @@ export function useDestinations(text: string) {
         open: () => chat.rooms.direct(user),
       }),
     );
-  const destinations = [...rooms, ...users];
+  // A user's name selects that user, so group messages wait for the users and follow them.
+  const groups = rooms.filter(({ room }) => query !== "" && room && isGroupMessage(room));
+  const destinations = [
+    ...rooms.filter((one) => !groups.includes(one)),
+    ...users,
+    ...(search.loading ? [] : groups),
+  ];
   return {
     destinations,
     search,
     isEmpty: destinations.length === 0 && !search.loading && search.failure === null,
   };
-}
-
-/** Returns a room's display name. An unnamed group uses its loaded members. */
-export function nameOfRoom(room: Room, state: ChatState, t: Translate): string {
-  const members =
-    state.members.get(room.roomId)?.byId.keys() ?? state.groupMembers.get(room.roomId) ?? [];
-  const others = (room.name === null ? [...members] : [])
-    .filter((userId) => userId !== state.self.userId)
-    .map((userId) => nameOf(state, userId) ?? "…");
-  return (room.peer && nameOf(state, room.peer.userId)) ?? roomName(room, t, others);
 }

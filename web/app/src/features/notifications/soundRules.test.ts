@@ -33,6 +33,11 @@ test.each([
     { ...sent, room: room({ roomType: "direct" }), general: { level: "mentions" } },
     true,
   ],
+  [
+    "a group message",
+    { ...sent, room: room({ roomType: "group", name: null }), general: { level: "mentions" } },
+    true,
+  ],
   ["a room that is chosen", { ...sent, general: { level: "none" }, own: { level: "all" } }, true],
   ["a large channel", large, false],
   ["a large channel with its own level", { ...large, own: { level: "all" } }, true],

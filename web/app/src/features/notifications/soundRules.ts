@@ -1,15 +1,16 @@
-import type {
-  Message,
-  NotificationSettings,
-  Room,
-  RoomNotificationSettings,
-  Self,
+import {
+  isDirectMessage,
+  type Message,
+  type NotificationSettings,
+  type Room,
+  type RoomNotificationSettings,
+  type Self,
 } from "@kodama/client";
 import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store/mentions";
 import { isMuted } from "../../chat/store/muted";
 import type { ChatState, ChatStore } from "../../chat/store/store";
 import { localTimeAt } from "../users/workingHours";
-import { defaultLevel } from "./largeChannels";
+import { defaultLevel, LARGE_CHANNEL_MEMBERS } from "./largeChannels";
 
 /** A mention that the server confirms later than this plays no sound. */
 const CONFIRMATION_TIMEOUT_MS = 15_000;
@@ -80,7 +81,7 @@ export function shouldPlaySound({
       return true;
     case "mentions":
       return (
-        room?.roomType === "direct" ||
+        (room && isDirectMessage(room) && room.membersCount <= LARGE_CHANNEL_MEMBERS) ||
         mentionsUser(message, self.userId) ||
         isUnreadMention(room, message.seq)
       );

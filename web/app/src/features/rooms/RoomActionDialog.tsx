@@ -1,7 +1,7 @@
-import type { Member, Room, User } from "@kodama/client";
-import { type FormEvent, useMemo, useState } from "react";
+import type { Member, Room } from "@kodama/client";
+import { type FormEvent, useState } from "react";
 import { navigate, parseRoute } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
+import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
@@ -14,7 +14,7 @@ import { ErrorNotice } from "../../ui/Notice";
 import { useChannelNamed } from "../channels/useChannelNamed";
 import { BanDialog } from "../moderation/BanDialog";
 import { BanListDialog } from "../moderation/BanListDialog";
-import { UserPicker } from "../users/UserPicker";
+import { AddMembersDialog } from "./AddMembersDialog";
 import { TopicDialog } from "./TopicDialog";
 
 /** The room action that the user selected. */
@@ -123,7 +123,12 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
     }
   };
   return (
-    <Dialog open onClose={onClose} title={t("admin.rename.title", { name: useRoomTitle(room) })}>
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("admin.rename.title", { name: useRoomTitle(room) })}
+      {...(room.equalRights && { hint: t("admin.rename.hint.groupMessage") })}
+    >
       <form onSubmit={(event) => void submit(event)}>
         <DialogBody>
           <Field
@@ -149,45 +154,6 @@ function RenameDialog({ room, onClose }: { readonly room: Room; readonly onClose
           </Button>
         </DialogActions>
       </form>
-    </Dialog>
-  );
-}
-
-function AddMembersDialog({
-  room,
-  onClose,
-}: {
-  readonly room: Room;
-  readonly onClose: () => void;
-}) {
-  const t = useT();
-  const chat = useChat();
-  const [users, setUsers] = useState<readonly User[]>([]);
-  const members = useChatState((state) => state.members.get(room.roomId));
-  const inviting = useAction();
-  const excluded = useMemo(() => new Set(members?.byId.keys()), [members]);
-  const invite = async () => {
-    if (await inviting.run(() => chat.members.invite(room.roomId, users))) {
-      onClose();
-    }
-  };
-  return (
-    <Dialog open onClose={onClose} title={t("invite.title", { name: useRoomTitle(room) })}>
-      <DialogBody>
-        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} />
-        {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
-      </DialogBody>
-      <DialogActions>
-        <Button onClick={onClose}>{t("app.cancel")}</Button>
-        <Button
-          kind="primary"
-          busy={inviting.busy}
-          disabled={users.length === 0}
-          onClick={() => void invite()}
-        >
-          {users.length === 0 ? t("members.invite") : t("invite.submit", { count: users.length })}
-        </Button>
-      </DialogActions>
     </Dialog>
   );
 }

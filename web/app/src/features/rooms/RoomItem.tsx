@@ -1,12 +1,12 @@
-import type { Room } from "@kodama/client";
+import { isGroupMessage, type Room } from "@kodama/client";
 import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
-import { memo, useEffect, useRef } from "react";
+import { memo } from "react";
 import { useWidth } from "../../browser/page";
 import type { Route } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
+import { useChatState } from "../../chat/context";
 import { INCLUDED_MEMBERS } from "../../chat/store/members";
 import { isMuted } from "../../chat/store/muted";
-import { nameOf, useName, useOnline, useRoomName } from "../../chat/store/names";
+import { nameOf, titleMembers, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { Avatar } from "../../ui/Avatar";
@@ -48,12 +48,10 @@ export const RoomItem = memo(function RoomItem({
   const draft = useHasDraft(room.roomId) && !open;
   const isNarrow = useWidth() === "narrow";
   const hasCall = useChatState(({ calls }) => calls.has(room.roomId));
-  const item = useLoadGroupMembers(room);
   const isUnread = mention !== undefined || (room.unread > 0 && !open && !muted);
   return (
     <Link
       {...LIST_ITEM}
-      ref={item}
       data-room={room.roomId}
       draggable={false}
       to={routeTo(room)}
@@ -111,27 +109,6 @@ export function routeTo({ roomId, unread, mentions }: Room): Route {
   };
 }
 
-/** Loads a room's extra details once it is visible. */
-function useLoadGroupMembers(room: Room) {
-  const chat = useChat();
-  const item = useRef<HTMLAnchorElement>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a room is looked at once
-  useEffect(() => {
-    const link = item.current;
-    if (!link || typeof IntersectionObserver === "undefined") {
-      return;
-    }
-    const observer = new IntersectionObserver((entries) => {
-      if (entries.some((entry) => entry.isIntersecting)) {
-        chat.groupMembers.request(room);
-      }
-    });
-    observer.observe(link);
-    return () => observer.disconnect();
-  }, [chat, room.roomId]);
-  return item;
-}
-
 function RoomIcon({
   room,
   name,
@@ -154,7 +131,7 @@ function RoomIcon({
       />
     );
   }
-  if (room.name === null) {
+  if (isGroupMessage(room)) {
     return <GroupAvatars room={room} />;
   }
   if (rail) {
@@ -181,16 +158,16 @@ function RoomIcon({
 
 /** The avatars of the members that an unnamed group is named after. */
 function GroupAvatars({ room }: { readonly room: Room }) {
-  const ids = useChatState((state) => state.groupMembers.get(room.roomId));
+  const ids = useChatState((state) => titleMembers(state, room.roomId).join());
   const users = useChatState((state) => state.users);
-  if (ids === undefined || ids.length === 0) {
+  if (ids === "") {
     return (
       <span aria-hidden="true" className="flex w-7 justify-center text-ink-faint md:w-5">
         <Lock size={17} strokeWidth={1.75} />
       </span>
     );
   }
-  const shown = ids.slice(0, 2).map((userId) => ({
+  const shown = ids.split(",", 2).map((userId) => ({
     userId,
     displayName: users.get(userId)?.displayName ?? "…",
   }));

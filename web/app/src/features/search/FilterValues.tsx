@@ -2,7 +2,8 @@ import type { User } from "@kodama/client";
 import { CalendarDays, File, Hash, Image, Link2, UsersRound } from "lucide-react";
 import { type ReactNode, useCallback, useId } from "react";
 import { useChat, useChatState } from "../../chat/context";
-import { roomName, roomSearchTerm } from "../../chat/store/names";
+import { matchRooms } from "../../chat/store/matchRooms";
+import { nameOfRoom, roomSearchTerm } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
@@ -114,20 +115,18 @@ function UserValues({ query, onChoose }: Values) {
 function RoomValues({ query, onChoose }: Values) {
   const t = useT();
   const chat = useChat();
-  const rooms = useChatState((state) => state.rooms);
-  const groupMembers = useChatState((state) => state.groupMembers);
-  const known = useChatState((state) => state.users);
+  const state = useChatState((all) => all);
   const more = useSearch(
     query,
     useCallback((name: string, signal: AbortSignal) => chat.rooms.find(name, signal), [chat]),
   );
-  const named = byActivity(rooms).flatMap((room) => {
-    const others = (groupMembers.get(room.roomId) ?? []).map(
-      (id) => known.get(id)?.displayName ?? "",
-    );
-    const name = roomName(room, t, others);
-    return matches(name, query) ? [{ room, name }] : [];
-  });
+  const named = matchRooms(
+    byActivity(state.rooms),
+    query,
+    more.searching ? [] : more.items,
+    state,
+    t,
+  ).map((room) => ({ room, name: nameOfRoom(room, state, t) }));
   return (
     <>
       <ul>

@@ -1,15 +1,15 @@
-import type { Channel, Room, User } from "@kodama/client";
+import { type Channel, isGroupMessage, type Room, type User } from "@kodama/client";
 import { Hash } from "lucide-react";
 import { type ComponentType, type ReactNode, useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChat, useChatState } from "../../chat/context";
-import { roomName, useOnline } from "../../chat/store/names";
+import { matchRooms } from "../../chat/store/matchRooms";
+import { useOnline } from "../../chat/store/names";
 import { byActivity } from "../../chat/store/rooms";
-import { type Translate, useT } from "../../i18n/i18n";
+import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useSearch } from "../../requests/useSearch";
-import { matchRank } from "../../text/fold";
 import { Avatar } from "../../ui/Avatar";
 import { Button } from "../../ui/Button";
 import { LIST_ITEM } from "../../ui/listNavigation";
@@ -28,6 +28,7 @@ export const ROW_CLASSES =
 
 /** The number of rows shown initially, so that message results are visible too. */
 const COLLAPSED_COUNT = 5;
+const MAX_ROOMS = 20;
 
 /**
  * Matches by name: the user's own rooms immediately, then users and channels from the server.
@@ -69,11 +70,21 @@ export function RoomResults({
 
   const searches = [more, users, channels];
   const failed = searches.filter(({ failure }) => failure != null);
-  const own = useMatchingRooms(query.replace(/^[#@]/, ""), t);
+  const state = useChatState((all) => all);
+  const found = more.searching ? [] : more.items;
+  const matching = matchRooms(byActivity(state.rooms), query.replace(/^[#@]/, ""), found, state, t);
+  const own = matching.filter((room) => !isGroupMessage(room)).slice(0, MAX_ROOMS);
+  // They follow the users, so that Enter after a name opens a one-to-one conversation.
+  const groups = matching.filter(isGroupMessage).slice(0, MAX_ROOMS);
   const listed = new Set([selfId, ...own.flatMap((room) => room.peer?.userId ?? [])]);
   const others = users.items.filter((user) => !listed.has(user.userId));
   const joinable = channels.items.filter((channel) => !channel.joined);
 
+  const roomRow = (room: Room) => (
+    <li key={room.roomId}>
+      <Room room={room} open={false} how={how} />
+    </li>
+  );
   const openDirect = (user: User) =>
     void opening.run(async () => {
       const room = await chat.rooms.direct(user);
@@ -87,11 +98,7 @@ export function RoomResults({
     >
       {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
       <ResultGroup title={t("search.yours")} items={own}>
-        {(room) => (
-          <li key={room.roomId}>
-            <Room room={room} open={false} how={how} />
-          </li>
-        )}
+        {roomRow}
       </ResultGroup>
       <ResultGroup title={t("search.people")} items={others}>
         {(user) => (
@@ -99,6 +106,9 @@ export function RoomResults({
             <UserRow user={user} onChoose={() => openDirect(user)} />
           </li>
         )}
+      </ResultGroup>
+      <ResultGroup title={t("search.groupMessages")} items={groups}>
+        {roomRow}
       </ResultGroup>
       <ResultGroup title={t("search.channels")} items={joinable}>
         {({ roomId, name, membersCount }) => (
@@ -131,28 +141,6 @@ export function RoomResults({
       )}
     </section>
   );
-}
-
-/**
- * Returns the user's rooms that match by name. Prefix matches come first, and Enter opens the
- * first.
- */
-function useMatchingRooms(requested: string, t: Translate): readonly Room[] {
-  const rooms = useChatState((state) => state.rooms);
-  const groupMembers = useChatState((state) => state.groupMembers);
-  const known = useChatState((state) => state.users);
-  return byActivity(rooms)
-    .map((room) => {
-      const others = (groupMembers.get(room.roomId) ?? []).map(
-        (id) => known.get(id)?.displayName ?? "",
-      );
-      const names = [roomName(room, t, others), room.peer?.username ?? ""];
-      return { room, how: Math.min(...names.map((name) => matchRank(name, requested) ?? 9)) };
-    })
-    .filter(({ how }) => how < 9)
-    .sort((a, b) => a.how - b.how)
-    .map(({ room }) => room)
-    .slice(0, 20);
 }
 
 /** A titled list that shows a few items until it is expanded. */

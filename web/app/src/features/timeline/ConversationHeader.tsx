@@ -1,4 +1,4 @@
-import type { Room, UserStatus } from "@kodama/client";
+import { isGroupMessage, type Room, type UserStatus } from "@kodama/client";
 import { ArrowLeft, ChevronDown, PanelRight, Search } from "lucide-react";
 import { useRef } from "react";
 import { useWidth } from "../../browser/page";
@@ -31,7 +31,13 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
   const isOnline = useOnline(room.peer?.userId);
   // On narrow screens, the member count takes priority over the room type.
   const isNarrow = useWidth() === "narrow";
-  const kind = t(room.roomType === "channel" ? "room.channel" : "room.group");
+  const kind = t(
+    room.roomType === "channel"
+      ? "room.channel"
+      : isGroupMessage(room)
+        ? "room.unnamed"
+        : "room.group",
+  );
   const members = t("room.members", { count: room.membersCount });
   return (
     <header className="flex min-h-13 shrink-0 items-center gap-2 border-b border-line py-1.5 pe-1 ps-1 [--around:var(--paper)] md:min-h-14 md:gap-2.5 md:pe-3 md:ps-5">

@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import { isDirectMessage, type Room } from "@kodama/client";
 import { MessageCircle } from "lucide-react";
 import { memo } from "react";
 import { useIsBlocked } from "../../chat/context";
@@ -81,7 +81,7 @@ export function UnreadDivider({ count }: { readonly count: number }) {
 function useRoomStartText(room: Room): string {
   const t = useT();
   const name = useRoomTitle(room);
-  return t(room.roomType === "direct" ? "room.beginning.direct" : "room.beginning", { name });
+  return t(isDirectMessage(room) ? "room.beginning.direct" : "room.beginning", { name });
 }
 
 export const RoomStartDivider = memo(function BeginningLine({ room }: { readonly room: Room }) {

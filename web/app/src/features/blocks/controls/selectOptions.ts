@@ -2,13 +2,13 @@ import type { BlockOption, Room } from "@kodama/client";
 import { useEffect } from "react";
 import type { Chat } from "../../../chat/chat";
 import { useChat, useChatState } from "../../../chat/context";
+import { nameOfRoom } from "../../../chat/store/names";
 import { byActivity } from "../../../chat/store/rooms";
 import type { ChatState } from "../../../chat/store/store";
 import { useUsers } from "../../../chat/store/useUsers";
 import { type Translate, useT } from "../../../i18n/i18n";
 import { useLoad } from "../../../requests/useLoad";
 import { matchRank } from "../../../text/fold";
-import { nameOfRoom } from "../../messages/useDestinations";
 import type { Control } from "../controlsOf";
 
 /** The numbers listed at once. The search finds the others. */

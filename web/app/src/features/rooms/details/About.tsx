@@ -9,7 +9,7 @@ import { OutgoingWebhooksNotice } from "../../integrations/outgoing/OutgoingWebh
 import { BlockButton } from "../../moderation/BlockControls";
 import { UserProfile } from "../../users/UserProfile";
 import type { RoomAction } from "../RoomActionDialog";
-import { canEdit } from "./permissions";
+import { useRoomRights } from "./permissions";
 
 /** The first tab of the details: the room's topic, or the other user's profile. */
 export function About({
@@ -21,6 +21,7 @@ export function About({
 }) {
   const t = useT();
   const dates = useDates();
+  const { edits } = useRoomRights(room);
   const { peer, topic, createdAt } = room;
   return (
     <div className="pt-3 pb-5">
@@ -38,7 +39,7 @@ export function About({
       <MeetingButton room={room} />
       {!peer && <OutgoingWebhooksNotice room={room} />}
       <div className="flex flex-wrap gap-1 px-2.5 pt-1">
-        {canEdit(room) && (
+        {edits && (
           <>
             <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "rename" })}>
               {t("admin.rename")}

@@ -19,6 +19,7 @@ import { IconButton } from "../../../ui/Button";
 import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { BlockMenuItem } from "../../moderation/BlockControls";
 import { StatusBadge } from "../../users/UserBadges";
+import { useRoomRights } from "./permissions";
 
 /** A member's row, with the actions that the user's role allows. */
 export function MemberItem({
@@ -47,16 +48,14 @@ export function MemberItem({
   const present = useOnline(member.userId);
   const name = useChatState((state) => nameOf(state, member.userId)) ?? member.displayName;
   const isBlocked = useIsBlocked(member.userId);
-  const mayChangeRole = room.role === "owner" && member.role !== "owner" && !member.bot;
+  const { owns, manages } = useRoomRights(room);
+  const mayChangeRole = owns && member.role !== "owner" && !member.bot;
   const mayRemove =
-    room.roomType !== "direct" &&
-    !isSelf &&
-    member.role !== "owner" &&
-    (room.role === "owner" || (room.role === "admin" && member.role === "member"));
+    manages && !isSelf && member.role !== "owner" && (owns || member.role === "member");
   const { sources = [] } = member;
   const isDirect = sources.some(({ type }) => type === "direct");
   const hasGroup = sources.some(({ type }) => type !== "direct");
-  const mayChangeSource = hasGroup && (isDirect ? mayRemove : !isSelf && room.role !== "member");
+  const mayChangeSource = hasGroup && (isDirect ? mayRemove : !isSelf && manages);
   // Most bots do not read direct messages. One that does can be found by name.
   const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (

@@ -1,4 +1,4 @@
-import type { Member, Room } from "@kodama/client";
+import { isGroupMessage, type Member, type Room } from "@kodama/client";
 import { useVirtualizer, type VirtualItem } from "@tanstack/react-virtual";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { navigate } from "../../../browser/router";
@@ -14,7 +14,7 @@ import { Button } from "../../../ui/Button";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 import type { RoomAction } from "../RoomActionDialog";
 import { MemberItem } from "./MemberItem";
-import { canEdit } from "./permissions";
+import { useRoomRights } from "./permissions";
 
 const ROW_HEIGHT = 52;
 
@@ -28,6 +28,7 @@ export function Members({
 }) {
   const t = useT();
   const isGuest = useIsGuest();
+  const { edits } = useRoomRights(room);
   const chat = useChat();
 
   const language = useLanguage((state) => state.language);
@@ -107,7 +108,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {canEdit(room) && !isGuest && (
+        {(edits || (isGroupMessage(room) && !isGuest)) && (
           <Button size="small" onClick={() => onChoose({ kind: "invite" })}>
             {t("members.invite")}
           </Button>

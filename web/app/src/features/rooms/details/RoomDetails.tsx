@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import { isGroupMessage, type Room } from "@kodama/client";
 import { ArrowLeft, X } from "lucide-react";
 import { Tabs } from "radix-ui";
 import { useEffect, useRef, useState } from "react";
@@ -46,7 +46,7 @@ export default function RoomDetails({
           >
             {room.roomType === "direct"
               ? `@${room.peer?.username ?? ""}`
-              : t(`room.${room.roomType}`)}
+              : t(isGroupMessage(room) ? "room.unnamed" : `room.${room.roomType}`)}
           </p>
         </div>
         <IconButton

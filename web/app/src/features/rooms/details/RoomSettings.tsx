@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { useChat, useIsGuest, usePermission } from "../../../chat/context";
+import { useChat, usePermission } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
@@ -13,7 +13,7 @@ import { SlowModeSetting } from "../../moderation/SlowModeSetting";
 import RoomNotifications from "../../notifications/RoomNotifications";
 import type { RoomAction } from "../RoomActionDialog";
 import { AnnouncementSetting } from "./AnnouncementSetting";
-import { canEdit, canManage } from "./permissions";
+import { useRoomRights } from "./permissions";
 
 /** The settings that the user's role allows, with irreversible actions last. */
 export function RoomSettings({
@@ -26,7 +26,7 @@ export function RoomSettings({
   const t = useT();
   const mayExport = usePermission("export_rooms");
   const chat = useChat();
-  const managesWebhooks = !useIsGuest() && canManage(room);
+  const { owns, manages, edits } = useRoomRights(room);
   const archiving = useAction();
   const toggleArchived = () =>
     room.archived
@@ -35,19 +35,19 @@ export function RoomSettings({
   return (
     <div className="pt-1 pb-5">
       <RoomNotifications room={room} />
-      {canEdit(room) && <AnnouncementSetting room={room} />}
-      {canEdit(room) && <SlowModeSetting room={room} />}
-      <MakePrivate room={room} />
+      {manages && edits && <AnnouncementSetting room={room} />}
+      {manages && edits && <SlowModeSetting room={room} />}
+      {owns && <MakePrivate room={room} />}
       <RoomRetention room={room} />
-      {managesWebhooks && <IncomingWebhooks room={room} />}
-      {managesWebhooks && <OutgoingWebhooks room={room} />}
+      {manages && <IncomingWebhooks room={room} />}
+      {manages && <OutgoingWebhooks room={room} />}
       {mayExport && <RoomArchiveButton room={room} />}
-      {canManage(room) && (
+      {manages && (
         <div className="flex flex-wrap gap-1 px-2.5 pt-3">
           <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "bans" })}>
             {t("bans.title")}
           </Button>
-          {room.role === "owner" && (
+          {owns && (
             <>
               <Button kind="quiet" size="small" busy={archiving.busy} onClick={toggleArchived}>
                 {t(room.archived ? "admin.restore" : "admin.archive")}

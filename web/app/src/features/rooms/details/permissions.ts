@@ -1,10 +1,15 @@
 import type { Room } from "@kodama/client";
+import { useIsGuest } from "../../../chat/context";
 
-/** Whether the user is an owner or admin of the room. */
-export function canManage(room: Room): boolean {
-  return room.roomType !== "direct" && (room.role === "owner" || room.role === "admin");
-}
-
-export function canEdit(room: Room): boolean {
-  return canManage(room) && !room.archived;
+/** Returns what the user may change in a room. The role of a guest has no effect. */
+export function useRoomRights(room: Room) {
+  const isGuest = useIsGuest();
+  const owns = !isGuest && room.role === "owner";
+  const manages = owns || (!isGuest && room.role === "admin");
+  return {
+    owns,
+    manages,
+    /** Whether the user can set the name and the topic, and add members. */
+    edits: !room.archived && (manages || (!isGuest && !!room.equalRights)),
+  };
 }

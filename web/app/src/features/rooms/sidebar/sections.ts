@@ -1,4 +1,4 @@
-import type { Room, SidebarLayout } from "@kodama/client";
+import { isDirectMessage, type Room, type SidebarLayout } from "@kodama/client";
 import { activityOf } from "../../../chat/store/rooms";
 import { nameComparator } from "../../../text/collation";
 import type { RoomOrder } from "./roomOrder";
@@ -86,7 +86,7 @@ export function toSections(
   return [
     favorites,
     ...custom,
-    take("directs", (room) => room.name === null),
+    take("directs", isDirectMessage),
     take("unreads", isUnread),
     take("channels", () => true, byName),
     quiet,

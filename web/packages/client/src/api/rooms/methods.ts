@@ -25,9 +25,13 @@ export abstract class RoomMethods extends ApiBase {
    *
    * With `unique`, a channel whose name is in use rejects with the code `taken`, an unnamed group
    * of the same users is reused, and a direct room with the caller's own ID is their notes to self.
+   * With `equalRights`, an unnamed group is also reused, and a new one has no owner.
    */
   createRoom(
-    room: NewRoom & { readonly unique?: boolean | undefined },
+    room: NewRoom & {
+      readonly unique?: boolean | undefined;
+      readonly equalRights?: boolean | undefined;
+    },
     options?: CallOptions,
   ): Promise<Room> {
     return this.http.post("/rooms", toWire(room), options);

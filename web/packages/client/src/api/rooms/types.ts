@@ -39,6 +39,12 @@ export interface Room {
   readonly eventsFrom?: EventsFrom;
   /** The other member of a direct room. */
   readonly peer?: User;
+  /** The first 20 other members of a group message. Absent before 0.5.0. */
+  readonly peers?: readonly User[];
+  /** Present for a group message without an owner. */
+  readonly equalRights?: true;
+  /** When slow mode lets the caller send again. Absent if there is no wait. */
+  readonly slowModeUntil?: string;
   /** The minimum seconds between a member's messages; absent if slow mode is off. */
   readonly slowModeS?: number;
   /** The room's own retention period; 0 means forever. Absent if the server's period applies. */
@@ -153,7 +159,7 @@ export interface NewRoom {
 }
 
 export interface RoomRange extends PageRange {
-  /** Filters by a substring of the room name or, for direct rooms, of the other member's names. */
+  /** Filters by a substring of the room name or, for direct messages, of another member's names. */
   readonly query?: string | undefined;
 }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A room.
  *
- * @param name null for a direct room
+ * @param name null for a direct room or a group message
  * @param lastSeq the {@code seq} of its newest message, or 0 if it has none
  * @param lastRev the {@code rev} of the newest message change, or 0 if there was none
  * @param archived whether it is read-only
@@ -75,5 +75,12 @@ public record Room(
         0,
         "",
         PostsFrom.MEMBERS);
+  }
+
+  /**
+   * Returns whether this is a direct message to several users. See docs/reference/room-rules.md.
+   */
+  public boolean isGroupMessage() {
+    return type == RoomType.GROUP && name == null;
   }
 }

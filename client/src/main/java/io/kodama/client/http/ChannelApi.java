@@ -75,6 +75,18 @@ public final class ChannelApi {
         Room.class);
   }
 
+  /**
+   * Returns the group message with exactly these other users. Unlike {@link #openConversation}, it
+   * creates one without an owner.
+   */
+  public Room openGroupMessage(List<String> userIds) {
+    return transport.call(
+        "POST",
+        "/rooms",
+        Map.of("room_type", RoomType.GROUP, "member_ids", userIds, "equal_rights", true),
+        Room.class);
+  }
+
   /** Turns a channel into a private group, permanently. For its owner. */
   public Room makePrivate(String roomId) {
     return transport.call(

@@ -79,11 +79,18 @@ public final class ModerationApi {
         transport.call("GET", KodamaApi.roomPath(roomId), null, RoomResponse.class).slowModeS());
   }
 
+  /** Returns when slow mode lets the caller send again, or null if there is no wait. */
+  public @Nullable Instant slowModeUntil(String roomId) {
+    return transport
+        .call("GET", KodamaApi.roomPath(roomId), null, RoomResponse.class)
+        .slowModeUntil();
+  }
+
   private static String banPath(String roomId, String userId) {
     return KodamaApi.roomPath(roomId) + "/bans/" + QueryBuilder.encode(userId);
   }
 
-  private record RoomResponse(int slowModeS) {}
+  private record RoomResponse(int slowModeS, @Nullable Instant slowModeUntil) {}
 
   private record ReportResponse(String reportId) {}
 

@@ -1,5 +1,6 @@
 package io.kodama.client.http;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.kodama.client.frame.Message;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A room as seen by the caller.
  *
- * @param name null for a direct room
+ * @param name null for a direct room or a group message
  * @param lastSeq the {@code seq} of the newest message, or 0 if there is none
  * @param readSeq the caller's read position
  * @param role null if the caller is not a member of this public channel
@@ -49,5 +50,11 @@ public record Room(
         role,
         null,
         null);
+  }
+
+  /** Returns whether this is a direct message to several users: a group without a name. */
+  @JsonIgnore
+  public boolean isGroupMessage() {
+    return roomType == RoomType.GROUP && name == null;
   }
 }

@@ -93,7 +93,9 @@ final class ExampleCalls {
               (api, b) ->
                   b.has("unique")
                       ? api.openChannels().openConversation(texts(b.get("member_ids")))
-                      : api.createRoom(room(b))),
+                      : b.has("equal_rights")
+                          ? api.openChannels().openGroupMessage(texts(b.get("member_ids")))
+                          : api.createRoom(room(b))),
           entry("listDefaultChannels", (api, b) -> api.openChannels().defaults()),
           entry(
               "putDefaultChannels",

@@ -22,6 +22,7 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -113,7 +114,13 @@ public final class MessageChangeService {
     boolean mayPost = guard.allows(room, user, actor, new RoomAction.Post(""));
     boolean promotes = !mayPost && change instanceof Change.Pin && isOwnOrInThread(member, seq);
     guard.require(room, user, actor, toAction(change, promotes));
-    boolean isModerator = guard.allows(member, new RoomAction.Moderate());
+    // The check needs a query, so it runs only where its result can matter.
+    boolean isModerator =
+        member.role() != Role.MEMBER
+            && (change instanceof Change.Delete
+                || change instanceof Change.ClosePoll
+                || change instanceof Change.RemoveLinks)
+            && guard.allows(member, new RoomAction.Moderate());
     // The final text of a stream completes a message that the bot was allowed to send.
     boolean mayAddMentions = mayPost || change instanceof Change.FinishStream;
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);

@@ -83,6 +83,18 @@ public record RoomAccess(
         .require(requireMember(request.roomInPath(), request.userId()), action);
   }
 
+  /**
+   * Returns the membership of a room admin, or of any member of a group message with equal rights.
+   * The caller must still check each change.
+   */
+  public Membership requireEditor(RoomId room, UserId user) {
+    Membership member = requireMember(room, user);
+    if (!rooms.hasEqualRights(member.room())) {
+      guard.require(member, new RoomAction.Administer());
+    }
+    return member;
+  }
+
   /** Returns a guard for actions that need a {@link TeamPermission}. */
   public RoomGuard guardFor(Caller.Person caller) {
     return new RoomGuard(guard.rules(), permissions.exceptInvitations(caller.grantee()));

@@ -3,11 +3,12 @@ package io.kodama.core.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.rest.ApiJson;
-import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.room.RoomListReader;
 import io.kodama.core.room.RoomSummary;
+import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.RoomStore.RoomUser;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
@@ -21,7 +22,9 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,11 +37,15 @@ public final class RoomViews {
   private final ProfileStore profiles;
   private final RoomStore rooms;
   private final RoomListReader roomList;
+  private final SlowModeTracker slowMode;
+  private final InstantSource clock;
 
-  public RoomViews(CoreStores stores) {
+  public RoomViews(CoreStores stores, InstantSource clock) {
     this.profiles = stores.profiles();
     this.rooms = stores.rooms();
     this.roomList = new RoomListReader(stores.database());
+    this.slowMode = stores.sendingRules().slowMode();
+    this.clock = clock;
   }
 
   /**
@@ -49,6 +56,8 @@ public final class RoomViews {
    * @param eventsFrom who may publish live events
    * @param retentionDays the room's own retention period, for members
    * @param peer the other member of a direct room
+   * @param peers the first other members of a group message
+   * @param slowModeUntil when the caller may send again; null if there is no wait
    * @param state null if the caller is not a member
    */
   public record RoomView(
@@ -70,6 +79,9 @@ public final class RoomViews {
       EventPublishers eventsFrom,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer retentionDays,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<UserView> peers,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean equalRights,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant slowModeUntil,
       @JsonUnwrapped @Nullable MemberStateView state) {
 
     private RoomView withoutContent(String sentTopic) {
@@ -92,6 +104,9 @@ public final class RoomViews {
           eventsFrom,
           null,
           peer,
+          null,
+          equalRights,
+          slowModeUntil,
           null);
     }
   }
@@ -135,7 +150,9 @@ public final class RoomViews {
   /** Returns a page of the caller's rooms. See {@link RoomListReader#list}. */
   public Slice<RoomView> list(Viewer viewer, String text, @Nullable String cursor, int limit) {
     Slice<RoomSummary> page = roomList.list(viewer.userId(), text, cursor, limit);
-    return new Slice<>(page.items().stream().map(RoomViews::view).toList(), page.nextCursor());
+    return new Slice<>(
+        page.items().stream().map(summary -> view(summary, viewer.userId())).toList(),
+        page.nextCursor());
   }
 
   /**
@@ -147,7 +164,7 @@ public final class RoomViews {
   public Optional<RoomView> find(Viewer viewer, RoomId room, @Nullable String sentTopic) {
     return roomList
         .find(room, viewer.userId())
-        .map(RoomViews::view)
+        .map(summary -> view(summary, viewer.userId()))
         .map(
             view ->
                 viewer.mayRead()
@@ -157,32 +174,29 @@ public final class RoomViews {
 
   /** Returns a channel as seen by a non-member. */
   public RoomView ofChannel(Room channel) {
-    return view(channel, rooms.findPublishers(channel), null, null, 0, 0, null, null, null);
+    return view(channel, rooms.findPublishers(channel), null, null);
   }
 
-  private static RoomView view(RoomSummary summary) {
-    return view(
-        summary.room(),
-        summary.eventsFrom(),
-        summary.retentionDays(),
-        summary.role(),
-        summary.readSeq(),
-        summary.unread(),
-        summary.lastMessage(),
-        summary.peer() == null ? null : UserView.of(summary.peer()),
-        summary.state());
+  private RoomView view(RoomSummary summary, UserId user) {
+    Room room = summary.room();
+    Instant slowModeUntil =
+        room.slowModeSeconds() > 0 && summary.role() == Role.MEMBER
+            ? slowMode.findWaitEnd(
+                new RoomUser(room.roomId(), user),
+                Duration.ofSeconds(room.slowModeSeconds()),
+                clock.instant())
+            : null;
+    return view(room, summary.eventsFrom(), summary, slowModeUntil);
   }
 
+  /**
+   * @param own null if the caller is not a member
+   */
   private static RoomView view(
       Room room,
       EventPublishers eventsFrom,
-      @Nullable Integer retentionDays,
-      @Nullable Role role,
-      long readSeq,
-      long unread,
-      @Nullable Message lastMessage,
-      @Nullable UserView peer,
-      @Nullable MemberState state) {
+      @Nullable RoomSummary own,
+      @Nullable Instant slowModeUntil) {
     return new RoomView(
         room.roomId(),
         room.type(),
@@ -190,18 +204,23 @@ public final class RoomViews {
         room.membersCount(),
         room.lastSeq(),
         room.lastRev(),
-        readSeq,
-        unread,
-        lastMessage,
-        role,
+        own == null ? 0 : own.readSeq(),
+        own == null ? 0 : own.unread(),
+        own == null ? null : own.lastMessage(),
+        own == null ? null : own.role(),
         room.createdAt(),
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
         room.postsFrom() == PostsFrom.MEMBERS ? null : ApiJson.wireName(room.postsFrom()),
         eventsFrom,
-        retentionDays,
-        peer,
-        MemberStateView.of(state));
+        own == null ? null : own.retentionDays(),
+        own == null || own.peer() == null ? null : UserView.of(own.peer()),
+        own == null || !room.isGroupMessage()
+            ? null
+            : own.peers().stream().map(UserView::of).toList(),
+        own != null && own.equalRights(),
+        slowModeUntil,
+        own == null ? null : MemberStateView.of(own.state()));
   }
 }

@@ -108,7 +108,7 @@ public record ApiContext(
         limits,
         new PublicUrls(settings.publicUrl(), settings.basePath()),
         new RoomAccess(rooms, stores.visibility(), stores.guard(), core.permissions()),
-        new RoomViews(stores),
+        new RoomViews(stores, core.clock()),
         roomChanges,
         membershipNotifier,
         new MembershipPublisher(rooms, roomChanges, membershipNotifier),

@@ -48,7 +48,7 @@ final class AddedFields {
           fields("POST /admin/bots", "protocol features manifest extra_rights"),
           fields("POST /admin/ldap/test", "values"),
           fields("POST /files/links", "preview"),
-          fields("POST /rooms", "unique"),
+          fields("POST /rooms", "unique equal_rights"),
           fields("POST /rooms/:room_id/commands", "?tab_id"),
           fields("POST /rooms/:room_id/ephemeral-messages/buttons", "?tab_id"),
           fields("POST " + MESSAGE + "/buttons/:button_id", "?tab_id ?message_id"),

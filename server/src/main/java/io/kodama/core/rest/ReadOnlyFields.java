@@ -28,7 +28,7 @@ final class ReadOnlyFields {
           rule("PATCH /users/me/notifications/email", "available delay_s email | language_tag"),
           rule(
               "PATCH /rooms/:room_id",
-              "room_id room_type created_at role retention_days member_ids owner_id | included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads notification_settings"),
+              "room_id room_type created_at role retention_days member_ids owner_id | equal_rights peers slow_mode_until included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads notification_settings"),
           rule("PUT /rooms/:room_id/retention", "server_retention_days may_change | own"),
           rule(
               "PATCH /rooms/:room_id/messages/:seq",

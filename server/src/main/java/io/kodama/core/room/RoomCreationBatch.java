@@ -83,6 +83,10 @@ final class RoomCreationBatch {
       return requested.roomId();
     }
 
+    boolean hasOwner() {
+      return pair == null && !requested.equalRights();
+    }
+
     @Nullable Long low() {
       return pair == null ? null : pair.low();
     }
@@ -195,6 +199,10 @@ final class RoomCreationBatch {
                     plan.requested().name() == null
                         ? null
                         : NameSearchKey.of(plan.requested().name()))
+            .setLongs(
+                "equal_ids",
+                plans.stream().filter(plan -> plan.requested().equalRights()).toList(),
+                plan -> plan.id().value())
             .setLongs("lower_ids", plans, Plan::low)
             .setLongs("higher_ids", plans, Plan::high)
             .setLongs("members_counts", plans, plan -> (long) plan.members().size())
@@ -205,7 +213,7 @@ final class RoomCreationBatch {
   private void insertMembers(List<Plan> plans) throws SQLException {
     List<NewMember> members = new ArrayList<>();
     for (Plan plan : plans) {
-      Role first = plan.pair() == null ? Role.OWNER : Role.MEMBER;
+      Role first = plan.hasOwner() ? Role.OWNER : Role.MEMBER;
       for (UserId user : plan.members()) {
         Role role = user.equals(plan.members().getFirst()) ? first : Role.MEMBER;
         members.add(new NewMember(plan.id(), user, role, plan.requested().now()));
@@ -220,10 +228,11 @@ final class RoomCreationBatch {
         .update();
   }
 
-  /** Direct rooms are not audited, because the log would show who talks to whom. */
+  /**
+   * Direct messages without an owner are not audited, because the log would show who talks to whom.
+   */
   private void audit(List<Plan> created) throws SQLException {
-    List<AuditEvent> events =
-        created.stream().filter(plan -> plan.pair() == null).map(Plan::toEvent).toList();
+    List<AuditEvent> events = created.stream().filter(Plan::hasOwner).map(Plan::toEvent).toList();
     if (!events.isEmpty()) {
       new AuditLogWriter(connection, created.getFirst().requested().now()).addAll(events);
     }

@@ -4,9 +4,10 @@ SELECT user_id FROM users WHERE user_id = ANY (:user_ids) AND NOT former
 -- name: insert_rooms
 -- Inserts nothing for two users who already have a direct room, and waits for a transaction that is creating it.
 -- :lower_ids and :higher_ids hold the pairs of direct rooms, and null for other rooms.
-INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
-SELECT * FROM unnest(:room_ids::bigint[], :types::text[], :names::text[], :name_keys::text[], :search_keys::text[],
-                     :lower_ids::bigint[], :higher_ids::bigint[], :members_counts::integer[], :now::timestamptz[])
+INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at, equal_rights)
+SELECT d.*, nullif(d.room_id = ANY (:equal_ids::bigint[]), false)
+FROM unnest(:room_ids::bigint[], :types::text[], :names::text[], :name_keys::text[], :search_keys::text[],
+            :lower_ids::bigint[], :higher_ids::bigint[], :members_counts::integer[], :now::timestamptz[])
   AS d (room_id, room_type, name, name_key, search_key, low, high, members_count, created_at)
 ORDER BY d.low, d.high, d.room_id
 ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING

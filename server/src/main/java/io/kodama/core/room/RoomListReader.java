@@ -27,18 +27,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one room of a user, or a page of them: in one statement if the last messages are cached.
+ * Reads one room of a user, or a page of them: in one statement if the last messages are cached and
+ * no room is a group message.
  */
 public final class RoomListReader {
 
   private static final Sql LIST_USER_ROOMS = Sql.of("list_user_rooms");
   private static final Sql FIND_USER_ROOM = Sql.of("find_user_room");
+  private static final Sql LIST_PEERS = Sql.of("list_peers");
 
   /** The maximum number of unread mentions that are returned for one room. */
   private static final int MAX_MENTIONS = 100;
+
+  private static final int MAX_PEERS = 20;
 
   /** A row of the room list, without its last message. */
   private record ActiveRoom(RoomSummary summary, Instant activity, RoomStore.RoomVersion version) {
@@ -55,13 +60,40 @@ public final class RoomListReader {
     this.lastMessages = new LastMessages(database);
   }
 
-  private List<RoomSummary> withLastMessages(List<ActiveRoom> rooms) {
+  private List<RoomSummary> complete(List<ActiveRoom> rooms, UserId user) {
     Map<RoomId, RoomStore.RoomVersion> versions = new LinkedHashMap<>();
     rooms.forEach(room -> versions.put(room.id(), room.version()));
     Map<RoomId, Message> messages = lastMessages.find(versions);
+    Map<RoomId, List<UserProfile>> peers = findPeers(rooms, user);
     return rooms.stream()
-        .map(room -> room.summary().withLastMessage(messages.get(room.id())))
+        .map(
+            room ->
+                room.summary()
+                    .with(messages.get(room.id()), peers.getOrDefault(room.id(), List.of())))
         .toList();
+  }
+
+  private Map<RoomId, List<UserProfile>> findPeers(List<ActiveRoom> rooms, UserId user) {
+    List<ActiveRoom> groups =
+        rooms.stream().filter(row -> row.summary().room().isGroupMessage()).toList();
+    if (groups.isEmpty()) {
+      return Map.of();
+    }
+    return database
+        .query(LIST_PEERS)
+        .setLongs("room_ids", groups, room -> room.id().value())
+        .set("user_id", user)
+        .set("limit", MAX_PEERS)
+        .all(row -> Map.entry(new RoomId(row.getLong("room_id")), readPeer(row)))
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
+  }
+
+  private static UserProfile readPeer(ResultSet row) throws SQLException {
+    return new UserProfile(
+        UserStore.readUser(row, "peer_created_at"), ProfileStore.readProfile(row));
   }
 
   /** Reads a room from the primary. Returns empty unless the user is a member. */
@@ -72,14 +104,14 @@ public final class RoomListReader {
         .set("user_id", user)
         .set("max_mentions", MAX_MENTIONS)
         .one(RoomListReader::readActiveRoom)
-        .map(row -> withLastMessages(List.of(row)).getFirst());
+        .map(row -> complete(List.of(row), user).getFirst());
   }
 
   /**
    * Lists a user's rooms, most recently active first.
    *
-   * @param text a part of the room's name, or of the other user's name in a direct room; empty for
-   *     all rooms
+   * @param text a part of the room's name, or of another member's name in a direct message; empty
+   *     for all rooms
    * @throws UnknownCursorException if the cursor did not come from an earlier page
    */
   public Slice<RoomSummary> list(UserId user, String text, @Nullable String cursor, int limit) {
@@ -104,7 +136,7 @@ public final class RoomListReader {
     List<ActiveRoom> page = hasMore ? rows.subList(0, limit) : rows;
     ActiveRoom last = hasMore ? page.getLast() : null;
     return new Slice<>(
-        withLastMessages(page),
+        complete(page, user),
         last == null
             ? null
             : new RoomListCursor(last.activity().toString(), last.id().value()).toString());
@@ -125,10 +157,9 @@ public final class RoomListReader {
             readSeq,
             Math.max(0, room.lastSeq() - readSeq - skipped),
             null,
-            hasPeer
-                ? new UserProfile(
-                    UserStore.readUser(row, "peer_created_at"), ProfileStore.readProfile(row))
-                : null,
+            hasPeer ? readPeer(row) : null,
+            List.of(),
+            row.getBoolean("equal_rights"),
             new MemberState(
                 readMentions(row.getArray("unread_mentions")),
                 row.getLong("unread_threads"),

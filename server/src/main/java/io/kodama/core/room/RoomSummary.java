@@ -6,6 +6,7 @@ import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param retentionDays null if the server's default applies
  * @param lastMessage the newest message of the main timeline
  * @param peer the other member of a direct room
+ * @param peers the first other members of a group message
+ * @param equalRights whether the room is a group message without an owner
  */
 public record RoomSummary(
     Room room,
@@ -24,10 +27,22 @@ public record RoomSummary(
     long unread,
     @Nullable Message lastMessage,
     @Nullable UserProfile peer,
+    List<UserProfile> peers,
+    boolean equalRights,
     MemberState state) {
 
-  RoomSummary withLastMessage(@Nullable Message message) {
+  RoomSummary with(@Nullable Message message, List<UserProfile> others) {
     return new RoomSummary(
-        room, eventsFrom, retentionDays, role, readSeq, unread, message, peer, state);
+        room,
+        eventsFrom,
+        retentionDays,
+        role,
+        readSeq,
+        unread,
+        message,
+        peer,
+        others,
+        equalRights,
+        state);
   }
 }

@@ -128,6 +128,8 @@ CREATE TABLE rooms (
   own_unread_until timestamptz,
   -- The value of database_instance() when last_seq or last_rev was last written.
   written_instance bigint DEFAULT database_instance(),
+  -- True for a group message that was created without an owner. Has no effect once the room has a name.
+  equal_rights boolean,
   CONSTRAINT rooms_pkey PRIMARY KEY (room_id)
 ) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0.02);
 CREATE INDEX rooms_archived ON rooms (room_id) WHERE archived_at IS NOT NULL;

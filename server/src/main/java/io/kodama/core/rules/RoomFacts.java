@@ -40,9 +40,17 @@ public record RoomFacts(
    * @param blocked whether an {@linkplain RoomAction#addedUsers added user} has blocked the actor
    * @param blocking whether the actor has blocked an added user
    * @param banned whether an added user, or else the actor, is banned from the room
+   * @param bot whether the actor is a bot
+   * @param equalRights whether the room is a group message without an owner
    */
-  record UserFacts(boolean guest, boolean blocked, boolean blocking, boolean banned) {
-    static final UserFacts NONE = new UserFacts(false, false, false, false);
+  record UserFacts(
+      boolean guest,
+      boolean blocked,
+      boolean blocking,
+      boolean banned,
+      boolean bot,
+      boolean equalRights) {
+    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false);
   }
 
   /** Returns the facts for publishing or watching live events. */
@@ -53,7 +61,7 @@ public record RoomFacts(
         access.archived(),
         new RoomRules(isMember && access.denied(), Duration.ZERO, PostsFrom.MEMBERS, Set.of()),
         ActingAs.of(access.role()),
-        new UserFacts(false, false, false, !isMember && access.denied()),
+        new UserFacts(false, false, false, !isMember && access.denied(), false, false),
         BlockedWords.NONE);
   }
 

@@ -9,6 +9,7 @@ import static io.kodama.core.rules.Rule.BLOCKED_USER;
 import static io.kodama.core.rules.Rule.BLOCKED_WORD;
 import static io.kodama.core.rules.Rule.CHANNEL_PINS;
 import static io.kodama.core.rules.Rule.DIRECT_ROOM;
+import static io.kodama.core.rules.Rule.EQUAL_RIGHTS;
 import static io.kodama.core.rules.Rule.EVENT_PUBLISHERS;
 import static io.kodama.core.rules.Rule.GUEST;
 import static io.kodama.core.rules.Rule.OWNER_ONLY;
@@ -34,6 +35,8 @@ public final class RoomPolicy {
       List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, BLOCKED_WORD, SLOW_MODE);
   private static final List<Rule> REPLYING =
       List.of(ARCHIVED, BLOCKED_ROOM, BLOCKED_WORD, SLOW_MODE);
+  private static final List<Rule> MANAGING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST);
+  private static final List<Rule> OWNING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, OWNER_ONLY, GUEST);
 
   private RoomPolicy() {}
 
@@ -94,35 +97,45 @@ public final class RoomPolicy {
       case RoomAction.Leave() -> List.of(DIRECT_ROOM);
       case RoomAction.AddMember _ ->
           List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_USER, BANNED);
-      case RoomAction.Invite() -> List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED);
       case RoomAction.RemoveMember(Role role) ->
           switch (role) {
-            case MEMBER -> List.of(DIRECT_ROOM, ADMINS_ONLY);
-            case ADMIN -> List.of(DIRECT_ROOM, OWNER_ONLY);
+            case MEMBER -> MANAGING;
+            case ADMIN -> OWNING;
             case OWNER -> List.of(OWNER_PROTECTED);
           };
-      case RoomAction.SetDirectSource(boolean on) ->
-          on ? List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST) : List.of(DIRECT_ROOM, GUEST);
-      case RoomAction.Describe _ -> List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
-      case RoomAction.Configure(), RoomAction.Moderate() ->
-          List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED);
+      case RoomAction.SetDirectSource(boolean on) -> on ? MANAGING : List.of(DIRECT_ROOM, GUEST);
+      case RoomAction.Describe _ ->
+          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_WORD);
+      case RoomAction.Configure(), RoomAction.Moderate(), RoomAction.Invite() ->
+          List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST, ARCHIVED);
       case RoomAction.AddWebhook _ ->
-          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, TEAM_PERMISSION, ARCHIVED, BLOCKED_WORD);
+          List.of(
+              DIRECT_ROOM,
+              EQUAL_RIGHTS,
+              ADMINS_ONLY,
+              GUEST,
+              TEAM_PERMISSION,
+              ARCHIVED,
+              BLOCKED_WORD);
       case RoomAction.Export() -> List.of(TEAM_PERMISSION);
-      case RoomAction.Administer() -> List.of(DIRECT_ROOM, ADMINS_ONLY);
+      case RoomAction.Administer() -> MANAGING;
       case RoomAction.ChangeRole(),
           RoomAction.SetRetention(),
           RoomAction.Archive(),
           RoomAction.MakePrivate(),
           RoomAction.DeleteRoom() ->
-          List.of(DIRECT_ROOM, OWNER_ONLY);
+          OWNING;
     };
   }
 
   private static boolean forbids(Rule rule, RoomAction action, RoomFacts facts) {
     return switch (rule) {
       case DIRECT_ROOM -> facts.type() == RoomType.DIRECT;
-      case ADMINS_ONLY -> !facts.isAdmin() && !botManages(facts);
+      case EQUAL_RIGHTS -> facts.users().equalRights();
+      case ADMINS_ONLY ->
+          facts.users().equalRights()
+              ? facts.users().bot()
+              : !facts.isAdmin() && !botManages(facts);
       case OWNER_ONLY -> facts.actor() != ActingAs.OWNER && !botManages(facts);
       case OWNER_PROTECTED -> true;
       case EVENT_PUBLISHERS ->

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** A rule that can forbid a {@link RoomAction}, in the order of evaluation. */
 public enum Rule {
   DIRECT_ROOM("Direct rooms cannot be changed."),
+  EQUAL_RIGHTS("A group message has no owner. Give it a name to make it a private channel."),
   ADMINS_ONLY("Only the room owner and room admins can do this."),
   OWNER_ONLY("Only the room owner can do this."),
   OWNER_PROTECTED("The room owner cannot be removed or banned from the room."),
@@ -36,7 +37,7 @@ public enum Rule {
   /** Returns null if the error code is specific enough. */
   public @Nullable ErrorReason errorReason() {
     return switch (this) {
-      case DIRECT_ROOM -> ErrorReason.DIRECT_ROOM;
+      case DIRECT_ROOM, EQUAL_RIGHTS -> ErrorReason.DIRECT_ROOM;
       case ARCHIVED -> ErrorReason.ARCHIVED;
       case ANNOUNCEMENT -> ErrorReason.ANNOUNCEMENT;
       case BLOCKED_ROOM, BLOCKED_USER -> ErrorReason.BLOCKED;

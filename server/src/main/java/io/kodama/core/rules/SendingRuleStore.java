@@ -11,6 +11,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ChangeLogReader;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.version.GatedFeature;
@@ -123,10 +124,7 @@ public record SendingRuleStore(Database database) {
         .setOrNull("room_id", room == null ? null : room.value())
         .set("user_id", actor)
         .setLongs("subjects", added.isEmpty() ? List.of(actor) : added, UserId::value)
-        .single(
-            row ->
-                new UserFacts(
-                    row.getBoolean(1), row.getBoolean(2), row.getBoolean(3), row.getBoolean(4)));
+        .single(Query.mapTo(UserFacts.class));
   }
 
   public List<String> findBlockedWords() {

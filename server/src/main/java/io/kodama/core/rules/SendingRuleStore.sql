@@ -25,10 +25,12 @@ LEFT JOIN LATERAL (SELECT * FROM slow_mode_posts WHERE r.slow_mode_s > 0 AND roo
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND (m.left_at IS NULL OR :outsider)
 
 -- name: find_user_facts
-SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest),
-  EXISTS (SELECT FROM user_blocks WHERE blocked_id = :user_id AND user_id = ANY (:subjects::bigint[])),
-  EXISTS (SELECT FROM user_blocks WHERE user_id = :user_id AND blocked_id = ANY (:subjects::bigint[])),
-  EXISTS (SELECT FROM unnest(:subjects::bigint[]) AS id WHERE is_banned(:room_id::bigint, id))
+SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest) AS guest,
+  EXISTS (SELECT FROM user_blocks WHERE blocked_id = :user_id AND user_id = ANY (:subjects::bigint[])) AS blocked,
+  EXISTS (SELECT FROM user_blocks WHERE user_id = :user_id AND blocked_id = ANY (:subjects::bigint[])) AS blocking,
+  EXISTS (SELECT FROM unnest(:subjects::bigint[]) AS id WHERE is_banned(:room_id::bigint, id)) AS banned,
+  EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_bot) AS bot,
+  EXISTS (SELECT FROM rooms r WHERE room_id = :room_id::bigint AND {equal_rights}) AS equal_rights
 
 -- name: find_blocked_words
 SELECT blocked_words FROM team_settings

@@ -42,6 +42,14 @@ public final class SlowModeTracker {
     return null;
   }
 
+  /** Returns when the member may send again, or null if the member may send now. */
+  public synchronized @Nullable Instant findWaitEnd(
+      RoomUser member, Duration interval, Instant now) {
+    Post last = posts.get(member);
+    Instant end = last == null ? now : last.acceptedAt().plus(interval);
+    return end.isAfter(now) ? end : null;
+  }
+
   /** Undoes {@link #tryAcquire} for a message that was not accepted. */
   public synchronized void release(Post post) {
     posts.remove(post.member(), post);

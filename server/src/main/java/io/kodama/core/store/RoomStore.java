@@ -112,8 +112,15 @@ public interface RoomStore {
   /** Returns the given users that are members of the room. */
   List<UserId> filterMembers(RoomId room, Collection<UserId> users);
 
-  /** Renames a room and, if the name differs, records a room event. */
-  void rename(RoomId room, String name, UserId by, Instant now);
+  /** Returns whether the room is a group message without an owner. */
+  boolean hasEqualRights(Room room);
+
+  /**
+   * Renames a room and, if the name differs, records a room event.
+   *
+   * @return whether the user became the owner, by naming a group message with equal rights
+   */
+  boolean rename(RoomId room, String name, UserId by, Instant now);
 
   /**
    * Deletes a room with its messages and members. Returns the former members so that they can be
@@ -211,6 +218,7 @@ public interface RoomStore {
    * A room to create.
    *
    * @param members the members other than the owner, in any order
+   * @param equalRights for a group message, whether {@code owner} is only a member too
    */
   record NewRoom(
       RoomId roomId,
@@ -218,7 +226,18 @@ public interface RoomStore {
       @Nullable String name,
       @Nullable UserId owner,
       List<UserId> members,
-      Instant now) {}
+      Instant now,
+      boolean equalRights) {
+    public NewRoom(
+        RoomId roomId,
+        RoomType type,
+        @Nullable String name,
+        @Nullable UserId owner,
+        List<UserId> members,
+        Instant now) {
+      this(roomId, type, name, owner, members, now, false);
+    }
+  }
 
   /** The result of creating a room. */
   sealed interface CreateResult {

@@ -20,7 +20,7 @@ FROM group_members m JOIN users u USING (user_id)
 WHERE m.group_id = :group_id AND m.user_id < :before ORDER BY m.user_id DESC LIMIT :limit
 
 -- name: find_linkable_rooms
-SELECT room_id FROM rooms WHERE room_id = ANY (:room_ids) AND room_type <> 'direct'
+SELECT room_id FROM rooms r WHERE room_id = ANY (:room_ids) AND {administered}
 
 -- name: erase_user
 WITH deleted_grants AS (DELETE FROM group_room_grants WHERE user_id = :user_id)

@@ -28,7 +28,7 @@ DELETE FROM group_members WHERE group_id = :group_id AND user_id = ANY (:user_id
 WITH unlinked AS (DELETE FROM group_rooms WHERE group_id = :group_id AND room_id <> ALL (:room_ids) RETURNING room_id),
   linked AS (
     INSERT INTO group_rooms (group_id, room_id)
-    SELECT :group_id, room_id FROM rooms WHERE room_id = ANY (:room_ids) AND room_type <> 'direct'
+    SELECT :group_id, room_id FROM rooms r WHERE room_id = ANY (:room_ids) AND {administered}
     ON CONFLICT DO NOTHING RETURNING room_id)
 SELECT room_id FROM unlinked UNION ALL SELECT room_id FROM linked
 

@@ -128,7 +128,7 @@ public record MemberRoutes(
 
   private ApiResponse put(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership actor = access.require(id, request.userId(), new RoomAction.Administer());
+    Membership actor = access.requireEditor(id, request.userId());
     Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
     UserId user = request.userInPath();
     Optional<Role> currentRole =

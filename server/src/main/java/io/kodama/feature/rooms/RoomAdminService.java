@@ -30,7 +30,9 @@ public record RoomAdminService(
     InstantSource clock) {
 
   public void rename(RoomId room, String name, UserId actor) {
-    rooms.rename(room, name, actor, clock.instant());
+    if (rooms.rename(room, name, actor, clock.instant())) {
+      publisher.publish(new RoomChange.RoleChanged(room, actor, Role.OWNER));
+    }
     publishUpdate(room);
   }
 

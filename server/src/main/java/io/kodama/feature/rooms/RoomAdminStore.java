@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Administration of channels and groups: ownership and archiving, but never message content. Direct
- * rooms are excluded from all results. Each write is one transaction.
+ * rooms and group messages with equal rights are excluded from all results. Each write is one
+ * transaction.
  */
 public record RoomAdminStore(ChatDatabase database) {
 
@@ -278,7 +279,7 @@ public record RoomAdminStore(ChatDatabase database) {
     /** Not archived. */
     LIVE,
     ARCHIVED,
-    /** The room has no owner, or its owner is deactivated. */
+    /** The room has no owner, or its owner is deactivated or a guest. */
     OWNERLESS
   }
 

@@ -8,10 +8,10 @@ FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
 LEFT JOIN file_figures f ON f.kind = 'room' AND f.id = r.room_id
-WHERE r.room_id < :before AND r.room_type <> 'direct'
+WHERE r.room_id < :before AND {administered}
   AND (:part = '' OR strpos(coalesce(r.search_key, r.name_key), :part) > 0)
   AND CASE :state::text WHEN 'live' THEN r.archived_at IS NULL WHEN 'archived' THEN r.archived_at IS NOT NULL
-    WHEN 'ownerless' THEN u.user_id IS NULL OR u.deactivated ELSE true END
+    WHEN 'ownerless' THEN u.user_id IS NULL OR u.deactivated OR u.is_guest ELSE true END
 ORDER BY r.room_id DESC LIMIT :limit
 
 -- name: list_largest_rooms
@@ -23,10 +23,10 @@ FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
 LEFT JOIN file_figures f ON f.kind = 'room' AND f.id = r.room_id
-WHERE (coalesce(f.bytes, 0), r.room_id) < (:before_bytes, :before) AND r.room_type <> 'direct'
+WHERE (coalesce(f.bytes, 0), r.room_id) < (:before_bytes, :before) AND {administered}
   AND (:part = '' OR strpos(coalesce(r.search_key, r.name_key), :part) > 0)
   AND CASE :state::text WHEN 'live' THEN r.archived_at IS NULL WHEN 'archived' THEN r.archived_at IS NOT NULL
-    WHEN 'ownerless' THEN u.user_id IS NULL OR u.deactivated ELSE true END
+    WHEN 'ownerless' THEN u.user_id IS NULL OR u.deactivated OR u.is_guest ELSE true END
 ORDER BY coalesce(f.bytes, 0) DESC, r.room_id DESC LIMIT :limit
 
 -- name: find_room
@@ -37,7 +37,7 @@ FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
 LEFT JOIN users u ON u.user_id = o.user_id
 LEFT JOIN file_figures f ON f.kind = 'room' AND f.id = r.room_id
-WHERE r.room_id = :room_id AND r.room_type <> 'direct'
+WHERE r.room_id = :room_id AND {administered}
 
 -- name: list_owner_candidates
 -- Members other than the owner whose names contain a folded text.
@@ -66,8 +66,8 @@ UPDATE room_members SET role = 'owner' WHERE room_id = :room_id AND user_id = :u
 
 -- name: archive_room
 -- Changes nothing if the room is already in that state.
-UPDATE rooms SET archived_at = CASE WHEN :archived THEN :now::timestamptz END
-WHERE room_id = :room_id AND room_type <> 'direct' AND (archived_at IS NOT NULL) <> :archived
+UPDATE rooms r SET archived_at = CASE WHEN :archived THEN :now::timestamptz END
+WHERE room_id = :room_id AND {administered} AND (archived_at IS NOT NULL) <> :archived
 RETURNING coalesce(name, '')
 
 -- name: set_slow_mode

@@ -45,13 +45,17 @@ public record RoomCreator(
    * Like {@link #create}, but returns an equivalent room if there is one. See {@link UniqueRooms}.
    */
   CreateResult getOrCreate(
-      Caller.Person caller, RoomType type, @Nullable String name, List<UserId> members) {
+      Caller.Person caller,
+      RoomType type,
+      @Nullable String name,
+      List<UserId> members,
+      boolean equalRights) {
     UserId creator = caller.userId();
     access
         .guardFor(caller)
         .require(null, creator, ActingAs.USER, new RoomAction.CreateRoom(type, name, members));
     UniqueRooms unique = new UniqueRooms(stores.database());
-    NewRoom room = new NewRoom(newId(), type, name, creator, members, clock.instant());
+    NewRoom room = new NewRoom(newId(), type, name, creator, members, clock.instant(), equalRights);
     Optional<Room> existing = unique.findEquivalent(room);
     if (existing.isPresent()) {
       return new CreateResult.Existing(existing.get());

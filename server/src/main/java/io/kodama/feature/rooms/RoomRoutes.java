@@ -49,7 +49,8 @@ public record RoomRoutes(
       @Nullable String roomType,
       @Nullable String name,
       @Nullable List<@Nullable String> memberIds,
-      @Nullable Boolean unique) {}
+      @Nullable Boolean unique,
+      @Nullable Boolean equalRights) {}
 
   record Page(
       List<RoomView> rooms,
@@ -62,13 +63,18 @@ public record RoomRoutes(
     Set<UserId> members = RequestFields.users(body.memberIds(), "member_ids");
     UserId caller = request.userId();
     boolean namesCaller = members.remove(caller);
-    boolean unique = Boolean.TRUE.equals(body.unique());
+    boolean equalRights = Boolean.TRUE.equals(body.equalRights());
+    if (equalRights && (type != RoomType.GROUP || name != null)) {
+      throw ApiException.invalid("equal_rights needs a group without a name")
+          .withField("equal_rights");
+    }
+    boolean unique = equalRights || Boolean.TRUE.equals(body.unique());
     List<UserId> others = List.copyOf(members);
     CreateResult created;
     if (type != RoomType.DIRECT) {
       created =
           unique && (type == RoomType.CHANNEL || name == null)
-              ? creator.getOrCreate(request.requireUser(), type, name, others)
+              ? creator.getOrCreate(request.requireUser(), type, name, others, equalRights)
               : creator.create(request.requireUser(), type, name, others);
     } else if (others.size() == 1) {
       created = creator.openDirect(caller, others.getFirst());

@@ -20,7 +20,6 @@ import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomId;
-import io.kodama.model.RoomType;
 import io.kodama.platform.version.ClusterVersions;
 import io.kodama.platform.version.GatedFeature;
 import java.util.List;
@@ -62,7 +61,7 @@ public record RoomSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership membership = access.require(id, request.userId(), new RoomAction.Administer());
+    Membership membership = access.requireEditor(id, request.userId());
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     String name = body.name() == null ? null : RequestFields.roomName(body.name());
     EventPublishers publishers =
@@ -143,9 +142,7 @@ public record RoomSettingsRoutes(
    */
   private ApiResponse delete(ApiRequest request) {
     RoomId id = request.roomInPath();
-    boolean asServerAdmin =
-        request.requireUser().admin()
-            && rooms.find(id).filter(room -> room.type() != RoomType.DIRECT).isPresent();
+    boolean asServerAdmin = request.requireUser().admin() && roomAdmin.store().find(id).isPresent();
     if (!asServerAdmin) {
       access.require(id, request.userId(), new RoomAction.DeleteRoom());
     }

@@ -5,7 +5,7 @@
 SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
 FROM room_members m CROSS JOIN LATERAL (
   SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-    admins_only, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
+    admins_only, equal_rights, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
     direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
   FROM rooms WHERE room_id = m.room_id OFFSET 0) r
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -21,13 +21,29 @@ CASE WHEN r.has_details AND EXISTS (
     AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
 THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END AS unread_mentions,
 (SELECT days FROM room_retention WHERE room_id = r.room_id) AS retention_days, peer.*, r.slow_mode_s, r.topic, r.admins_only,
-r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
+{equal_rights} AS equal_rights, r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 
 -- name: room_summary_joins
 -- The join that those columns need: the peer of a direct room.
 LEFT JOIN LATERAL (
   SELECT {profile}, u.username, u.display_name, u.is_admin, u.created_at AS peer_created_at
   FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id WHERE r.peer_id IS NOT NULL AND u.user_id = r.peer_id OFFSET 0) peer ON true
+
+-- name: notification_type
+-- The room type whose notification rules apply to the room "r". Programs also create large unnamed groups, which are no direct messages.
+CASE WHEN {group_message} AND r.members_count <= 100 THEN 'direct' ELSE r.room_type END
+
+-- name: administered
+-- Whether server administrators can list and manage the room "r".
+(r.room_type <> 'direct' AND NOT {equal_rights})
+
+-- name: equal_rights
+-- Whether the room "r" is a group message without an owner.
+(r.equal_rights IS TRUE AND {group_message})
+
+-- name: group_message
+-- Whether the room "r" is a direct message to several users. The same as Room.isGroupMessage.
+(r.room_type = 'group' AND r.name IS NULL)
 
 -- name: keyword_seqs
 -- The newest messages after the read marker of the member "m" that match a keyword of the notification_options row "o".

@@ -106,11 +106,41 @@ class RoomRulesReferenceTest {
     GeneratedPage.assertCurrent("room-rules.md", table.toString());
   }
 
+  @Test
+  void shouldApplyEveryRuleOfDirectRoomsToGroupMessages() {
+    RoomFacts direct = factsFor(Rule.DIRECT_ROOM, ActingAs.USER);
+    RoomFacts group = factsFor(Rule.EQUAL_RIGHTS, ActingAs.USER);
+
+    assertThat(ROWS)
+        .filteredOn(
+            row ->
+                RoomPolicy.allows(row.action(), direct) != RoomPolicy.allows(row.action(), group))
+        .extracting(Row::action)
+        .containsExactly(
+            new RoomAction.Join(true), // A private room is hidden from non-members.
+            new RoomAction.Leave(),
+            new RoomAction.AddMember(USER),
+            new RoomAction.SetDirectSource(false), // It needs a linked user group.
+            new RoomAction.Describe(WORD));
+  }
+
+  @Test
+  void shouldDenyGuestsEveryManagementAction() {
+    assertThat(ROWS)
+        .filteredOn(
+            row ->
+                restricts(Rule.ADMINS_ONLY, row.action())
+                    || restricts(Rule.OWNER_ONLY, row.action()))
+        .isNotEmpty()
+        .allMatch(row -> restricts(Rule.GUEST, row.action()));
+  }
+
   private record Cell(String column, String text) {}
 
   private static Cell cellOf(Rule rule) {
     return switch (rule) {
       case DIRECT_ROOM -> new Cell("Direct room", "no");
+      case EQUAL_RIGHTS -> new Cell("Equal rights", "no");
       case ADMINS_ONLY -> new Cell("Role", "admin");
       case OWNER_ONLY -> new Cell("Role", "owner");
       case OWNER_PROTECTED -> new Cell("Role", "nobody");
@@ -150,7 +180,12 @@ class RoomRulesReferenceTest {
             Set.of()),
         actor,
         new RoomFacts.UserFacts(
-            rule == Rule.GUEST, rule == Rule.BLOCKED_USER, false, rule == Rule.BANNED),
+            rule == Rule.GUEST,
+            rule == Rule.BLOCKED_USER,
+            false,
+            rule == Rule.BANNED,
+            false,
+            rule == Rule.EQUAL_RIGHTS),
         rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE,
         rule == Rule.TEAM_PERMISSION ? Set.of() : Set.of(TeamPermission.values()));
   }

@@ -1,15 +1,20 @@
 package io.kodama.feature.importexport;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.kodama.core.room.RoomListReader;
+import io.kodama.core.room.RoomSummary;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.feature.groups.Group;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
+import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -22,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the export and import of groups, blocks and bans. */
 @Tag("system")
@@ -82,6 +89,29 @@ class AccessRuleExportIT {
   @AfterEach
   void closeTeam() {
     team.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"KODAMA, true, true", "KODAMA, false, false", "MATTERMOST, false, true"})
+  void shouldKeepGroupMessages(OutputFormat format, boolean wasEqual, boolean isEqual)
+      throws Exception {
+    RoomId id = new RoomId(TestTeam.id());
+    List<UserId> others = List.of(team.account("ben").userId(), team.account("cat").userId());
+    team.stores
+        .rooms()
+        .create(new NewRoom(id, RoomType.GROUP, null, ann, others, team.now(), wasEqual));
+    team.send(id, ann, "text", "Lunch?");
+
+    try (TestTeam to = new TestTeam(folder)) {
+      to.importFrom(team.export(format, Scope.SERVER));
+
+      assertThat(
+              new RoomListReader(to.stores.database())
+                  .list(to.account("ann").userId(), "cat", null, 10)
+                  .items())
+          .extracting(RoomSummary::equalRights, RoomSummary::role)
+          .containsExactly(tuple(isEqual, isEqual ? Role.MEMBER : Role.OWNER));
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.model.RoomId;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +156,22 @@ class RoomPolicyIT extends ModerationScenario {
 
   private void assertRestricted(String method, Object... arguments) {
     assertThat(bot.error(method, arguments)).as(method).isEqualTo("restricted_action");
+  }
+
+  @Test
+  void shouldReturnTheEndOfTheSlowModeWaitWithTheRoom() {
+    owner.patch(group, Map.of("slow_mode_s", 600));
+    send(owner, group, "Hello");
+    assertThat(List.of(owner, ann))
+        .noneMatch(user -> user.get(group).json().has("slow_mode_until"));
+
+    send(ann, group, "Hello");
+
+    Instant sent = Instant.parse(ann.get(group + "/messages/2").text("timestamp"));
+    assertThat(ann.get("/rooms").json().findValuesAsText("slow_mode_until"))
+        .map(Instant::parse)
+        .containsExactly(sent.plusSeconds(600));
+    owner.patch(group, Map.of("slow_mode_s", 0));
+    assertThat(ann.get(group).json().has("slow_mode_until")).isFalse();
   }
 }

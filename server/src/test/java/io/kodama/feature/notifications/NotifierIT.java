@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.room.RoomNotificationSettings;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.notifications.push.PushNotification;
@@ -33,6 +34,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests who is notified of which messages. Devices have half a second to confirm delivery, and two
@@ -173,6 +176,24 @@ class NotifierIT {
         .filteredOn(device -> device.address().equals("token-" + dataClient))
         .isNotEmpty()
         .allMatch(device -> device.payload() == Payload.DATA);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DIRECT, 2, 2", "GROUP, 3, 2", "GROUP, 101, 1"})
+  void shouldNotifyOfDirectMessagesAtTheMentionsLevel(RoomType type, int size, int count) {
+    List<UserId> users = fixture.createUsers(size);
+    RoomId room = new RoomId(fixture.ids.incrementAndGet());
+    fixture.rooms.create(new NewRoom(room, type, null, users.getFirst(), users, fixture.now()));
+    users.forEach(
+        user ->
+            fixture.devices.setPreferences(
+                user, new NotificationPreferences(NotificationLevel.MENTIONS, null)));
+
+    fixture.send(room, users.get(0), "@" + name(users.get(1)), "Can you open the door?");
+
+    PushNotification sent = awaitNotifications(users.get(1), 1);
+    assertThat(sent.count()).isEqualTo(count);
+    assertThat(sent.urgent()).isTrue();
   }
 
   @Test

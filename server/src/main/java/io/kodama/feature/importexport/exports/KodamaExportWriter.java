@@ -93,6 +93,9 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("id", room.roomId().toString());
     line.put("room_type", wireName(room.type()));
     line.put("name", room.name());
+    if (ports.rooms().hasEqualRights(room)) {
+      line.put("equal_rights", true);
+    }
     line.put("archived", room.archived());
     line.put("slow_mode_s", room.slowModeSeconds());
     line.put("topic", room.topic());

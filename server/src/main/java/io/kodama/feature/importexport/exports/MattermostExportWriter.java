@@ -88,17 +88,27 @@ final class MattermostExportWriter implements ExportWriter {
     return "room-" + Long.toString(room.value(), 36);
   }
 
+  /** Mattermost's group messages have three to eight members, and cannot be archived. */
+  private static boolean isDirectChannel(Room room, int members) {
+    return room.isGroupMessage()
+        ? members >= 3 && members <= 8 && !room.archived()
+        : room.type() == RoomType.DIRECT && members == 2;
+  }
+
   private String username(UserId user) {
     return MattermostNameRules.username(exportedUsers.get(user));
   }
 
   @Override
   public void startRoom(Room room, List<Member> members) throws IOException {
-    if (room.type() == RoomType.DIRECT && members.size() == 2) {
+    if (isDirectChannel(room, members.size())) {
       destination =
           Map.of("channel_members", members.stream().map(one -> username(one.userId())).toList());
       Map<String, Object> direct = new LinkedHashMap<>();
       direct.put("members", destination.get("channel_members"));
+      if (!room.topic().isEmpty()) {
+        direct.put("header", room.topic());
+      }
       List<String> favoritedBy =
           members.stream()
               .map(Member::userId)

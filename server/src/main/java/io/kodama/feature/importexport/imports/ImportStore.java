@@ -219,6 +219,7 @@ public record ImportStore(ChatDatabase database) {
                   .setOrNull("low", isDirect ? pair.getFirst() : null)
                   .setOrNull("high", isDirect ? pair.getLast() : null)
                   .set("now", room.now())
+                  .set("equal_rights", room.equalRights())
                   .updateAny();
           if (!inserted) {
             roomId = findDirectRoom(connection, pair);

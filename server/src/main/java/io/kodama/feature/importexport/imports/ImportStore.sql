@@ -40,15 +40,15 @@ SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT u
 
 -- name: insert_empty_room
 -- Inserts nothing if the two users already have a direct room.
-INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at)
-VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now)
+INSERT INTO rooms (room_id, room_type, name, name_key, search_key, direct_low, direct_high, members_count, created_at, equal_rights)
+VALUES (:room_id, :type, :name, :name_key, :search_key, :low, :high, 0, :now, nullif(:equal_rights, false))
 ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
 
 -- name: set_imported_topic
 UPDATE rooms SET topic = :topic WHERE room_id = :room_id AND topic <> :topic
 
 -- name: set_imported_sending_rules
-UPDATE rooms SET slow_mode_s = :seconds, admins_only = :admins_only WHERE room_id = :room_id AND room_type <> 'direct'
+UPDATE rooms r SET slow_mode_s = :seconds, admins_only = :admins_only WHERE room_id = :room_id AND {administered}
 
 -- name: find_direct_room
 SELECT room_id FROM rooms WHERE room_type = 'direct' AND direct_low = :low AND direct_high = :high
@@ -73,7 +73,7 @@ SELECT EXISTS (SELECT FROM room_members WHERE room_id = :room_id AND left_at IS 
 -- name: upsert_imported_members
 -- Marks all messages as read. Current members are not changed.
 INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
-SELECT r.room_id, d.user_id, CASE WHEN r.room_type = 'direct' THEN 'member' ELSE d.role END,
+SELECT r.room_id, d.user_id, CASE WHEN {administered} THEN d.role ELSE 'member' END,
   coalesce(d.joined_at, r.created_at), r.last_seq
 FROM rooms r, unnest(:user_ids::bigint[], :roles::text[], :joined::timestamptz[]) AS d (user_id, role, joined_at) WHERE r.room_id = :room_id
 ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at,

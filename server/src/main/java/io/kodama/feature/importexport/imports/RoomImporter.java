@@ -216,7 +216,15 @@ record RoomImporter(
                 type == RoomType.DIRECT ? null : name(room),
                 null,
                 pair,
-                Instant.ofEpochMilli(ImportContents.isValidTime(created) ? created : sinceMillis)));
+                Instant.ofEpochMilli(ImportContents.isValidTime(created) ? created : sinceMillis),
+                type == RoomType.GROUP && hasEqualRights(room)));
+  }
+
+  /** An archived group message needs an owner, who can unarchive it. */
+  private boolean hasEqualRights(SourceRoom room) {
+    return name(room) == null
+        && !room.archived()
+        && (room.own() == null || room.own().equalRights());
   }
 
   /** A note-to-self room is named after its only member. */

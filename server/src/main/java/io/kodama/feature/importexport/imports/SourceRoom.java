@@ -42,7 +42,8 @@ public record SourceRoom(
       @Nullable Integer retentionDays,
       @Nullable EventPublishers eventsFrom,
       int slowModeSeconds,
-      PostsFrom postsFrom) {}
+      PostsFrom postsFrom,
+      boolean equalRights) {}
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {

@@ -36,7 +36,7 @@ CROSS JOIN LATERAL (
 CROSS JOIN LATERAL (
   SELECT notification_level(room.notify, coalesce(CASE WHEN s.inserted_at > :at THEN 'all' END,
       (SELECT notify FROM history WHERE rule = 'notification_settings' ORDER BY valid_until LIMIT 1), s.notify),
-      options.large_channel_level, r.room_type, r.members_count) AS level,
+      options.large_channel_level, {notification_type}, r.members_count) AS level,
     EXISTS (SELECT FROM mentions n WHERE n.room_id = m.room_id AND n.seq = :seq AND n.user_id IN (0, m.user_id) AND (n.rev IS NULL OR n.is_on))
     OR (:started_thread OR (t.inserted_at > :at) IS NOT TRUE) AND coalesce((
       SELECT follows FROM history WHERE rule = 'thread_followers' AND subject_id = m.room_id AND thread_seq = t.thread_seq

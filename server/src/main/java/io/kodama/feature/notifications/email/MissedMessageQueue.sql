@@ -4,7 +4,7 @@ SELECT pg_try_advisory_xact_lock(7205759403792793664)
 -- name: scan_missed_messages
 -- Advances the checkpoints and queues the unread mentions and direct messages that they pass. Waits for keyword matching.
 WITH changed AS (
-  SELECT r.room_id, r.room_type = 'direct' AS is_direct, h.last_seq, h.last_rev, coalesce(c.rev, h.last_rev) AS rev,
+  SELECT r.room_id, {notification_type} = 'direct' AS is_direct, h.last_seq, h.last_rev, coalesce(c.rev, h.last_rev) AS rev,
     CASE WHEN r.last_message_at >= :not_before THEN coalesce(c.seq, 0) ELSE r.last_seq END AS seq
   FROM rooms r LEFT JOIN missed_message_checkpoints c ON c.room_id = r.room_id
   LEFT JOIN keyword_checkpoints k ON k.room_id = r.room_id
@@ -29,7 +29,7 @@ WITH changed AS (
   UNION ALL
   SELECT m.user_id, m.room_id, m.notify, m.muted_until, c.seq, c.last_seq
   FROM changed c JOIN room_members m ON m.room_id = c.room_id
-  WHERE c.is_direct AND c.last_seq > c.seq AND (m.read_seq < c.last_seq
+  WHERE c.is_direct AND m.left_at IS NULL AND c.last_seq > c.seq AND (m.read_seq < c.last_seq
     OR EXISTS (SELECT FROM message_changes x WHERE x.room_id = c.room_id AND x.seq > c.seq AND x.thread_seq IS NOT NULL))
 ), queued AS (
   INSERT INTO missed_messages (user_id, room_id, after_seq, to_seq, not_before, due_at)
@@ -80,7 +80,7 @@ WHERE d.author_id <> m.user_id AND d.written_at >= m.joined_at
   AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = d.author_id)
   AND NOT EXISTS (SELECT FROM installation WHERE key = 'health.sender' AND value = d.author_id::text)
   AND NOT EXISTS (SELECT FROM imported_messages i WHERE i.room_id = d.room_id AND i.client_id = d.client_id)
-  AND (r.room_type = 'direct' AND x.is_unread AND (d.thread_seq IS NULL OR t.follows) OR EXISTS (
+  AND ({notification_type} = 'direct' AND x.is_unread AND (d.thread_seq IS NULL OR t.follows) OR EXISTS (
     SELECT FROM mentions n WHERE n.room_id = d.room_id AND n.seq = d.seq AND n.user_id IN (0, m.user_id) AND n.is_on
       AND (x.is_unread OR n.rev IS NOT NULL) AND coalesce(n.position, n.seq) > coalesce(m.mention_floor, m.read_seq)
       AND (n.seq = ANY (m.seen_mentions)) IS NOT TRUE))

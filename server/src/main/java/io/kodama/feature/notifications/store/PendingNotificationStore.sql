@@ -14,12 +14,12 @@ WHERE m.user_ids IS NOT NULL
 SELECT * FROM (
   SELECT m.room_id, m.user_id, d.device_id, d.kind, u.username_key,
          CASE WHEN greatest(m.muted_until, o.paused_until) > :now THEN 'none'
-      ELSE notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) END AS notify,
+      ELSE notification_level(m.notify, s.notify, o.large_channel_level, {notification_type}, r.members_count) END AS notify,
          greatest(m.read_seq, m.furthest_seq) AS read_seq, m.joined_at, {keyword_seqs}
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[]) AS t (room_id, user_id)
   CROSS JOIN LATERAL (SELECT user_id, device_id, kind FROM push_devices WHERE user_id = t.user_id OFFSET 0) d
   CROSS JOIN LATERAL (SELECT * FROM room_members WHERE room_id = t.room_id AND user_id = d.user_id AND left_at IS NULL LIMIT 1) m
-  CROSS JOIN LATERAL (SELECT room_type, members_count FROM rooms WHERE room_id = m.room_id LIMIT 1) r
+  CROSS JOIN LATERAL (SELECT room_type, name, members_count FROM rooms WHERE room_id = m.room_id LIMIT 1) r
   CROSS JOIN LATERAL (SELECT username_key FROM users WHERE user_id = m.user_id LIMIT 1) u
   LEFT JOIN LATERAL (SELECT notify FROM notification_settings WHERE user_id = m.user_id LIMIT 1) s ON true
   LEFT JOIN LATERAL (SELECT * FROM notification_options WHERE user_id = m.user_id LIMIT 1) o ON true
@@ -106,9 +106,9 @@ RETURNING n.room_id, n.user_id, n.device_id,
 -- identifies the lease.
 SELECT * FROM (
   SELECT n.room_id, n.user_id, n.device_id, n.due_at, d.kind, d.address, d.public_key, d.secret, d.language,
-         r.room_type = 'direct' AS direct, r.name, u.username_key,
+         {notification_type} = 'direct' AS direct, r.name, u.username_key,
          CASE WHEN greatest(m.muted_until, o.paused_until) > :now THEN 'none'
-      ELSE notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) END AS notify,
+      ELSE notification_level(m.notify, s.notify, o.large_channel_level, {notification_type}, r.members_count) END AS notify,
          greatest(m.read_seq, m.furthest_seq) AS read_seq, m.joined_at, s.quiet_from, s.quiet_to, s.time_zone, n.newest_seq, n.since,
          n.attempts, d.payload,
          n.named_seq, s.quiet_days, {keyword_seqs}
@@ -155,5 +155,5 @@ CROSS JOIN LATERAL (
   LEFT JOIN notification_options o ON o.user_id = m.user_id
   WHERE m.user_id = u.user_id AND m.left_at IS NULL AND r.last_seq > m.read_seq
     AND coalesce(m.muted_until, '-infinity') <= :now::timestamptz AND r.last_message_at >= :not_before::timestamptz
-    AND notification_level(m.notify, s.notify, o.large_channel_level, r.room_type, r.members_count) = 'all'
+    AND notification_level(m.notify, s.notify, o.large_channel_level, {notification_type}, r.members_count) = 'all'
   ORDER BY r.last_message_at DESC LIMIT 50) m

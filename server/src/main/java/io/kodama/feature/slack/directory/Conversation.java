@@ -33,7 +33,7 @@ record Conversation(
 
   ObjectNode toJson() {
     boolean direct = room.type() == RoomType.DIRECT;
-    boolean mpim = room.type() == RoomType.GROUP && room.name() == null;
+    boolean mpim = room.isGroupMessage();
     ObjectNode json =
         SlackJson.object()
             .put("id", SlackIds.channel(room))

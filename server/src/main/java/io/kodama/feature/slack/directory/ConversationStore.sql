@@ -5,7 +5,7 @@ WHERE r.room_id IN (SELECT room_id FROM room_members WHERE user_id = :viewer AND
                     UNION ALL SELECT r.room_id FROM rooms r WHERE :discover AND r.room_type = 'channel' AND {channel_visible})
   AND r.room_id < :before AND (r.archived_at IS NULL OR NOT :exclude_archived)
   AND CASE WHEN r.room_type = 'channel' THEN 'public_channel' WHEN r.room_type = 'direct' THEN 'im'
-           WHEN r.name IS NULL THEN 'mpim' ELSE 'private_channel' END = ANY (:types::text[])
+           WHEN {group_message} THEN 'mpim' ELSE 'private_channel' END = ANY (:types::text[])
   AND (:member = 0 OR EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND user_id = :member AND left_at IS NULL))
 ORDER BY r.room_id DESC LIMIT :limit
 

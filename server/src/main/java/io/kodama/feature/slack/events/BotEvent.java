@@ -88,7 +88,7 @@ record BotEvent(
   static String messageEvent(Room room) {
     return switch (room.type()) {
       case CHANNEL -> "message.channels";
-      case GROUP -> room.name() == null ? "message.mpim" : "message.groups";
+      case GROUP -> room.isGroupMessage() ? "message.mpim" : "message.groups";
       case DIRECT -> "message.im";
     };
   }

@@ -250,7 +250,7 @@ record SlackEventJson(
   private static String channelType(Room room) {
     return switch (room.type()) {
       case DIRECT -> "im";
-      case GROUP -> "group";
+      case GROUP -> room.isGroupMessage() ? "mpim" : "group";
       case CHANNEL -> "channel";
     };
   }

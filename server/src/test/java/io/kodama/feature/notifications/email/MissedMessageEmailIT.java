@@ -8,6 +8,7 @@ import com.icegreen.greenmail.util.ServerSetup;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.feature.notifications.keywords.KeywordScanner;
+import io.kodama.feature.rooms.DirectMessageKind;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageExtras;
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests email for missed messages against an SMTP server. */
@@ -151,6 +153,18 @@ class MissedMessageEmailIT {
     List<MimeMessage> emails = run(DELAY);
     assertThat(emails).hasSize(1);
     return emails.getFirst();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void shouldEmailEveryKindOfDirectMessage(DirectMessageKind kind) throws Exception {
+    RoomId to = kind.open(ann, bob, api.createUser());
+    send(to, "the door");
+    send(to, mention + "please");
+
+    assertThat(onlyEmail().getContent().toString())
+        .containsOnlyOnce("the door")
+        .containsOnlyOnce("please");
   }
 
   @Test

@@ -151,7 +151,8 @@ public final class KodamaSource implements ImportSource {
                 retentionDays,
                 eventsFrom,
                 slowMode,
-                postsFrom))
+                postsFrom,
+                room.path("equal_rights").asBoolean()))
         .withDescription(room.path("topic").asText(""));
   }
 

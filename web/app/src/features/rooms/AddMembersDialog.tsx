@@ -1,0 +1,88 @@
+import { isGroupMessage, type Room, type User } from "@kodama/client";
+import { useMemo, useState } from "react";
+import { navigate } from "../../browser/router";
+import { useChat, useChatState } from "../../chat/context";
+import { useRoomTitle } from "../../chat/store/names";
+import { useT } from "../../i18n/i18n";
+import { useAction } from "../../requests/useAction";
+import { Button } from "../../ui/Button";
+import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
+import { ErrorNotice } from "../../ui/Notice";
+import { Setting, Switch } from "../../ui/Setting";
+import { UserPicker } from "../users/UserPicker";
+import { useRoomRights } from "./details/permissions";
+
+/** Adds members to a room. For a group message, it opens a separate conversation by default. */
+export function AddMembersDialog({
+  room,
+  onClose,
+}: {
+  readonly room: Room;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const [users, setUsers] = useState<readonly User[]>([]);
+  const members = useChatState((state) => state.members.get(room.roomId));
+  const inviting = useAction();
+  const excluded = useMemo(() => new Set(members?.byId.keys()), [members]);
+  const { edits } = useRoomRights(room);
+  // Fixed, so that a concurrent rename cannot share the history.
+  const [isDirect] = useState(isGroupMessage(room));
+  const [sharesHistory, setSharesHistory] = useState(!isDirect);
+  const openSeparately = async () => {
+    const others = [...(members?.byId.values() ?? [])].filter(
+      ({ userId, bot, deactivated }) => userId !== chat.client.userId && !bot && !deactivated,
+    );
+    const memberIds = [...others, ...users].map(({ userId }) => userId);
+    const { roomId } = await chat.rooms.create({
+      roomType: memberIds.length > 1 ? "group" : "direct",
+      memberIds,
+    });
+    navigate({ page: "room", roomId });
+  };
+  const invite = async () => {
+    if (
+      await inviting.run(
+        sharesHistory ? () => chat.members.invite(room.roomId, users) : openSeparately,
+      )
+    ) {
+      onClose();
+    }
+  };
+  return (
+    <Dialog
+      open
+      onClose={onClose}
+      title={t("invite.title", { name: useRoomTitle(room) })}
+      {...(isDirect && {
+        hint: t(sharesHistory ? "invite.history.shared" : "invite.history.separate"),
+      })}
+    >
+      <DialogBody>
+        {isDirect && edits && (
+          <Setting label={t("invite.history")}>
+            <Switch label={t("invite.history")} isOn={sharesHistory} onChange={setSharesHistory} />
+          </Setting>
+        )}
+        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} />
+        {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={onClose}>{t("app.cancel")}</Button>
+        <Button
+          kind="primary"
+          busy={inviting.busy}
+          disabled={users.length === 0 || !(sharesHistory || members?.complete)}
+          onClick={() => void invite()}
+        >
+          {!sharesHistory
+            ? t("create.direct.submit")
+            : users.length === 0
+              ? t("members.invite")
+              : t("invite.submit", { count: users.length })}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}
