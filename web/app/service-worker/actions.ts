@@ -18,7 +18,7 @@ export async function handleClick(
   event.notification.close();
   if (data.target && event.action === "reply" && text !== "") {
     await reply(data.target, text);
-    await markRead(data.target).catch(() => undefined); // The room stays unread.
+    await markRead(data.target, true).catch(() => undefined); // The room stays unread.
   } else if (data.target && event.action === "read") {
     // The notification returns if the message is still unread.
     await markRead(data.target).catch(() => show(title, { body, tag, data, silent: true }));
@@ -35,19 +35,22 @@ export async function handleClick(
   }
 }
 
-/** Marks the room or thread as read up to the message, including its mentions. */
-function markRead({ userId, roomId, seq, threadSeq }: Target): Promise<void> {
+/**
+ * Marks the room or thread as read up to the message, including its mentions. With `onlyShown`, the
+ * room's other messages and mentions stay unread.
+ */
+function markRead({ userId, roomId, seq, threadSeq }: Target, onlyShown = false): Promise<void> {
   return withSession(userId, async (api) => {
-    const { mentions = [], lastMessage } = await api.room(roomId);
+    const { mentions = [], lastMessage, unread } = await api.room(roomId);
     if (threadSeq) {
       await api.threads.markRead(roomId, threadSeq, seq);
     }
     // A thread reply can also be shown in the room.
-    if (!threadSeq || lastMessage?.seq === seq) {
+    if ((!threadSeq || lastMessage?.seq === seq) && !(onlyShown && unread > 1)) {
       await api.markRead(roomId, seq);
     }
     const earlier = mentions.filter(
-      (mention) => mention.seq < seq && mention.threadSeq === threadSeq,
+      (mention) => !onlyShown && mention.seq < seq && mention.threadSeq === threadSeq,
     );
     await api.markMentionsRead(roomId, { seqs: [...earlier.map((mention) => mention.seq), seq] });
     await countUnreadRooms(api).then(setBadge, () => undefined); // The next push corrects the badge.

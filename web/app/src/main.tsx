@@ -8,6 +8,7 @@ import { syncPreferences } from "./browser/preferences";
 import { storeSharedText } from "./browser/shareTarget";
 import { writeStorage } from "./browser/storage";
 import { session } from "./early";
+import { purgeSavedDrafts } from "./features/drafts/savedDrafts";
 import { handleNotificationClicks } from "./features/notifications/push";
 import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
 import { syncTheme } from "./theme/theme";
@@ -26,13 +27,16 @@ handleNotificationClicks();
 
 writeStorage("kodama.hues", null); // Up to 0.3.0, this held reassigned user colors.
 writeStorage("kodama.lastVisit", null); // Up to 0.3.0, this held rooms and messages.
-const purgeOtherUsersCopy = () => {
-  if (session.state.get().status !== "restoring" && !leaseOf(session.user?.userId ?? "")) {
-    purgeOfflineCopy();
+const purgeOtherUsersData = () => {
+  if (session.state.get().status !== "restoring") {
+    purgeSavedDrafts(session.user?.userId);
+    if (!leaseOf(session.user?.userId ?? "")) {
+      purgeOfflineCopy();
+    }
   }
 };
-session.state.subscribe(purgeOtherUsersCopy);
-purgeOtherUsersCopy();
+session.state.subscribe(purgeOtherUsersData);
+purgeOtherUsersData();
 
 const page = createRoot(root);
 void loadLanguage(useLanguage.getState().language).then(() =>

@@ -124,7 +124,8 @@ test("what frames and a day of messages cost in a long room", async () => {
       { length: DAY / 5 },
       (_, i) => `d${sent + i + 1} ${"word ".repeat(i % 23)}`,
     );
-    await sendMany(url, ann, roomId, contents);
+    // The list would stop at another user's burst.
+    await sendMany(url, ken, roomId, contents);
     await message(page, `d${sent + DAY / 5}`).waitFor({ timeout: 120_000 });
     heaps.push(await heapMb(devtools));
   }

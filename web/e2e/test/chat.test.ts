@@ -71,6 +71,10 @@ test("follows the end of a room during a burst of messages", async () => {
       ken.api.sendMessage(roomId, { clientId: randomUUID(), content: `line ${sent + n}` }),
     );
     await Promise.all(burst);
+    // A stalled page that gets more than a screen at once stops following.
+    if (sent % 9 === 6) {
+      await expect.poll(readSeq).toBe(sent + 4);
+    }
   }
 
   // Only messages that were on screen count as read.

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { StreamWriter } from "@kodama/client";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
-import { account, registeredInBrowser } from "../src/accounts.js";
+import { account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
 import { NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
@@ -171,6 +171,26 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
   expect(await room.getByText("When?").count()).toBe(2);
   await ann.api.putMember(roomId, ken.userId, "admin");
   await room.getByRole("textbox").waitFor();
+});
+
+test("the widget reads only the messages on screen, and keeps typed text", async () => {
+  const server = inject("url");
+  const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const unread = async () => (await ken.api.room(roomId)).unread;
+  await sendMany(server, ann, roomId, Array(40).fill("Hello"));
+  await expect.poll(unread).toBe(40);
+  const { page, room } = await openWidget(roomId, ken.token);
+  await expect.poll(unread).toBeLessThan(40);
+  expect(await unread()).toBeGreaterThan(20);
+  await room.getByRole("button", { name: "Mark as read" }).click();
+  await expect.poll(unread).toBe(0);
+
+  await room.getByRole("textbox").fill("Half a sen");
+  const reloaded = page.waitForEvent("framenavigated");
+  await room.locator("body").evaluate(() => void setTimeout(() => location.reload()));
+  await reloaded;
+  await expect.poll(() => room.getByRole("textbox").inputValue()).toBe("Half a sen");
 });
 
 test("the embedding guide shows the code that the example runs", () => {

@@ -3,9 +3,17 @@ import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test, vi } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
-import { connectNow, message, sidebar, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import {
+  connectNow,
+  message,
+  NEW_CONTEXT,
+  sidebar,
+  Visitor,
+  WITH_SERVICE_WORKER,
+} from "../src/browser.js";
 import { showContext } from "../src/inbox.js";
-import { World } from "./model/world.js";
+import { Reader } from "./model/reader.js";
+import { Random, World } from "./model/world.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 } };
@@ -130,6 +138,66 @@ test("nothing is read behind a modal dialog", async () => {
 
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();
   await expectRoom({ unread: 0, unreadMentions: 0 });
+});
+
+async function startReading(options = {}, threadSeq?: number) {
+  const { ann, roomId, expectRoom } = await setUp();
+  await sendMany(url, ann, roomId, ["first"]);
+  await expectRoom({ lastSeq: 1 });
+  const visitor = await Visitor.open(url, { ...NEW_CONTEXT, ...options });
+  const reader = new Reader(visitor.page, { reader: ann, sender: ken, roomId, threadSeq });
+  await reader.watch();
+  await visitor.openSignedIn(ann, `/r/${roomId}${threadSeq ? `/thread/${threadSeq}` : ""}`);
+  await reader.expectReading(await reader.receive(1));
+  return { reader, page: visitor.page };
+}
+
+test.each([
+  [1, "a room", {}, undefined],
+  [2, "a thread on a phone", PHONE, 1],
+])("read means seen: seed %i, %s", async (seed, _, options, threadSeq) => {
+  const { reader, page } = await startReading(options, threadSeq);
+  await reader.expectReading(await reader.miss(60));
+  await page.getByTestId("new-line").waitFor();
+  await reader.catchUp();
+  await reader.expectReading(await reader.miss(60, true));
+  await reader.catchUp();
+
+  const random = new Random(seed);
+  const actions = [
+    () => reader.receive(2),
+    () => reader.receive(40),
+    () => reader.miss(40),
+    () => reader.scroll(0.8),
+    () => reader.scroll(3),
+    () => reader.scroll(-1),
+    () => page.reload().then(() => page.locator("[role=log] article").last().waitFor()),
+    async () => {
+      await reader.setAway(true);
+      await reader.receive(40);
+      await reader.setAway(false);
+    },
+  ];
+  while (actions.length > 0) {
+    await actions.splice(random.next() * actions.length, 1)[0]?.();
+    await reader.expectReadMeansSeen();
+  }
+  await reader.reported();
+  await reader.expectReadMeansSeen();
+});
+
+test("read means seen in a room that was opened offline, and after a gap", async () => {
+  const { reader, page } = await startReading();
+  await sidebar(page).getByRole("link", { name: "Inbox" }).click();
+  await page.getByText("Nothing unread").waitFor();
+  await reader.disconnect();
+  await sidebar(page).getByRole("link", { name: "Garden" }).click();
+  await page.locator("[role=log][aria-busy=false] article").last().hover();
+  await reader.expectReading(await reader.miss(130));
+  await page.getByTestId("new-line").waitFor();
+
+  await reader.catchUp();
+  await reader.expectReading(await reader.miss(520, true));
 });
 
 /** The title, the sidebar's links and the open list. The order of rooms and threads is frozen while the user looks. */

@@ -1,15 +1,18 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, inject, test } from "vitest";
-import { type Account, account } from "../src/accounts.js";
+import { type Account, account, apiFor, direct } from "../src/accounts.js";
 import {
+  button,
   composer,
   connectNow,
   message,
   sendMessage,
+  signOut,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { API_KEY } from "../src/server.js";
 
 const url = inject("url");
 let ann: Account;
@@ -61,6 +64,47 @@ test("keeps an edit through a reload and a conflict with another device", async 
   await expect.poll(async () => (await ann.api.changes.message(roomId, 1)).content).toBe(text);
   await banner(page).waitFor({ state: "detached" });
   expect(visitor.consoleErrors).toEqual([]);
+});
+
+test("keeps a draft that another device replaces, and asks before sign-out destroys it", async () => {
+  const mei = await account(url, "Mei");
+  const { roomId } = await direct(mei, ken);
+  const visitors = [await Visitor.open(url, WITH_SERVICE_WORKER), await Visitor.open(url)] as const;
+  await Promise.all(visitors.map((visitor) => visitor.openSignedIn(mei, `/r/${roomId}`)));
+  const [{ page: desktop }, { page: phone }] = visitors;
+  const draftOf = (page: Page) => expect.poll(() => composer(page).inputValue());
+  await composer(desktop).fill("A long plan for Monday");
+  await draftOf(phone).toBe("A long plan for Monday");
+
+  await sendMessage(phone, "late");
+  await button(banner(desktop), "Show").click();
+  await banner(desktop).getByText("A long plan for Monday").waitFor();
+  await draftOf(desktop).toBe("");
+  await draftOf(phone).toBe("");
+
+  await expect
+    .poll(() => desktop.evaluate(() => navigator.serviceWorker.controller?.state))
+    .toBe("activated");
+  await desktop.context().setOffline(true);
+  await composer(desktop).press("Control+z");
+  await draftOf(desktop).toBe("A long plan for Monday");
+  await banner(desktop).waitFor({ state: "detached" });
+  await signOut(desktop);
+  await desktop.getByText("1 message has not been sent yet").waitFor();
+});
+
+test("deletes the saved drafts of a deactivated user from the browser", async () => {
+  const mei = await account(url, "Mei");
+  const { roomId } = await direct(mei, ken);
+  await mei.api.drafts.save({ roomId, rev: 0, content: "Confidential" });
+  const visitor = await Visitor.open(url);
+  await visitor.openSignedIn(mei, `/r/${roomId}`);
+  const stored = () => visitor.page.evaluate(() => JSON.stringify(localStorage));
+  await expect.poll(stored).toContain("Confidential");
+
+  await apiFor(url, API_KEY).admin.changePerson(mei.userId, { deactivated: true });
+
+  await expect.poll(stored).not.toContain("Confidential");
 });
 
 test("recovers rejected text in an archived room and after the room is deleted", async () => {

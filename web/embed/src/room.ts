@@ -2,30 +2,32 @@ import {
   KodamaClient,
   type PostsFrom,
   pageAttention,
+  type Room,
   type Timeline,
   TimelineCache,
   TokenSession,
   UnauthenticatedError,
 } from "@kodama/client";
+import { readStorage, writeStorage } from "../../app/src/browser/storage";
 import { applyLanguage } from "../../app/src/i18n/languages";
 import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
 import { moderate } from "./moderation-dialog";
 import { Profiles } from "./profiles";
 import type { Theme, TokenRequest, TokenResponse } from "./protocol";
+import { ReadMarker } from "./read-marker";
 import { responseHandlers } from "./responses";
+import { Scroller } from "./scroller";
 import { LANGUAGE, t } from "./texts";
 
 const get = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
-const scroller = get("conversation");
+const scroller = new Scroller(get("conversation"));
 const list = get("messages");
 const earlier = get<HTMLButtonElement>("earlier");
+const markRead = get<HTMLButtonElement>("mark-read");
 const notice = get("notice");
 const form = get<HTMLFormElement>("form");
 const text = get<HTMLTextAreaElement>("text");
 const send = get<HTMLButtonElement>("send");
-
-/** Within this distance of the bottom, the list scrolls to show new messages. */
-const NEAR_END_PX = 40;
 
 /** The host page usually has the focus, so it is not required. */
 const attention = pageAttention({ needsFocus: false });
@@ -87,7 +89,11 @@ async function loadBlocks(client: KodamaClient): Promise<void> {
 }
 
 /** Replaces the input with an explanation while the user cannot post in an announcement room. */
-function watchPostingRights(client: KodamaClient, roomId: string): void {
+function watchPostingRights(
+  client: KodamaClient,
+  roomId: string,
+  onRoom: (room: Room) => void,
+): void {
   let latest = 0;
   let postsFrom: PostsFrom | undefined;
   const refresh = async () => {
@@ -95,6 +101,7 @@ function watchPostingRights(client: KodamaClient, roomId: string): void {
     // After a failure the input stays as it is. The server enforces the rule anyway.
     const room = await client.api.room(roomId).catch(() => undefined);
     if (room && request === latest) {
+      onRoom(room);
       postsFrom = room.postsFrom;
       form.hidden = postsFrom === "admins" && room.role === "member";
       get("read-only").textContent = form.hidden ? t("widget.adminsOnly") : "";
@@ -151,29 +158,21 @@ function itemContext(client: KodamaClient, { users }: Profiles, update: () => vo
   };
 }
 
-function render(client: KodamaClient, timeline: Timeline, context: ItemContext): void {
+function render(timeline: Timeline, context: ItemContext): void {
   const { messages, pending, hasBefore, hasAfter } = timeline.get();
-  const wasAtEnd = isAtEnd();
-  const fromEnd = scroller.scrollHeight - scroller.scrollTop;
   earlier.hidden = !hasBefore;
   const focusedId = list.querySelector(":focus")?.id;
   list.replaceChildren(
     ...[...messages, ...(hasAfter ? [] : pending)].map((message) => messageItem(message, context)),
   );
+  messages.forEach(({ seq }, at) => void list.children[at]?.setAttribute("data-seq", `${seq}`));
   focus(focusedId);
-  scroller.scrollTop = wasAtEnd ? scroller.scrollHeight : scroller.scrollHeight - fromEnd;
-  markRead(client, timeline);
 }
 
-function isAtEnd(): boolean {
-  return scroller.scrollHeight - scroller.scrollTop - scroller.clientHeight < NEAR_END_PX;
-}
-
-function markRead(client: KodamaClient, timeline: Timeline): void {
-  const last = timeline.get().messages.at(-1);
-  if (last && isAtEnd() && attention.get()) {
-    client.read(last.roomId, last.seq);
-  }
+/** Keeps the text of the input while the user navigates within the host application. */
+function keepDraft(key: string): void {
+  text.value = readStorage(key, "sessionStorage") ?? "";
+  addEventListener("pagehide", () => writeStorage(key, text.value || null, "sessionStorage"));
 }
 
 async function open(): Promise<void> {
@@ -199,14 +198,31 @@ async function open(): Promise<void> {
   profiles.add(session.user ? [session.user] : []);
   const timeline = new TimelineCache(client, { fetchPage: profiles.fetchPage }).open(roomId);
   // The room also opens if the blocks cannot be loaded, as on a server of the previous release.
-  await Promise.all([loaded(timeline), loadBlocks(client).catch(() => undefined)]);
+  const [room] = await Promise.all([
+    client.api.room(roomId).catch(() => undefined), // Each connect fetches it again.
+    loaded(timeline),
+    loadBlocks(client).catch(() => undefined),
+  ]);
+  const marker = new ReadMarker(client, timeline, attention, (hasUnseen) => {
+    markRead.hidden = !hasUnseen;
+  });
+  const lastSeq = () => timeline.get().messages.at(-1)?.seq ?? 0;
+  /** The messages that arrived while the widget was closed or disconnected, until all are shown. */
+  let missed = room?.unread ? { from: room.readSeq + 1, to: 0 } : undefined;
+  client.on("welcome", ({ rooms }) => {
+    const to = rooms.find((room) => room.roomId === roomId)?.lastSeq ?? 0;
+    missed = to > lastSeq() ? { from: lastSeq() + 1, to } : undefined;
+  });
   const update = (): void => {
-    render(client, timeline, context);
+    scroller.keepPosition(() => render(timeline, context), missed?.from);
+    if (missed && missed.to <= lastSeq()) {
+      missed = undefined;
+    }
+    marker.observe(scroller.items);
     void profiles.loadMissing(timeline.get().messages).then((isLoaded) => isLoaded && update());
   };
   const context = itemContext(client, profiles, update);
   timeline.subscribe(update);
-  attention.subscribe(() => markRead(client, timeline));
   client.on("outbox", (entry) => {
     if (entry.state === "refused") {
       get("alert").textContent = describeRejection(entry);
@@ -220,12 +236,18 @@ async function open(): Promise<void> {
     showNotice(status === "online" || status === "connecting" ? "" : t("widget.offline"));
   });
   earlier.onclick = () => void timeline.loadBefore();
+  markRead.onclick = async () => {
+    await timeline.loadNewest();
+    marker.markAllRead();
+    scroller.toEnd();
+  };
+  keepDraft(`kodama.widget.${client.userId}.${roomId}`);
   form.onsubmit = (event) => {
     event.preventDefault();
     if (text.value.trim() !== "") {
       client.send(roomId, text.value);
       text.value = "";
-      scroller.scrollTop = scroller.scrollHeight;
+      scroller.toEnd();
     }
   };
   text.onkeydown = (event) => {
@@ -235,7 +257,10 @@ async function open(): Promise<void> {
       form.requestSubmit();
     }
   };
-  watchPostingRights(client, roomId);
+  if (room) {
+    marker.set(room);
+  }
+  watchPostingRights(client, roomId, (current) => marker.set(current));
   client.start();
   showNotice("");
   text.disabled = false;
@@ -245,6 +270,7 @@ async function open(): Promise<void> {
 
 applyLanguage(LANGUAGE);
 earlier.textContent = t("widget.earlier");
+markRead.textContent = t("widget.markRead");
 text.placeholder = t("widget.write");
 text.setAttribute("aria-label", t("widget.write"));
 send.textContent = t("widget.send");

@@ -13,7 +13,9 @@ function subscribeToFocus(listener: () => void): () => void {
   const end = attention.subscribe(listener);
   const modals = new MutationObserver(listener);
   modals.observe(document.body, { attributeFilter: ["style"] });
+  document.addEventListener("fullscreenchange", listener);
   return () => {
+    document.removeEventListener("fullscreenchange", listener);
     modals.disconnect();
     end();
   };
@@ -28,6 +30,7 @@ export function usePageActive(): boolean {
     subscribeToFocus,
     () =>
       isAttending() &&
+      !document.fullscreenElement &&
       // Radix sets this while a modal dialog is open.
       document.body.style.pointerEvents !== "none",
   );

@@ -39,6 +39,8 @@ export interface ChatPlugin {
   start(chat: Chat): (() => void)[];
   /** Returns the storage for retained timelines. Called while the chat is being constructed. */
   timelineStore?(chat: Chat): TimelineStore;
+  /** Saves what it can, and counts the user's work in all tabs that `signOut` would still destroy. */
+  countUnsynced?(chat: Chat): Promise<number>;
   /** Deletes the user's data from this browser. Sign-out waits for a returned promise. */
   signOut?(chat: Chat): unknown;
 }
@@ -150,6 +152,15 @@ export class Chat {
       end();
     }
     this.client.close();
+  }
+
+  /** Saves pending work, and counts the items that have not reached the server. Call it before `signOut`. */
+  async countUnsynced(): Promise<number> {
+    const counts = await Promise.all([
+      this.client.changes.flush().then(() => this.client.countUnsent()),
+      ...this.#plugins.map((plugin) => plugin.countUnsynced?.(this) ?? 0),
+    ]);
+    return counts.reduce((sum, count) => sum + count);
   }
 
   /** Signs out in all tabs of this browser and clears the user's local data. */

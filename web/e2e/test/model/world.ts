@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { KodamaApi, type Message, ProblemError } from "@kodama/client";
-import { type Account, apiFor } from "../../src/accounts.js";
+import { type Account, apiFor, sendMany } from "../../src/accounts.js";
 import { API_KEY } from "../../src/server.js";
+import { TypedTexts } from "./invariants.js";
 
 /** A seeded generator (mulberry32). */
 export class Random {
@@ -45,6 +46,9 @@ export class World {
   /** The last one owns the rooms and never leaves. */
   readonly users: readonly [Account, Account, Account];
   readonly roomIds: string[] = [];
+  /** A further room, in which a member's first message starts a wait that outlasts the test. */
+  slowRoomId = "";
+  readonly typed = new TypedTexts();
   readonly #messages: Message[] = [];
 
   private constructor(seed: number, users: readonly [Account, Account, Account]) {
@@ -64,6 +68,13 @@ export class World {
       await world.send(mei, roomId);
     }
     return world;
+  }
+
+  async addSlowRoom(): Promise<void> {
+    const [ann, ken, { api }] = this.users;
+    const memberIds = [ann.userId, ken.userId];
+    this.slowRoomId = (await api.createRoom({ roomType: "group", name: "slow", memberIds })).roomId;
+    await api.updateRoom(this.slowRoomId, { slowModeS: 3_600 });
   }
 
   target(): Target {
@@ -91,6 +102,34 @@ export class World {
         return;
       }
     }
+  }
+
+  /** Sends several screens of messages. */
+  burst(roomId: string): Promise<void> {
+    const owner = this.users[2];
+    this.log.push(`burst (room ${this.roomIds.indexOf(roomId)})`);
+    return sendMany(owner.api.baseUrl, owner, roomId, Array(60).fill("burst"));
+  }
+
+  /** Returns all messages that the server has. */
+  async history(): Promise<Message[]> {
+    const all: Message[] = [];
+    for (const roomId of this.roomIds) {
+      for (let afterSeq: number | undefined = 0; afterSeq !== undefined; ) {
+        const page = await this.users[2].api.messages(roomId, { afterSeq, limit: 200 });
+        all.push(...page.messages);
+        afterSeq = page.hasMore ? all.at(-1)?.seq : undefined;
+      }
+    }
+    return all;
+  }
+
+  /** Forgets what a restore has removed from the server. */
+  async restored(): Promise<void> {
+    const kept = new Set((await this.history()).map(({ messageId }) => messageId));
+    this.#messages.push(...this.#messages.splice(0).filter(({ messageId }) => kept.has(messageId)));
+    this.typed.restored();
+    this.log.push("restore");
   }
 
   /** Performs one random action. The server may reject it, for example from a user who has left. */

@@ -167,6 +167,22 @@ export class KodamaClient {
     this.#closing ??= this.#shutDown();
   }
 
+  /** Counts the messages and changes of all tabs that the server has not accepted. `forget` deletes them. */
+  async countUnsent(): Promise<number> {
+    await this.#initialization;
+    const stored = await Promise.race([
+      this.#tab.otherTabsEntries().catch(() => []), // Without a store, only this tab's entries are known.
+      sleep(this.#timing.storeWaitMs),
+    ]);
+    const ids = new Set(stored ?? []);
+    for (const { clientId, state } of [...this.outbox.get(), ...this.changes.pending.get()]) {
+      if (state !== "acked" && state !== "stored") {
+        ids.add(clientId);
+      }
+    }
+    return ids.size;
+  }
+
   /** Closes the client and deletes the user's data from this device. Call it when signing out. */
   async forget(): Promise<void> {
     this.close();

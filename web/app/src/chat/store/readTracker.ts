@@ -50,8 +50,10 @@ export class ReadTracker {
   readonly #threadMarkers = new Map<string, number>();
   /** The markers of threads that the user did not follow when reading them. */
   readonly #unreported = new Map<string, number>();
-  /** The markers of open threads in which a jump has skipped unread replies. */
+  /** The markers of open threads that have unread replies off screen. */
   readonly #keptMarkers = new Map<string, number>();
+  /** The markers of threads with an own reply that has waited for the connection. */
+  readonly #delayedMarkers = new Map<string, number>();
 
   constructor(chat: ChatParts, userId: string) {
     this.#chat = chat;
@@ -75,7 +77,12 @@ export class ReadTracker {
   /** Discards the reads of a restored room, in which their positions can belong to unseen messages. */
   restored(roomId: string): void {
     this.#persist(roomId, { seq: 0, threads: {}, mentions: {} });
-    for (const markers of [this.#threadMarkers, this.#unreported, this.#keptMarkers]) {
+    for (const markers of [
+      this.#threadMarkers,
+      this.#unreported,
+      this.#keptMarkers,
+      this.#delayedMarkers,
+    ]) {
       for (const key of markers.keys()) {
         if (key.startsWith(`${roomId} `)) {
           markers.delete(key);
@@ -157,18 +164,48 @@ export class ReadTracker {
     return () => this.#keptMarkers.delete(key);
   }
 
-  /** The server marks a thread as read up to the user's own reply. */
+  /** Call on each connect. A waiting reply can follow replies that this page has not received yet. */
+  connected(): void {
+    const { client, threads } = this.#chat;
+    for (const { roomId, threadSeq = 0, state } of client.outbox.get()) {
+      const thread = findThread(threads.list.items, roomId, threadSeq);
+      if (thread && state !== "refused") {
+        this.#delayedMarkers.set(`${roomId} ${threadSeq}`, thread.readSeq);
+      }
+    }
+  }
+
+  /** The server marks a thread as read up to the user's own reply. This reverts that for unseen replies. */
   replied(roomId: string, rootSeq: number, seq: number): void {
+    const { client, refresher } = this.#chat;
     const key = `${roomId} ${rootSeq}`;
     const kept = this.#keptMarkers.get(key);
+    const delayed = this.#delayedMarkers.get(key);
     this.held.delete(key);
-    this.#threadMarkers.set(key, kept ?? seq);
-    if (kept !== undefined) {
-      this.#change(roomId, (pending) => {
-        pending.unreadReplies = { ...pending.unreadReplies, [rootSeq]: rootSeq };
-        pending.threads[rootSeq] = kept;
+    if (delayed !== undefined) {
+      refresher.enqueue(`replied ${key}`, async () => {
+        const afterSeq = Math.max(delayed, this.#threadMarkers.get(key) ?? 0);
+        const page = await client.api
+          .messages(roomId, { threadSeq: rootSeq, afterSeq })
+          .catch(unlessRejected);
+        this.#delayedMarkers.delete(key);
+        if (page?.messages.some((reply) => reply.seq < seq && reply.userId !== client.userId)) {
+          this.#resetThread(roomId, rootSeq, afterSeq);
+        }
       });
+    } else if (kept !== undefined) {
+      this.#resetThread(roomId, rootSeq, kept);
+    } else {
+      this.#threadMarkers.set(key, seq);
     }
+  }
+
+  #resetThread(roomId: string, rootSeq: number, readSeq: number): void {
+    this.#threadMarkers.set(`${roomId} ${rootSeq}`, readSeq);
+    this.#change(roomId, (pending) => {
+      pending.unreadReplies = { ...pending.unreadReplies, [rootSeq]: rootSeq };
+      pending.threads[rootSeq] = readSeq;
+    });
   }
 
   /** Reports what the user read in threads before they appeared in the list. */

@@ -196,6 +196,7 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
   return [
     threads.list.store.subscribe(() => reads.reportListedThreads()),
     client.changes.pending.subscribe(onPendingChanges),
+    client.on("welcome", () => reads.connected()),
     client.on("welcome", loadAll),
     client.on("restored", ({ roomId }) => {
       reads.restored(roomId);
@@ -226,8 +227,8 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
         reads.held.delete(roomId);
       }
       // The user's own message is read, unless that would skip messages that were never on screen.
-      const room = roomOf(roomId);
-      if (state === "confirmed" && seq && (room?.unread === 0 || room?.readSeq === seq - 1)) {
+      // The unread count cannot decide that, because it is outdated after a disconnect.
+      if (state === "confirmed" && seq && roomOf(roomId)?.readSeq === seq - 1) {
         reads.room(roomId, seq);
       }
     }),

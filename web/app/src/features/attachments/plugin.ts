@@ -25,5 +25,6 @@ export const uploadsPlugin: ChatPlugin = {
       () => void uploads.close(),
     ];
   },
+  countUnsynced: (chat) => uploadsOf(chat).countUnfinished(),
   signOut: (chat) => uploadsOf(chat).clear(),
 };

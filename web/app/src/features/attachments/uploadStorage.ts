@@ -132,6 +132,11 @@ export class UploadStorage {
     return (await this.#states()).length > 0;
   }
 
+  /** Returns the uploads of all tabs. */
+  list(): Promise<readonly Pick<Upload, "id" | "attachment">[]> {
+    return this.#states();
+  }
+
   async clear(): Promise<void> {
     this.close();
     await this.#write([FILES, STATES, MESSAGES], (...stores) => {

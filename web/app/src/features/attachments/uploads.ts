@@ -64,6 +64,15 @@ export class Uploads {
     (await this.#storage)?.close();
   }
 
+  /** Counts the files of all tabs that are not uploaded yet. */
+  async countUnfinished(): Promise<number> {
+    const stored = readStorage(this.#markerKey) && (await this.#write((storage) => storage.list()));
+    const own = [...this.batches.getState().values()].flatMap(({ uploads }) => uploads);
+    return new Set(
+      [...(stored || []), ...own].flatMap(({ id, attachment }) => (attachment ? [] : id)),
+    ).size;
+  }
+
   /** Stops all uploads and deletes the persisted ones, on sign-out. */
   async clear(): Promise<void> {
     this.#stop();

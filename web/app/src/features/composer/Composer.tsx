@@ -14,6 +14,7 @@ import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
 import { hasKeyboard } from "../../ui/focus";
 import { lazyComponent } from "../../ui/lazy";
+import { keyComboOf } from "../../ui/shortcuts";
 import { DropOverlay } from "../attachments/DropOverlay";
 import { MAX_FILES } from "../attachments/uploadBatch";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
@@ -56,7 +57,7 @@ export function Composer({
   const maxContent = useChatState((state) => state.maxContent);
   const isReply = rootSeq !== undefined;
   const draftKey = draftKeyOf(roomId, rootSeq);
-  const { draft, details, write: keep, update, sent } = useDraft(draftKey);
+  const { draft, details, write: keep, update, sent, undoReplacement } = useDraft(draftKey);
   const { quoteSeq, inRoom = false, confirm, poll } = details;
   const [dialog, setDialog] = useState<"poll" | "schedule">();
   const hours = useChatState(
@@ -190,6 +191,8 @@ export function Composer({
     } else if (quoteSeq && event.key === "Escape") {
       event.preventDefault();
       endQuote();
+    } else if (keyComboOf(event.nativeEvent) === "Mod+Z" && undoReplacement()) {
+      event.preventDefault();
     }
   };
 

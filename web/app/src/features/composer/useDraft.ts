@@ -28,6 +28,8 @@ export function useDraft(draftKey: string) {
       drafts.type(draftKey, contentOf(next));
     },
     update: (change: DraftDetails) => drafts.update(draftKey, change),
+    /** Undoes another device's replacement, unless the browser has newer typing to undo. */
+    undoReplacement: () => draft !== typed && drafts.restoreReplaced(draftKey),
     sent: () => drafts.sent(draftKey, text),
   };
 }

@@ -3,9 +3,17 @@ import { clearStorage, readStorage, storageKeys, writeStorage } from "../../brow
 /**
  * Each part of a draft has its own key, so that a tab that synchronizes does not overwrite the text
  * of a tab in which the user types. `draft` is the text, and `draftTab` the tab that is writing it.
+ * `draftSides` lists the side texts of all tabs, and `draftReplaced` the texts that other devices removed.
  * `draftSync` is cleared first, because without its text it means a deletion.
  */
-const PARTS = ["draftSync", "draft", "draftDetails", "draftTab"] as const;
+const PARTS = [
+  "draftSync",
+  "draft",
+  "draftDetails",
+  "draftTab",
+  "draftSides",
+  "draftReplaced",
+] as const;
 type Part = (typeof PARTS)[number];
 
 /** A user's drafts in `localStorage`, or in memory if that is full or disabled. */
@@ -32,6 +40,14 @@ export class DraftStorage {
     } catch {
       return {};
     }
+  }
+
+  readList<T>(part: Part, key: string): T[] {
+    return Object.values(this.readJson(part, key));
+  }
+
+  writeList(part: Part, key: string, items: readonly unknown[]): void {
+    this.write(part, key, items.length > 0 ? JSON.stringify(items) : "");
   }
 
   /** An empty value removes the part. */

@@ -3,6 +3,8 @@ import { expect, test, vi } from "vitest";
 import { DraftSync } from "./draftSync";
 import { Drafts } from "./drafts";
 import { EMPTY, merge } from "./merge";
+import { discardSent, preserves } from "./replacedTexts";
+import { purgeSavedDrafts } from "./savedDrafts";
 
 const KEY = "r1";
 const NONE: Draft = { roomId: KEY, rev: 0, content: "", files: [] };
@@ -142,6 +144,50 @@ test.each([
   ["Hi", "", ""],
 ])("merges %j and %j", (local, remote, merged) => {
   expect(merge({ content: "Hi" }, { content: local }, { content: remote }).content).toBe(merged);
+});
+
+test("keeps a draft that another device has replaced, until it is sent", async () => {
+  const { settle } = world(1);
+  const browsers = [new Drafts("a"), new Drafts("b"), new Drafts("c")] as const;
+  const [desktop, phone] = browsers;
+  const replaced = () => browsers.map((drafts) => drafts.replaced(KEY).map(({ text }) => text));
+  for (const [drafts, text] of [
+    [desktop, "A long plan"],
+    [phone, "A long plan!"],
+    [phone, "late"],
+  ] as const) {
+    drafts.put(KEY, text);
+    expect(new Set(await settle())).toEqual(new Set([text]));
+  }
+  discardSent(desktop, { roomId: KEY, content: "late" });
+  discardSent(desktop, { roomId: KEY, content: "A long plan" }, Date.now() - 3_600_000);
+  expect(replaced()).toEqual([["A long plan"], [], []]);
+
+  discardSent(desktop, { roomId: KEY, content: "A long plan" });
+  expect(replaced()).toEqual([[], [], []]);
+});
+
+test.each([
+  ["See you at the station tomorow", "See you at the station tomorrow!", true],
+  ["明日の会議は十時からです", "明日の会議は十時からです。よろしく", true],
+  ["明日の会議は十時からです", "遅れます", false],
+  ["ok", "", false],
+  [" ", "", true],
+])("decides whether %j is preserved in %j", (text, whole, expected) => {
+  expect(preserves(whole, text)).toBe(expected);
+});
+
+test("deletes only the saved drafts of users who are not signed in", async () => {
+  const { settle } = world(1);
+  new Drafts("a").put(KEY, "saved");
+  await settle();
+  new Drafts("b").put(KEY, "saved and more");
+
+  purgeSavedDrafts("c");
+
+  expect(new Drafts("a").storage.keys()).toEqual([]);
+  expect([..."bc"].map((user) => new Drafts(user).get(KEY))).toEqual(["saved and more", "saved"]);
+  expect(new Set(await settle())).toEqual(new Set(["saved and more"]));
 });
 
 test("merges files, polls and options", () => {

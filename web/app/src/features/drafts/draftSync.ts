@@ -1,10 +1,11 @@
 import { type Draft, type DraftsApi, ProblemError, randomUuid } from "@kodama/client";
 import { draftKeyOf, parseDraftKey } from "./draftKey";
-import type { Drafts } from "./drafts";
+import type { Drafts, ReplacedText } from "./drafts";
 import { type DraftValue, EMPTY, isSame, merge, normalize } from "./merge";
+import { keepReplaced, preserves } from "./replacedTexts";
 
 /** What this browser knows about the server's copy of a draft. */
-interface SyncState {
+export interface SyncState {
   readonly rev: number;
   /** The draft at that revision. */
   readonly base: DraftValue;
@@ -13,6 +14,8 @@ interface SyncState {
    * The server recognizes the repetition, unless a restore has lost the write.
    */
   readonly baseWriteSeq?: number | undefined;
+  /** The text that this browser wrote last, while other devices continue it. */
+  readonly written?: ReplacedText | undefined;
   /**
    * A write with an unknown outcome, which is repeated before anything else. Otherwise, text that
    * was saved as the page closed would look new after another device has sent it.
@@ -39,6 +42,8 @@ export class DraftSync {
   readonly #rejected = new Map<string, DraftValue>();
   /** The drafts for which a list was ignored because of an open attempt. */
   readonly #skipped = new Set<string>();
+  /** The drafts that wait for a list after a conflict. Further writes would keep overtaking that list. */
+  readonly #conflicts = new Set<string>();
   #expectedEchoes = 0;
 
   /** `refetch` schedules a request for the server's list, which goes to `receive`. */
@@ -74,6 +79,7 @@ export class DraftSync {
       this.#refetch();
       return;
     }
+    this.#conflicts.clear();
     const remote = new Map(list.map((one) => [draftKeyOf(one.roomId, one.threadSeq), one]));
     for (const key of new Set([...this.#keys(), ...remote.keys()])) {
       const state = this.#state(key);
@@ -114,7 +120,7 @@ export class DraftSync {
     const state = this.#state(key);
     const value = this.#local(key);
     const isNew = !isSame(value, state.base) && !isSame(value, this.#rejected.get(key));
-    if (isNew && !state.attempt && !this.#drafts.isCleared) {
+    if (isNew && !state.attempt && !this.#conflicts.has(key) && !this.#drafts.isCleared) {
       const next = { ...state, attempt: { writeSeq: this.#advance(), value } };
       this.#setState(key, next);
       this.#expectedEchoes++;
@@ -127,7 +133,7 @@ export class DraftSync {
 
   async #write(
     key: string,
-    { rev, base, baseWriteSeq }: SyncState,
+    { rev, base, baseWriteSeq, written }: SyncState,
     attempt: Required<SyncState>["attempt"],
   ): Promise<void> {
     const { roomId, seq: threadSeq } = parseDraftKey(key);
@@ -159,10 +165,15 @@ export class DraftSync {
       this.#refetch();
       if (isInvalid) {
         this.#rejected.set(key, value);
+      } else {
+        this.#conflicts.add(key);
       }
       if (isOpen()) {
         // Without a base, the text of a lost write is merged and saved like new text.
-        this.#setState(key, isCheck ? { rev: 0, base: EMPTY } : { rev, base, baseWriteSeq });
+        this.#setState(
+          key,
+          isCheck ? { rev: 0, base: EMPTY } : { rev, base, baseWriteSeq, written },
+        );
       }
     }
   }
@@ -175,12 +186,31 @@ export class DraftSync {
   ): void {
     const [local, remote] = [this.#local(key), normalize(draft)];
     const merged = merge(base, local, remote);
+    // A `writeSeq` is also the time of its write.
+    let written = writeSeq
+      ? { text: base.content, writtenAtMs: writeSeq }
+      : this.#state(key).written;
+    // Text that the user has changed here since is part of the merged draft.
+    if (
+      written &&
+      local.content === base.content &&
+      merged.content !== local.content &&
+      !preserves(merged.content, written.text)
+    ) {
+      keepReplaced(this.#drafts, key, written);
+      written = undefined;
+    }
     if (!isSame(merged, local)) {
       const { content, ...details } = merged;
       this.#drafts.replace(key, content, details);
     }
     const baseWriteSeq = remote.content === base.content ? writeSeq : undefined;
-    this.#setState(key, { rev: draft.rev, base: remote, baseWriteSeq });
+    this.#setState(key, {
+      rev: draft.rev,
+      base: remote,
+      baseWriteSeq,
+      written: baseWriteSeq ? undefined : written,
+    });
   }
 
   /** An unsaved edit depends on the version of its message, and stays in this browser. */

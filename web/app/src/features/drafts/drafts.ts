@@ -14,6 +14,14 @@ export interface DraftDetails {
   readonly files?: readonly Attachment[] | undefined;
 }
 
+/** A text that the user wrote in this browser, and that another device removed from its draft. */
+export interface ReplacedText {
+  readonly text: string;
+  readonly writtenAtMs: number;
+  /** Set once a check has found no message with the text. Only then is it offered. */
+  readonly isUnsent?: boolean;
+}
+
 /** The change that resets the options of a sent message. */
 export const NO_OPTIONS: DraftDetails = { quoteSeq: undefined, inRoom: false, confirm: false };
 
@@ -72,6 +80,7 @@ export class Drafts {
 
   put(key: string, text: string): void {
     if (this.#sideTexts.has(key)) {
+      this.#shareSideText(key, this.get(key), text);
       this.#sideTexts.set(key, text);
       writeStorage(this.storage.name("draft", key), text || null, "sessionStorage");
     } else {
@@ -124,11 +133,51 @@ export class Drafts {
     this.#changed();
   }
 
+  /** The replaced texts of a draft, oldest first. They stay in this browser. */
+  replaced(key: string): readonly ReplacedText[] {
+    return this.storage.readList("draftReplaced", key);
+  }
+
+  setReplaced(key: string, texts: readonly ReplacedText[]): void {
+    this.storage.writeList("draftReplaced", key, texts);
+    this.#changed();
+  }
+
+  discardReplaced(key: string, text: string): void {
+    this.setReplaced(
+      key,
+      this.replaced(key).filter((other) => other.text !== text),
+    );
+  }
+
+  /** Appends the newest replaced text to its draft. Returns false if there is none. */
+  restoreReplaced(key: string): boolean {
+    const last = this.replaced(key).findLast(({ isUnsent }) => isUnsent);
+    if (last) {
+      this.append(key, last.text);
+      this.discardReplaced(key, last.text);
+    }
+    return !!last;
+  }
+
+  /** Adds the side texts of all tabs to their drafts, so that they can be saved before sign-out. */
+  joinSideTexts(): void {
+    for (const key of this.storage.keys()) {
+      for (const side of this.storage.readList<string>("draftSides", key)) {
+        this.leave(key);
+        if (!this.get(key).includes(side)) {
+          this.append(key, side);
+        }
+      }
+    }
+  }
+
   /** Ends the writing of a draft in this tab. */
   leave(key: string): void {
     const name = this.storage.name("draft", key);
     const side = this.#sideTexts.get(key) ?? readStorage(name, "sessionStorage") ?? "";
     this.#sideTexts.delete(key);
+    this.#shareSideText(key, side, "");
     if (!this.get(key).includes(side)) {
       if (side.includes(this.get(key)) || parseDraftKey(key).isEdit) {
         this.put(key, side);
@@ -169,6 +218,11 @@ export class Drafts {
     writeStorage(this.#signOutSignal, "");
     writeStorage(this.#signOutSignal, null);
     this.#forget();
+  }
+
+  #shareSideText(key: string, before: string, text: string): void {
+    const others = this.storage.readList("draftSides", key).filter((side) => side !== before);
+    this.storage.writeList("draftSides", key, [...others, text].filter(Boolean));
   }
 
   #forget(): void {

@@ -25,6 +25,18 @@ export function useDraftKeys(): readonly string[] {
     .filter((key) => key && !parseDraftKey(key).isEdit);
 }
 
+/** The unsent texts that other devices have removed from drafts. */
+export function useReplacedTexts(): readonly (readonly [draftKey: string, text: string])[] {
+  const drafts = draftsOf(useChat());
+  const textsOf = (key: string) =>
+    drafts.replaced(key).flatMap(({ text, isUnsent }) => (isUnsent ? [[key, text]] : []));
+  return JSON.parse(
+    useSyncExternalStore(drafts.subscribe, () =>
+      JSON.stringify(drafts.storage.keys().flatMap(textsOf)),
+    ),
+  );
+}
+
 export function useDraftCount(): number {
   return useDraftKeys().length;
 }

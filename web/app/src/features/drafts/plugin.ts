@@ -4,12 +4,14 @@ import { perChat } from "../../chat/perChat";
 import { fetchState, ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import type { Autosave } from "./autosave";
 import { Drafts } from "./drafts";
+import { isSaved } from "./savedDrafts";
 
 export const draftsOf = perChat(({ store }) => new Drafts(store.getState().self.userId));
 
 interface Loaded {
   /** The code that synchronizes drafts, which loads when there is one. */
   autosave?: Autosave;
+  load?: () => Promise<Autosave>;
   /** Present until the server's list has arrived. */
   firstFetch?: (() => Promise<void>) | undefined;
 }
@@ -42,6 +44,7 @@ export const draftsPlugin: ChatPlugin = {
       }
       loaded.firstFetch = undefined;
     };
+    loaded.load = load;
     loaded.firstFetch = fetchDrafts;
     const refetch = (): void => refresher.enqueue("drafts", fetchDrafts);
     drafts.onEdit = (isFinal) => {
@@ -55,6 +58,7 @@ export const draftsPlugin: ChatPlugin = {
       drafts.listen(),
       onPageLeave(() => drafts.onEdit?.(true)),
       client.on("welcome", () => void refresher.runNow("drafts", fetchDrafts)),
+      client.on("message", (message) => loaded.autosave?.onMessage(message)),
       client.on("state", ({ changed }) => {
         if (changed === "drafts" && loaded.autosave) {
           loaded.autosave.sync.onChanged();
@@ -64,8 +68,18 @@ export const draftsPlugin: ChatPlugin = {
       }),
     ];
   },
-  async signOut(chat) {
-    await loadedOf(chat).autosave?.finish();
-    draftsOf(chat).clear();
+  async countUnsynced(chat) {
+    const drafts = draftsOf(chat);
+    const { storage } = drafts;
+    drafts.joinSideTexts();
+    if (storage.keys().length > 0 && chat.client.connection.get().status === "online") {
+      const autosave = await loadedOf(chat)
+        .load?.()
+        .catch(() => undefined);
+      await autosave?.finish();
+    }
+    const replaced = storage.keys().flatMap((key) => drafts.replaced(key));
+    return drafts.keys().filter((key) => !isSaved(drafts, key)).length + replaced.length;
   },
+  signOut: (chat) => draftsOf(chat).clear(),
 };

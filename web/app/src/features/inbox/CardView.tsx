@@ -4,6 +4,8 @@ import { useStore } from "zustand";
 import { shallow } from "zustand/vanilla/shallow";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
+import { useServerList } from "../../chat/store/serverList";
+import { findThread } from "../../chat/store/threads";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
@@ -64,6 +66,20 @@ export const CardView = memo(function CardView(props: Props) {
   );
   const isBlank = !isComplete && messages.every(({ seq }) => seq === rootSeq);
   const swipe = useSwipe(props.isDismissible ? () => onAction("read", card) : undefined);
+
+  // A reply must not mark the replies that the card omits as read.
+  const keptSeq = useServerList(chat.threads.list, (all) => {
+    const thread = isReplying && rootSeq ? findThread(all, room.roomId, rootSeq) : undefined;
+    const shown = messages.filter(({ seq }) => seq !== rootSeq && seq > (thread?.readSeq ?? 0));
+    return thread && thread.unread > shown.length ? thread.readSeq : undefined;
+  });
+  useEffect(
+    () =>
+      rootSeq && keptSeq !== undefined
+        ? chat.reads.keepThreadMarker(room.roomId, rootSeq, keptSeq)
+        : undefined,
+    [chat, room.roomId, rootSeq, keptSeq],
+  );
 
   // "Quote and reply" on one of the card's messages needs the composer.
   const drafts = draftsOf(chat);

@@ -140,8 +140,11 @@ function SignOut() {
   const t = useT();
   const chat = useChat();
   const [unsent, setUnsent] = useState(0);
-  const signOut = () => {
-    const waiting = chat.client.outbox.get().length;
+  const [isSaving, setSaving] = useState(false);
+  const signOut = async () => {
+    setSaving(true);
+    const waiting = await chat.countUnsynced();
+    setSaving(false);
     if (waiting > 0) {
       setUnsent(waiting);
     } else {
@@ -150,7 +153,7 @@ function SignOut() {
   };
   return (
     <div className="flex min-h-13 items-center">
-      <Button kind="quietDanger" size="small" onClick={signOut} className="-ms-2.5">
+      <Button kind="quietDanger" size="small" busy={isSaving} onClick={signOut} className="-ms-2.5">
         {t("profile.signOut")}
       </Button>
       {unsent > 0 && (

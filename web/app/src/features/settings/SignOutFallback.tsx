@@ -6,8 +6,8 @@ import { Button } from "../../ui/Button";
 export function SignOutFallback() {
   const t = useT();
   const chat = useChat();
-  const signOut = () => {
-    const count = chat.client.outbox.get().length;
+  const signOut = async () => {
+    const count = await chat.countUnsynced();
     if (count === 0 || confirm(t("profile.signOut.unsent", { count }))) {
       void chat.signOut();
     }

@@ -12,6 +12,8 @@ export class ThreadScroll {
   readonly #rootSeq: number;
   /** Whether newer replies exist than the loaded ones, so that the bottom is not the end. */
   hasAfter = false;
+  /** The first new reply that the user has not seen. The list does not follow its end past it. */
+  unseenSeq: number | undefined;
   #atEnd = false;
   #scrollTop = 0;
   #anchor: HTMLElement | undefined;
@@ -54,7 +56,7 @@ export class ThreadScroll {
   update(): void {
     const list = this.#list;
     if (this.#atEnd && !this.hasAfter && list.scrollTop >= this.#scrollTop) {
-      list.scrollTop = list.scrollHeight;
+      this.#followEnd();
     } else if (this.#anchor?.isConnected) {
       const shift = this.#topOf(this.#anchor) - this.#anchorTop;
       // Setting the position needlessly would stop momentum scrolling.
@@ -63,6 +65,14 @@ export class ThreadScroll {
       }
     }
     this.#measure();
+  }
+
+  #followEnd(): void {
+    const list = this.#list;
+    const unseen = list.querySelector<HTMLElement>(`article[data-seq="${this.unseenSeq}"]`);
+    const isSkipped = unseen && this.#topOf(unseen) < list.scrollHeight - list.clientHeight;
+    // The distance leaves space for the unread line, and ends the following.
+    list.scrollTop = isSkipped ? this.#topOf(unseen) - END_THRESHOLD - 1 : list.scrollHeight;
   }
 
   #measure(): void {

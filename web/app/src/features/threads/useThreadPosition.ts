@@ -16,8 +16,8 @@ const END = Number.POSITIVE_INFINITY;
 
 /**
  * Positions a thread's list. It opens at the reply `seq`, else at the first unread reply, else at
- * the end. It jumps to requested replies, loads newer ones near the bottom, and reports the newest
- * visible one unless a jump has skipped unread replies.
+ * the end. It jumps to requested replies, loads newer ones near the bottom, and reports how far the
+ * user has seen them without a gap.
  */
 export function useThreadPosition({
   thread,
@@ -44,11 +44,16 @@ export function useThreadPosition({
   const [loaded, setLoaded] = useState<ScrollTarget | null>(null);
   const reached = useRef<ScrollTarget>(null);
   const reported = useRef(0);
+  /** The replies up to this one may scroll out of view while the list follows its end. */
+  const passedSeq = useRef(END);
+  const isReading = useRef(false);
+  const frame = useRef(0);
   const [progress] = useState(() => new ReadProgress());
   const [skipsUnread, setSkipsUnread] = useState(false);
+  const [hasUnseen, setHasUnseen] = useState(false);
   useLayoutEffect(() => chat.reads.openThread(thread.roomId, thread.rootSeq), [chat, thread]);
 
-  const keptSeq = skipsUnread ? followed?.readSeq : undefined;
+  const keptSeq = hasUnseen ? followed?.readSeq : undefined;
   useEffect(
     () =>
       keptSeq === undefined
@@ -99,6 +104,28 @@ export function useThreadPosition({
     }
   };
 
+  const report = useEffectEvent(() => {
+    const seen = (reached.current === scrollTarget && scroll.current?.seen) || [];
+    const [oldest, newest] = [seen[0], seen.at(-1)];
+    if (!oldest || !newest) {
+      return;
+    }
+    passedSeq.current = Math.max(passedSeq.current, attended ? newest : (followed?.readSeq ?? 0));
+    const selfId = chat.client.userId;
+    const jump = scrollTarget;
+    // A thread that the user does not follow has no unread replies.
+    const now = followed
+      ? progress.update({ view, marker: followed, selfId, oldest, newest, jump, attended })
+      : { readSeq: newest, skipsUnread: false, isReading: false };
+    isReading.current = now.isReading;
+    setSkipsUnread(now.skipsUnread && !!followed?.unread);
+    setHasUnseen(!!followed?.unread && (now.skipsUnread || !scroll.current?.atEnd));
+    if (attended && now.readSeq !== reported.current) {
+      reported.current = now.readSeq;
+      onRead(now.readSeq);
+    }
+  });
+
   const update = useEffectEvent(() => {
     if (!list.current) {
       return;
@@ -110,7 +137,16 @@ export function useThreadPosition({
     if (isOpening) {
       open(position);
     }
+    const selfId = chat.client.userId;
+    const lastSeq = view.messages.at(-1)?.seq ?? 0;
+    position.unseenSeq = view.messages.find(
+      ({ seq, userId }) => seq > passedSeq.current && seq < lastSeq && userId !== selfId,
+    )?.seq;
+    const wasFollowing = position.atEnd && !isOpening && reached.current === scrollTarget;
     position.update();
+    if (!wasFollowing) {
+      passedSeq.current = lastSeq;
+    }
     if (scrollTarget && reached.current !== scrollTarget) {
       goTo(scrollTarget, position);
     }
@@ -121,29 +157,9 @@ export function useThreadPosition({
     if (!view.error && position.below < list.current.clientHeight) {
       void thread.loadAfter();
     }
-    const { seen } = position;
-    const [oldest, newest] = [seen[0], seen.at(-1)];
-    if (!oldest || !newest) {
-      return;
-    }
-    const selfId = chat.client.userId;
-    const skips =
-      !!followed &&
-      progress.skipsUnread({
-        view,
-        marker: followed,
-        selfId,
-        oldest,
-        jump: scrollTarget,
-        attended,
-      });
-    setSkipsUnread(skips);
-    if (skips) {
-      reported.current = 0;
-    } else if (attended && newest > reported.current) {
-      reported.current = newest;
-      onRead(newest);
-    }
+    // Only a painted frame counts as seen, and the list can render several times before one.
+    cancelAnimationFrame(frame.current);
+    frame.current = requestAnimationFrame(() => report());
   });
 
   useLayoutEffect(() => update());
@@ -157,6 +173,7 @@ export function useThreadPosition({
     }
     element?.addEventListener("scroll", changed);
     return () => {
+      cancelAnimationFrame(frame.current);
       observer.disconnect();
       element?.removeEventListener("scroll", changed);
     };
@@ -182,7 +199,7 @@ export function useThreadPosition({
     },
     goToEnd: () => {
       // A user who is reading at the marker dismisses the rest with this button.
-      if (followed && !skipsUnread && (scroll.current?.seen.at(-1) ?? 0) >= followed.readSeq) {
+      if (followed && isReading.current && (scroll.current?.seen.at(-1) ?? 0) >= followed.readSeq) {
         onRead(followed.message.replies?.lastSeq ?? 0);
       }
       setScrollTarget({ seq: END });

@@ -23,6 +23,7 @@ import {
   type RoomSlotProps,
 } from "./slots";
 import { TypingIndicator } from "./TypingIndicator";
+import { useCatchUp } from "./useCatchUp";
 import { useTimeline } from "./useTimeline";
 
 const AgentPrompts = lazyComponent(() => import("../agents/AgentPrompts"));
@@ -123,7 +124,8 @@ function Conversation({
   if (isPassing && (isRestored || view.messages.some((message) => message.seq === seq))) {
     setReached(seq);
   }
-  const isCovered = use(CoveredContext) || isPassing;
+  const isCatchingUp = useCatchUp(timeline);
+  const isCovered = use(CoveredContext) || isPassing || isCatchingUp;
 
   const onRead = useCallback(
     (seq: number) => {
@@ -155,7 +157,8 @@ function Conversation({
     [chat, roomId, seq, t, timeline],
   );
   const onRetry = useCallback(() => timeline?.retry(), [timeline]);
-  const onView = useCallback((seq: number) => timeline?.reading(seq), [timeline]);
+  // A timeline that is read at its very end would skip to the newest page after a long disconnect.
+  const onView = useCallback((seq: number) => timeline?.reading(seq - 1), [timeline]);
 
   const go = useCallback(
     (_: string, to: number) => setScrollTarget({ seq: to }),

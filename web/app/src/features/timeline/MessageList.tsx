@@ -1,5 +1,5 @@
 import type { Room, TimelineView } from "@kodama/client";
-import { memo, Suspense, useCallback, useMemo, useRef, useState } from "react";
+import { memo, Suspense, useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { CoveredContext, usePageActive } from "../../browser/page";
 import { useChatState } from "../../chat/context";
@@ -16,7 +16,7 @@ import { useDateJump } from "./jump/useDateJump";
 import { LoadFailure } from "./LoadFailure";
 import { useRowLayout } from "./rowLayout";
 import { type Row, RowBuilder, type TimelineEvent, UNREAD_KEY } from "./rows";
-import { useAnchorOnResize, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
+import { useAnchorOnResize, useIsWhole, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
 import { useInitialScroll, useScrollToUnread, useSkipReplies } from "./scroll/useInitialScroll";
 import { useInView } from "./scroll/useInView";
 import { useSavePosition } from "./scroll/useSavePosition";
@@ -52,8 +52,9 @@ const EMPTY: TimelineView["pending"] = [];
 
 /**
  * The virtualized message list of a room. It opens at the first unread message and follows new
- * messages while scrolled to the end. Otherwise it keeps the reading position, whatever is inserted
- * above or below. Use the room's ID as `key`, so that each room gets a new list.
+ * messages while scrolled to the end, unless that would skip one. Otherwise it keeps the reading
+ * position, whatever is inserted above or below.
+ * Use the room's ID as `key`, so that each room gets a new list.
  */
 export function MessageList(props: MessageListProps) {
   return props.view.status === "failed" ? (
@@ -74,7 +75,7 @@ function List(props: MessageListProps) {
   const layout = useRowLayout(room);
   const attended = usePageActive();
   const [atEnd, setAtEnd] = useState(true);
-  const [line, resetLine] = useUnreadDivider(room, view, attended && atEnd, self.userId);
+  const [line, moveLine] = useUnreadDivider(room, view, attended && atEnd, self.userId);
   const events = useRoomEvents(room, view);
   const rows = useRows(events, view, line, self.userId);
   const ready = view.status === "ready";
@@ -82,13 +83,19 @@ function List(props: MessageListProps) {
     rows,
     layout,
     scroller,
-    !view.hasAfter,
+    useIsWhole(view),
     attended,
     ready && line === null && props.scrollTarget === null,
     keyOf(props.scrollTarget, rows) ?? UNREAD_KEY,
   );
   const opened = useInitialScroll(ready ? rows : null, props.scrollTarget, scrollState);
-  const { inView, scheduleCheck } = useInView({ ...props, scrollState, opened, attended });
+  const { inView, scheduleCheck } = useInView({
+    ...props,
+    scrollState,
+    opened,
+    attended,
+    onStop: moveLine,
+  });
   const isAtEnd = useStore(inView, (state) => state.atEnd);
   if (isAtEnd !== atEnd) {
     setAtEnd(isAtEnd);
@@ -110,14 +117,23 @@ function List(props: MessageListProps) {
   useScrollToMessage(props.scrollTarget, ready ? rows : null, scrollState, onLoadAround);
   useSkipReplies(view, onLoadBefore, onLoadAfter);
   const { seeking, seek } = useScrollToUnread(scrollState, () => {
-    resetLine();
+    moveLine();
     return props.onLoadUnread();
   });
+  // The messages at which the list has stopped turn out to be read on another device.
+  const { stoppedAt } = scrollState.anchor;
+  const isReadElsewhere =
+    !!stoppedAt && room.unread === 0 && room.readSeq >= (view.messages.at(-1)?.seq ?? 0);
+  useEffect(() => {
+    if (isReadElsewhere) {
+      toLatest();
+    }
+  }, [isReadElsewhere, toLatest]);
   const skipsUnread = useStore(inView, (state) => state.skipsUnread) && room.unread > 0;
   // A user who is reading at the marker dismisses the rest with this button.
   const skipToLatest = useCallback(() => {
-    const { newest, skipsUnread } = inView.getState();
-    if (!skipsUnread && room.unread > 0 && newest >= room.readSeq) {
+    const { newest, isReading } = inView.getState();
+    if (isReading && room.unread > 0 && newest >= room.readSeq) {
       props.onRead(room.lastMessage?.seq ?? room.lastSeq);
     }
     toLatest();
@@ -125,7 +141,7 @@ function List(props: MessageListProps) {
   const goToMessage = useGoToMessage();
   const dateJump = useDateJump(room, undefined, (seq) => goToMessage(room.roomId, seq));
 
-  const top = scrollState.lastSeen().offset + 8;
+  const top = scrollState.lastOffset() + 8;
   const firstShown = rows[virtualizer.getVirtualItems().find(({ end }) => end > top)?.index ?? 0];
   const isEmpty = ready && rows.length === 0 && !view.hasBefore && !view.hasAfter;
   return (

@@ -2,13 +2,16 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useLayoutEffect, useRef, useState } from "react";
 import { nextUnreadDivider, type UnreadDividerState } from "./unreadDivider";
 
-/** Returns the position of the unread divider, if there is one, and a function that moves it to the read marker. */
+/**
+ * Returns the position of the unread divider, if there is one, and a function that moves it before a
+ * message, or by default to the read marker.
+ */
 export function useUnreadDivider(
   room: Room,
   view: TimelineView,
   attended: boolean,
   selfId: string,
-): readonly [UnreadDividerState, () => void] {
+): readonly [UnreadDividerState, (since?: number) => void] {
   const { readSeq, unread } = room;
   const opened = () => nextUnreadDivider(null, { kind: "opened", readSeq, unread });
   const [line, setLine] = useState<UnreadDividerState>(opened);
@@ -39,5 +42,11 @@ export function useUnreadDivider(
       }
     }
   }, [last, view.messages, selfId, attended, readSeq]);
-  return [room.role === null ? null : line, () => setLine(opened)];
+  const move = (since?: number) => {
+    const later = view.messages.filter(
+      ({ seq, userId }) => since && seq >= since && userId !== selfId,
+    );
+    setLine(since ? { since, count: later.length } : opened);
+  };
+  return [room.role === null ? null : line, move];
 }

@@ -68,6 +68,20 @@ export class Tab {
     });
   }
 
+  /** Returns the client ids of the messages and changes that other tabs have stored. */
+  async otherTabsEntries(): Promise<string[]> {
+    const { store, changes } = await this.stores();
+    const ids: string[] = [];
+    for (const entries of [store, changes]) {
+      for (const owner of await entries.owners()) {
+        if (owner !== this.#device?.id) {
+          ids.push(...(await entries.load(owner)).map(({ clientId }) => clientId));
+        }
+      }
+    }
+    return ids;
+  }
+
   /** Releases the device id, so that other tabs can adopt this tab's entries. */
   close(): void {
     this.#isClosed = true;

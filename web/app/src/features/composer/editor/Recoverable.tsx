@@ -3,6 +3,7 @@ import { lazy, type ReactNode, Suspense, useSyncExternalStore } from "react";
 import { useChat } from "../../../chat/context";
 import { lazyComponent } from "../../../ui/lazy";
 import { editDraftKey, useEditing } from "../../drafts/editing";
+import { useReplacedTexts } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
 
 /** Loads the editor and the components that recover unsent text. They are one script. */
@@ -62,6 +63,7 @@ export function LazyUnsentBanner() {
   const drafts = draftsOf(chat);
   const { outbox, changes } = client;
   const sources = [
+    useReplacedTexts().length > 0,
     useSyncExternalStore(drafts.subscribe, () => drafts.keys().length > 0),
     useSyncExternalStore(outbox.subscribe, () => outbox.get().some(isRejected)),
     useSyncExternalStore(changes.pending.subscribe, () => changes.pending.get().some(isRejected)),

@@ -6,7 +6,8 @@ import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { describeRejection, rejectionKey } from "../../../requests/errors";
 import { uploadsOf } from "../../attachments/plugin";
-import { draftKeyOf } from "../../drafts/draftKey";
+import { draftKeyOf, parseDraftKey } from "../../drafts/draftKey";
+import { useReplacedTexts } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
 import { parseEditDraft } from "./editDraft";
 import { useOrphanedDrafts } from "./useOrphanedDrafts";
@@ -51,7 +52,15 @@ export function useUnsentTexts(): readonly Unsent[] {
     reason: t(reason),
     discard: () => draftsOf(chat).discard(draftKey),
   }));
-  return [...messages, ...edits, ...drafts];
+  const replaced = useReplacedTexts().map(([draftKey, text]) => ({
+    key: `${draftKey} ${text}`,
+    roomId: parseDraftKey(draftKey).roomId,
+    rootSeq: parseDraftKey(draftKey).seq,
+    text,
+    reason: t("unsent.replaced"),
+    discard: () => draftsOf(chat).discardReplaced(draftKey, text),
+  }));
+  return [...messages, ...edits, ...drafts, ...replaced];
 }
 
 function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> {

@@ -4,15 +4,16 @@ import { ReadProgress, type Viewport } from "./readProgress";
 
 const messages = Array.from({ length: 50 }, (_, index) => message(index + 1));
 
-/** Returns the verdict for each of a sequence of viewports. Messages 11 to 50 are unread. */
-function skips(...steps: readonly Partial<Viewport>[]): boolean[] {
+/** Returns the progress after each of a sequence of viewports of ten messages. 11 to 50 are unread. */
+function show(...steps: readonly Partial<Viewport>[]) {
   const progress = new ReadProgress();
-  return steps.map((step) =>
-    progress.skipsUnread({
+  return steps.map(({ oldest = 30, ...step }) =>
+    progress.update({
       view: { messages, hasBefore: false },
       marker: { readSeq: 10, unread: 40 },
       selfId: SELF,
-      oldest: 30,
+      oldest,
+      newest: oldest + 9,
       jump: 0,
       attended: true,
       ...step,
@@ -20,20 +21,39 @@ function skips(...steps: readonly Partial<Viewport>[]): boolean[] {
   );
 }
 
-test("reads after a jump only once the first unread message was on screen", () => {
-  expect(skips({}, { oldest: 12 }, { oldest: 11 }, {})).toEqual([true, true, false, false]);
+const markers = (...steps: Partial<Viewport>[]) => show(...steps).map(({ readSeq }) => readSeq);
+
+test("moves the marker only over a contiguous range of seen messages", () => {
+  expect(markers({}, { oldest: 12 }, { oldest: 11 }, {}, { oldest: 20 })).toEqual([
+    10, 10, 21, 21, 39,
+  ]);
 });
 
-test("stops at another jump, after an absence and when the marker moves back", () => {
-  expect(skips({ oldest: 5 }, { jump: 1 })).toEqual([false, true]);
-  expect(skips({ oldest: 5, attended: false }, {})).toEqual([false, true]);
-  expect(skips({ marker: { readSeq: 50, unread: 0 } }, {})).toEqual([false, true]);
+test("reports skipped messages after fast scrolling, and ends the reading at a jump", () => {
+  expect(show({ oldest: 5 }, {}, { jump: 1 })).toEqual([
+    { readSeq: 14, skipsUnread: false, isReading: true },
+    { readSeq: 14, skipsUnread: true, isReading: true },
+    { readSeq: 14, skipsUnread: true, isReading: false },
+  ]);
+});
+
+test("ignores what was on screen during an absence, or before the marker moved back", () => {
+  expect(markers({ oldest: 5, attended: false }, { oldest: 15 })).toEqual([10, 10]);
+  expect(markers({ oldest: 11 }, { marker: { readSeq: 20, unread: 30 } }, {})).toEqual([
+    20, 20, 10,
+  ]);
 });
 
 test("holds the marker if the first unread message is not loaded", () => {
   const view = { messages: messages.slice(29), hasBefore: true };
-  expect(skips({ oldest: 5 }, { view })).toEqual([false, true]);
-  expect(skips({ view, marker: { readSeq: 10, unread: 21 } })).toEqual([false]);
+  expect(markers({ view })).toEqual([10]);
+  expect(markers({ view, marker: { readSeq: 10, unread: 21 } })).toEqual([39]);
+});
+
+test("holds the marker while the unread count is outdated", () => {
+  const marker = { readSeq: 10, unread: 0 };
+  const view = { messages: messages.slice(29), hasBefore: true };
+  expect(markers({ marker }, { marker, view })).toEqual([10, 10]);
 });
 
 test("does not wait for own, silent or deleted messages", () => {
@@ -42,5 +62,5 @@ test("does not wait for own, silent or deleted messages", () => {
     message(12, { quiet: true }),
     message(13, { messageType: "deleted" }),
   ];
-  expect(skips({ view: { messages: [...above, message(30)], hasBefore: false } })).toEqual([false]);
+  expect(markers({ view: { messages: [...above, message(30)], hasBefore: false } })).toEqual([30]);
 });

@@ -31,6 +31,13 @@ class FakeList implements ScrollView {
       return { key, isFirst: i === 0, start, end: start + height };
     });
   }
+  /** The rows `m1`, `m2` and so on are messages of another user. */
+  get lastSeq() {
+    return this.heights.filter(([key]) => /^m\d/.test(key)).length;
+  }
+  incomingAfter(seq: number) {
+    return seq < this.lastSeq ? { key: `m${seq + 1}`, seq: seq + 1 } : undefined;
+  }
   startOf(key: string) {
     const index = this.heights.findIndex(([other]) => other === key);
     return index < 0
@@ -65,6 +72,27 @@ describe("the scroll anchor", () => {
     anchor.restore(list);
     expect(anchor.atEnd).toBe(false);
     expect(list.offset).toBe(900);
+  });
+
+  it("stops at the first message of a batch that is taller than the viewport", () => {
+    const anchor = new ScrollAnchor();
+    const list = new FakeList(many(20));
+    const receive = (count: number) => {
+      for (let i = 0; i < count; i++) {
+        list.heights.push([`m${list.lastSeq + 1}`, 100]);
+      }
+      anchor.rowsChanged(list);
+    };
+    anchor.toEnd(list);
+    receive(5);
+    anchor.pass(5);
+    receive(5);
+    expect(anchor.atEnd).toBe(true);
+
+    receive(5);
+    expect([anchor.stoppedAt, list.seen("m6")]).toEqual([6, 250]);
+    anchor.toEnd(list);
+    expect(list.offset).toBe(list.total - list.viewport);
   });
 
   it("returns to the end after the virtualizer scrolls to a stale offset", () => {

@@ -17,6 +17,10 @@ export interface ScrollView extends ScrollPosition {
   readonly rows: readonly PositionedRow[];
   /** The key of the last row. */
   readonly lastKey: string | undefined;
+  /** The newest loaded message, or 0. */
+  readonly lastSeq: number;
+  /** Returns the first message of another user after `seq`. */
+  incomingAfter(seq: number): { readonly key: string; readonly seq: number } | undefined;
   /** Returns a row's offset, or null if there is no row with this key. */
   startOf(key: string): number | null;
   scrollTo(offset: number): void;
@@ -32,10 +36,18 @@ type Anchor =
    * Anchored to a row's top, measured from the top of the window. After a programmatic scroll,
    * `free` is the minimum gap to the list's top edge, which moves down when a bar appears above it.
    */
-  | { readonly kind: "row"; readonly key: string; readonly top: number; readonly free?: number };
+  | {
+      readonly kind: "row";
+      readonly key: string;
+      readonly top: number;
+      readonly free?: number;
+      readonly stoppedAt?: number | undefined;
+    };
 
 /** A deviation below this many pixels does not count as user scrolling. */
 const TOLERANCE = 2;
+/** The space for the unread divider above the message at which the list stops, in pixels. */
+const DIVIDER_HEIGHT = 40;
 
 /**
  * Keeps the reading position fixed on screen when rows are inserted or resized, or the viewport
@@ -46,6 +58,8 @@ export class ScrollAnchor {
   /** The anchor's offset and the viewport edges when the position was last correct. */
   #position: number | null = null;
   #edges: Edges = { top: 0, viewport: 0 };
+  /** While the list follows its end, only the messages up to this one may scroll out of view. */
+  #passedSeq = Number.POSITIVE_INFINITY;
 
   /** Counts the moves that skip rows, as scrolling does not. */
   jumps = 0;
@@ -55,9 +69,20 @@ export class ScrollAnchor {
     return this.#anchor.kind === "end";
   }
 
+  /** The unseen message at which the list has stopped following its end, until it moves again. */
+  get stoppedAt(): number | undefined {
+    return this.#anchor.kind === "row" ? this.#anchor.stoppedAt : undefined;
+  }
+
+  /** Lets the messages up to `seq` scroll out of view, because the user has seen them. */
+  pass(seq: number): void {
+    this.#passedSeq = Math.max(this.#passedSeq, seq);
+  }
+
   /** Scrolls to the end and follows it. */
   toEnd(list: ScrollView): void {
     this.jumps += Number(!this.atEnd);
+    this.#passedSeq = list.lastSeq;
     this.#anchor = endFor(list);
     this.restore(list);
   }
@@ -67,7 +92,8 @@ export class ScrollAnchor {
    * Returns whether the list was already there.
    */
   toUnread(list: ScrollView): boolean {
-    this.#anchor = list.startOf(UNREAD_KEY) === null ? endFor(list) : unreadDividerOf(list);
+    this.#passedSeq = list.lastSeq;
+    this.#anchor = list.startOf(UNREAD_KEY) === null ? endFor(list) : leading(UNREAD_KEY, list);
     return this.restore(list);
   }
 
@@ -92,7 +118,7 @@ export class ScrollAnchor {
    */
   arrived(list: ScrollView): void {
     if (list.isWhole && isAtEnd(list)) {
-      this.#anchor = anchorIn(list);
+      this.#anchorInPlace(list);
     }
   }
 
@@ -104,7 +130,7 @@ export class ScrollAnchor {
     // Uses the previous edges: a viewport change still needs correcting and is not user scrolling.
     const requested = this.#targetOffset(list, this.#edges);
     if (requested === null || Math.abs(requested - list.offset) >= TOLERANCE) {
-      this.#anchor = anchorIn(list);
+      this.#anchorInPlace(list);
       this.#edges = edgesOf(list);
     }
     this.#position = this.#apply(list);
@@ -128,14 +154,14 @@ export class ScrollAnchor {
    * Call before paint after any other change. Returns whether the position was already correct.
    */
   restore(list: ScrollView): boolean {
-    if (this.atEnd && !list.attended && this.#leaves(list)) {
-      this.#anchor = unreadDividerOf(list);
+    if (this.atEnd) {
+      this.#stopAtUnseen(list);
     }
     this.#edges = edgesOf(list);
     const requested = this.#targetOffset(list, this.#edges);
     if (requested === null) {
-      this.jumps++;
-      this.#anchor = anchorIn(list);
+      this.jumps += Number(!this.atEnd);
+      this.#anchorInPlace(list);
     }
     this.#position = this.#apply(list);
     if (requested === null || Math.abs(requested - list.offset) < 1) {
@@ -143,6 +169,29 @@ export class ScrollAnchor {
     }
     list.scrollTo(requested);
     return false;
+  }
+
+  #anchorInPlace(list: ScrollView): void {
+    if (!this.atEnd || this.#passedSeq === Number.POSITIVE_INFINITY) {
+      // A further page of history is not a batch of new messages.
+      this.#passedSeq = list.isWhole ? list.lastSeq : Number.POSITIVE_INFINITY;
+    }
+    this.#anchor = anchorIn(list);
+  }
+
+  /** Stops following the end if that would scroll past a message that the user has not seen. */
+  #stopAtUnseen(list: ScrollView): void {
+    const unseen = list.incomingAfter(this.#passedSeq);
+    if (!list.attended && this.#leaves(list)) {
+      this.#anchor = leading(UNREAD_KEY, list, unseen?.seq);
+    } else if (
+      unseen &&
+      unseen.seq < list.lastSeq &&
+      (list.startOf(unseen.key) ?? 0) < endOf(list)
+    ) {
+      const lead = list.lead + DIVIDER_HEIGHT;
+      this.#anchor = leading(unseen.key, { top: list.top, lead }, unseen.seq);
+    }
   }
 
   /**
@@ -192,12 +241,12 @@ function endFor({ lastKey }: ScrollView): Anchor {
   return { kind: "end", below: 0, lastKey };
 }
 
-function unreadDividerOf(list: ScrollView): Anchor {
-  return leading(UNREAD_KEY, list);
-}
-
-function leading(key: string, { top, lead }: Pick<ScrollView, "top" | "lead">): Anchor {
-  return { kind: "row", key, top: top + lead, free: Math.min(lead, TOP_INSET) };
+function leading(
+  key: string,
+  { top, lead }: Pick<ScrollView, "top" | "lead">,
+  stoppedAt?: number,
+): Anchor {
+  return { kind: "row", key, top: top + lead, free: Math.min(lead, TOP_INSET), stoppedAt };
 }
 
 function endOf({ total, viewport }: ScrollPosition): number {

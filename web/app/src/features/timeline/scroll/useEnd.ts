@@ -25,6 +25,19 @@ export function useAnchorOnResize(
   }, [scroller, scrollState]);
 }
 
+/**
+ * Whether the list can follow its end. After a long disconnect, that holds until the first missed
+ * messages are loaded, so that the list then moves to them.
+ */
+export function useIsWhole({ messages, hasAfter }: TimelineView): boolean {
+  const lastSeq = messages.at(-1)?.seq ?? 0;
+  const wholeSeq = useRef<number>(undefined);
+  if (!hasAfter) {
+    wholeSeq.current = lastSeq;
+  }
+  return wholeSeq.current === lastSeq;
+}
+
 /** Scrolls to the end of the room, loading it first if necessary. */
 export function useScrollToLatest(
   { hasAfter }: TimelineView,

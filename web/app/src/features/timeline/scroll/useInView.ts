@@ -1,12 +1,13 @@
 import type { Room, TimelineView } from "@kodama/client";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useLayoutEffect, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { useChatState } from "../../../chat/context";
 import { ReadProgress } from "./readProgress";
-import { newestInView, shouldLoadAfter, shouldLoadBefore } from "./scroll";
+import { newestInView, type ScrollPosition, shouldLoadAfter, shouldLoadBefore } from "./scroll";
 import type { ScrollState } from "./useVirtualRows";
 
-/** The delay before checking the viewport. Messages that scroll past faster are not read. */
+/** During scrolling, the store and the read marker are updated at this interval. */
 const CHECK_DELAY_MS = 80;
 
 /**
@@ -17,8 +18,9 @@ export interface InView {
   readonly atEnd: boolean;
   /** The newest visible message, or 0 if there is none. */
   readonly newest: number;
-  /** Whether the list has jumped past unread messages. */
+  /** See `Progress`. */
   readonly skipsUnread: boolean;
+  readonly isReading: boolean;
 }
 
 interface InViewOptions {
@@ -33,11 +35,13 @@ interface InViewOptions {
   readonly onLoadAfter: () => void;
   readonly onView: (seq: number) => void;
   readonly onRead: (seq: number) => void;
+  /** Called with the unseen message at which the list has stopped following its end. */
+  readonly onStop: (seq: number) => void;
 }
 
 /**
  * Checks the viewport whenever it may have changed. Prefetches the next page, reports the newest
- * visible message, and marks it as read if the user is attending and has skipped nothing.
+ * visible message, and marks the messages that the user has seen as read.
  */
 export function useInView(options: InViewOptions): {
   readonly inView: StoreApi<InView>;
@@ -45,94 +49,98 @@ export function useInView(options: InViewOptions): {
   readonly scheduleCheck: () => void;
 } {
   const { room, view, scrollState, opened, attended } = options;
-  const { onLoadBefore, onLoadAfter, onView, onRead } = options;
+  const { anchor } = scrollState;
   const [inView] = useState(() =>
-    createStore<InView>(() => ({ atEnd: true, newest: 0, skipsUnread: false })),
+    createStore<InView>(() => ({ atEnd: true, newest: 0, skipsUnread: false, isReading: false })),
   );
-  const { readSeq, unread, role } = room;
   const selfId = useChatState((state) => state.self.userId);
   const [progress] = useState(() => new ReadProgress());
-  const checkedJump = useRef(0);
   const openedAt = useRef<number>(undefined);
-  const check = useCallback(() => {
-    if (!opened) {
+  const stoppedAt = useRef<number>(undefined);
+
+  /** The unread divider is about to be inserted there, which can push rows off the screen. */
+  const newStop = () => (anchor.stoppedAt === stoppedAt.current ? undefined : anchor.stoppedAt);
+
+  /** Records the messages on screen. Returns undefined if there are none. */
+  const record = () => {
+    const list = opened && !newStop() ? scrollState.list() : null;
+    const newest = list?.viewport ? newestInView(list.rows, list) : null;
+    if (!list || newest === null) {
+      return undefined;
+    }
+    const { rows, offset } = list;
+    const oldest = rows.find((row) => row.seq && row.end > offset)?.seq ?? newest;
+    anchor.pass(attended ? newest : room.readSeq);
+    const jump = anchor.jumps;
+    return {
+      newest,
+      ...progress.update({ view, marker: room, selfId, oldest, newest, jump, attended }),
+    };
+  };
+
+  const prefetch = (list: ScrollPosition) => {
+    if (view.hasBefore && !view.loadingBefore && shouldLoadBefore(list, openedAt.current)) {
+      openedAt.current = Number.POSITIVE_INFINITY;
+      options.onLoadBefore();
+    }
+    if (view.hasAfter && !view.loadingAfter && shouldLoadAfter(list)) {
+      options.onLoadAfter();
+    }
+  };
+
+  const check = (): void => {
+    const list = opened && scrollState.list();
+    if (!list) {
       return;
     }
-    const { atEnd, jumps: jump } = scrollState.anchor;
-    // After a jump, the last scroll event can still have the old position.
-    const list = (jump !== checkedJump.current && scrollState.list()) || scrollState.lastSeen();
-    if (Math.abs(list.offset - scrollState.lastSeen().offset) < 1) {
-      checkedJump.current = jump;
+    const stop = newStop();
+    if (stop) {
+      flushSync(() => options.onStop(stop));
+      requestAnimationFrame(() => {
+        stoppedAt.current = stop;
+        latest.current.check();
+      });
+      return;
+    }
+    if (anchor.stoppedAt && attended) {
+      anchor.arrived(list); // Once measured, the new messages may fit after all.
     }
     openedAt.current ??= list.offset;
-    const seq = newestInView(list.rows, list);
+    const seen = record();
     const before = inView.getState();
-    const newest = seq ?? before.newest;
-    const oldest = list.rows.find((row) => row.seq && row.end > list.offset)?.seq ?? newest;
-    const skipsUnread =
-      seq === null
-        ? before.skipsUnread
-        : progress.skipsUnread({
-            view,
-            marker: { readSeq, unread },
-            selfId,
-            oldest,
-            jump,
-            attended,
-          });
-    if (atEnd !== before.atEnd || newest !== before.newest || skipsUnread !== before.skipsUnread) {
-      inView.setState({ atEnd, newest, skipsUnread });
+    const { newest, skipsUnread, isReading } = seen ?? before;
+    const next = { atEnd: anchor.atEnd, newest, skipsUnread, isReading };
+    if (JSON.stringify(next) !== JSON.stringify(before)) {
+      inView.setState(next);
     }
     if (view.error === undefined) {
-      if (view.hasBefore && !view.loadingBefore && shouldLoadBefore(list, openedAt.current)) {
-        openedAt.current = Number.POSITIVE_INFINITY;
-        onLoadBefore();
-      }
-      if (view.hasAfter && !view.loadingAfter && shouldLoadAfter(list)) {
-        onLoadAfter();
+      prefetch(list);
+    }
+    if (seen) {
+      options.onView(newest);
+      if (seen.readSeq > room.readSeq && attended && room.role !== null) {
+        options.onRead(seen.readSeq);
       }
     }
-    if (seq !== null) {
-      onView(seq);
-      if (seq > readSeq && attended && !skipsUnread && role !== null) {
-        onRead(seq);
-      }
-    }
-  }, [
-    opened,
-    attended,
-    view,
-    readSeq,
-    unread,
-    role,
-    selfId,
-    progress,
-    scrollState,
-    inView,
-    onLoadBefore,
-    onLoadAfter,
-    onView,
-    onRead,
-  ]);
-  const latest = useRef(check);
+  };
+
+  const latest = useRef({ record, check });
+  useLayoutEffect(() => {
+    latest.current = { record, check };
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these can change the result without scrolling
+  useLayoutEffect(() => {
+    const frame = requestAnimationFrame(() => latest.current.check());
+    return () => cancelAnimationFrame(frame);
+  }, [opened, attended, view, room.readSeq, room.unread, room.role]);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
+  // Only a painted frame counts as seen. After unmounting there is no list, so nothing is recorded.
   const scheduleCheck = useCallback(() => {
+    requestAnimationFrame(() => latest.current.record());
     timer.current ??= setTimeout(() => {
       timer.current = undefined;
-      latest.current();
+      requestAnimationFrame(() => latest.current.check());
     }, CHECK_DELAY_MS);
   }, []);
-  useEffect(() => {
-    latest.current = check;
-    const frame = requestAnimationFrame(check);
-    return () => cancelAnimationFrame(frame);
-  }, [check]);
-  useEffect(
-    () => () => {
-      clearTimeout(timer.current);
-      timer.current = undefined;
-    },
-    [],
-  );
   return { inView, scheduleCheck };
 }

@@ -12,7 +12,7 @@ import { useMediaQuery } from "../../../browser/page";
 import { estimateRowHeight, type RowLayout } from "../rowLayout";
 import type { Row } from "../rows";
 import { batchMeasurements } from "./batchMeasure";
-import { END_THRESHOLD, leadOf, type PositionedRow, type ScrollPosition } from "./scroll";
+import { END_THRESHOLD, leadOf, type PositionedRow } from "./scroll";
 import { ScrollAnchor, type ScrollView } from "./scrollAnchor";
 
 /** Padding above the first row for the loading indicator. */
@@ -34,8 +34,8 @@ export interface ScrollState {
   readonly seen: () => void;
   /** Returns the list's current geometry, or null while it is not mounted. */
   readonly list: () => ScrollView | null;
-  /** Returns the position at the last scroll event, without forcing a layout. */
-  readonly lastSeen: () => ScrollPosition & Pick<ScrollView, "rows">;
+  /** Returns the offset at the last scroll event, without forcing a layout. */
+  readonly lastOffset: () => number;
 }
 
 /**
@@ -114,21 +114,21 @@ export function useVirtualRows(
   });
   const scrollState = useMemo(
     () => ({
-      seen: () => startTransition(() => setOverscan(OVERSCAN)),
+      seen: () => {
+        // A list that is too short to scroll gets no scroll event, which would replace `END_OFFSET`.
+        if (scroller.current?.scrollTop === 0) {
+          virtualizer.scrollOffset = 0;
+        }
+        startTransition(() => setOverscan(OVERSCAN));
+      },
       anchor,
       list: () => listOf(virtualizer),
-      lastSeen: () => {
-        const viewport = virtualizer.scrollRect?.height ?? 0;
-        const total = Math.max(viewport, virtualizer.getTotalSize());
-        return {
-          offset: Math.min(virtualizer.scrollOffset ?? 0, total - viewport),
-          viewport,
-          total,
-          rows: positionedRows(virtualizer, shown.current.rows),
-        };
+      lastOffset: () => {
+        const end = virtualizer.getTotalSize() - (virtualizer.scrollRect?.height ?? 0);
+        return Math.min(virtualizer.scrollOffset ?? 0, Math.max(0, end));
       },
     }),
-    [anchor, listOf, virtualizer],
+    [anchor, listOf, virtualizer, scroller],
   );
   return { virtualizer, scrollState };
 }
@@ -159,9 +159,13 @@ function positionedRows(layout: Layout, rows: readonly Row[]): readonly Position
       isFirst: index === 0,
       start,
       end,
-      seq: row?.kind === "bubble" ? row.bubble.seq : undefined,
+      seq: seqOf(row),
     };
   });
+}
+
+function seqOf(row: Row | undefined): number | undefined {
+  return row?.kind === "bubble" ? row.bubble.seq : undefined;
 }
 
 class List implements ScrollView {
@@ -215,6 +219,17 @@ class List implements ScrollView {
 
   get rows(): readonly PositionedRow[] {
     return positionedRows(this.#layout, this.#shown.rows);
+  }
+
+  get lastSeq(): number {
+    return seqOf(this.#shown.rows.findLast(seqOf)) ?? 0;
+  }
+
+  incomingAfter(seq: number) {
+    const row = this.#shown.rows.find(
+      (row) => row.kind === "bubble" && !row.mine && (row.bubble.seq ?? 0) > seq,
+    );
+    return row && { key: row.key, seq: seqOf(row) ?? 0 };
   }
 
   startOf(key: string): number | null {
