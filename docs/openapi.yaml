@@ -9773,6 +9773,7 @@ components:
         | `network_refused` | The client is outside the allowed networks. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
+        | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
         | `scan_limit` | The file exceeds the limits of the virus scanner. |
         | `scanner_unavailable` | The virus scanner is unavailable. |
     Problem:

@@ -297,21 +297,18 @@
       <artifactId>jemoji</artifactId>
       <version>1.7.5</version>
     </dependency>
-    <!-- HTML export -->
+    <!-- Checks of the manual -->
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
       <version>0.29.0</version>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-gfm-strikethrough</artifactId>
-      <version>0.29.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-gfm-tables</artifactId>
       <version>0.29.0</version>
+      <scope>test</scope>
     </dependency>
     <!-- MCP server -->
     <dependency>

@@ -81,6 +81,7 @@ test("time from input to paint with the holiday data", async () => {
     );
   };
 
+  await page.keyboard.press("j");
   const rows = [await row("E in the inbox", press("e")), await row("J in the inbox", press("j"))];
   await open(0);
   await open(1);

@@ -66,6 +66,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await button(page, "Save").first().click();
   await page.getByText("The server rejected these settings").waitFor();
   await follow("Back to chat");
+  await closeDialog(page, "Discard");
   await follow("Settings");
   await button(page, "Password and security").click();
   await page.getByRole("button", { name: /Link.*Hinoki ID/ }).click();

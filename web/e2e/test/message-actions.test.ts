@@ -13,6 +13,7 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
 let ann: Account;
@@ -188,7 +189,7 @@ test("supports all message actions by keyboard", async () => {
   const roomId = await openConversation([ken, "By hand"], [ann, "Or by key"]);
   const [mine, theirs] = await Promise.all([open(ann, roomId, NEW_CONTEXT), open(ken, roomId)]);
 
-  await message(mine, "By hand").focus();
+  await navigateTo(message(mine, "By hand"));
   await mine.keyboard.press("2");
   await message(theirs, "By hand").getByRole("button", { name: "👍: Ann" }).waitFor();
   await mine.keyboard.press("ArrowDown");
@@ -198,7 +199,7 @@ test("supports all message actions by keyboard", async () => {
   await mine.keyboard.type("s");
   await mine.keyboard.press("Enter");
   await message(theirs, "Or by keys").waitFor();
-  await message(mine, "Or by keys").focus();
+  await navigateTo(message(mine, "Or by keys"));
   await stopClock(mine);
   await mine.keyboard.press("Delete");
   await mine.getByRole("button", { name: "Undo" }).press("Enter");
@@ -225,11 +226,11 @@ test("shows offline changes immediately, and to others once they are sent", asyn
   await message(mine, "there").getByRole("button", { name: "Got it: you" }).waitFor();
   await composer(mine).press("ArrowUp");
   await mine.getByRole("textbox", { name: "Edit the message" }).press("Escape");
-  await message(mine, "On a trian").focus();
+  await navigateTo(message(mine, "On a trian"));
   await mine.keyboard.press("e");
   await mine.getByRole("textbox", { name: "Edit the message" }).fill("On a train");
   await mine.keyboard.press("Enter");
-  await message(mine, "Never mind").focus();
+  await navigateTo(message(mine, "Never mind"));
   await stopClock(mine);
   await mine.keyboard.press("Delete");
   await message(mine, "Message deleted").getByRole("button", { name: "Undo" }).waitFor();

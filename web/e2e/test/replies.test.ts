@@ -12,6 +12,7 @@ import {
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { showContext } from "../src/inbox.js";
+import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
 let ann: Account;
@@ -54,6 +55,7 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await expect.poll(() => question.evaluate((item) => item === document.activeElement)).toBe(true);
 
   await messageToolsReady(page);
+  await navigateTo(question);
   await page.keyboard.press("q");
   await sendMessage(page, "I have it");
   const quote = message(page, "I have it").getByRole("button", { name: "Who has the key?" });
@@ -62,7 +64,7 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await message(page, "Line 1").first().waitFor();
   expect(await quote.count()).toBe(0);
 
-  await message(page, "Who has the red key?").first().focus();
+  await navigateTo(message(page, "Who has the red key?").first());
   await page.keyboard.press("t");
   await thread(page).getByRole("textbox", { name: "Reply" }).fill("It is in the drawer");
   await page.keyboard.press("Enter");
@@ -72,7 +74,7 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await thread(page).waitFor({ state: "detached" });
   expect(await message(page, "drawer").count()).toBe(0);
 
-  await message(page, "Line 2").first().focus();
+  await navigateTo(message(page, "Line 2").first());
   await page.keyboard.press("s");
   await page.keyboard.press("u");
   await sidebar(page).getByRole("link", { name: "Later" }).click();

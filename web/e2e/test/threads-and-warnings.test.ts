@@ -4,6 +4,7 @@ import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
 import { message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
@@ -111,7 +112,7 @@ test("opens a thread on a phone at the first unread reply, or at a linked one", 
   await reply(page, "Reply 1.").waitFor();
   await onScreen(reply(page, "Reply 20."));
 
-  await thread(page).locator("[data-seq='5']").focus();
+  await navigateTo(thread(page).locator("[data-seq='5']"));
   await page.keyboard.press("u");
   await expect.poll(readSeq).toBe(4);
 });

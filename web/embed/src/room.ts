@@ -10,6 +10,7 @@ import {
 } from "@kodama/client";
 import { readStorage, writeStorage } from "../../app/src/browser/storage";
 import { applyLanguage } from "../../app/src/i18n/languages";
+import { textDirection } from "../../app/src/text/textDirection";
 import { actionsId, describeRejection, type ItemContext, messageItem } from "./message-item";
 import { moderate } from "./moderation-dialog";
 import { Profiles } from "./profiles";
@@ -88,6 +89,10 @@ async function loadBlocks(client: KodamaClient): Promise<void> {
   }
 }
 
+function updateDirection(): void {
+  text.dir = textDirection(text.value);
+}
+
 /** Replaces the input with an explanation while the user cannot post in an announcement room. */
 function watchPostingRights(
   client: KodamaClient,
@@ -152,6 +157,7 @@ function itemContext(client: KodamaClient, { users }: Profiles, update: () => vo
     },
     onEdit: ({ clientId, content }) => {
       text.value = [text.value, content].filter(Boolean).join("\n");
+      updateDirection();
       client.discard(clientId);
       text.focus();
     },
@@ -172,6 +178,7 @@ function render(timeline: Timeline, context: ItemContext): void {
 /** Keeps the text of the input while the user navigates within the host application. */
 function keepDraft(key: string): void {
   text.value = readStorage(key, "sessionStorage") ?? "";
+  updateDirection();
   addEventListener("pagehide", () => writeStorage(key, text.value || null, "sessionStorage"));
 }
 
@@ -247,9 +254,11 @@ async function open(): Promise<void> {
     if (text.value.trim() !== "") {
       client.send(roomId, text.value);
       text.value = "";
+      updateDirection();
       scroller.toEnd();
     }
   };
+  text.oninput = updateDirection;
   text.onkeydown = (event) => {
     // An Enter key that confirms IME composition must not send the message.
     if (event.key === "Enter" && !event.shiftKey && !event.isComposing && event.keyCode !== 229) {

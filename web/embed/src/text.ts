@@ -4,6 +4,7 @@ import { withMentions } from "../../app/src/markdown/mentions";
 import { parseMarkdown } from "../../app/src/markdown/parser";
 import type { Block, Inline } from "../../app/src/markdown/tree";
 import { findMentions } from "../../app/src/markdown/usernames";
+import { splitAtNeutral, textDirection } from "../../app/src/text/textDirection";
 import { element, externalLink } from "./dom";
 
 const TAGS = { strong: "strong", emphasis: "em", strike: "s" } as const;
@@ -18,10 +19,12 @@ export function textView(
   users: ReadonlyMap<string | null, User>,
   mentions: readonly Mention[] = findMentions(source, users.values()),
 ): HTMLElement {
-  const render = (node: Inline): string | Node => {
+  const render = (node: Inline): string | Node | (string | Node)[] => {
     switch (node.kind) {
       case "text":
-        return node.text;
+        return splitAtNeutral(node.text).map((part, i) =>
+          i % 2 ? element("bdi", {}, part) : part,
+        );
       case "break":
         return "\n";
       case "name": {
@@ -31,16 +34,16 @@ export function textView(
       case "code":
         return element("code", { dir: "ltr" }, node.text);
       case "link":
-        return externalLink(node.href, ...node.children.map(render));
+        return externalLink(node.href, ...node.children.flatMap(render));
       default:
-        return element(TAGS[node.kind], {}, ...node.children.map(render));
+        return element(TAGS[node.kind], {}, ...node.children.flatMap(render));
     }
   };
   const lines = withMentions(parse(source), source, mentions).flatMap((block) => {
-    const nodes = flatten([block]).map(render);
+    const nodes = flatten([block]).flatMap(render);
     return ["\n", ...(block.kind === "quote" ? [element("q", {}, ...nodes)] : nodes)];
   });
-  return element("p", { dir: "auto" }, ...lines.slice(1));
+  return element("p", { dir: textDirection(source) }, ...lines.slice(1));
 }
 
 function parse(source: string): readonly Block[] {

@@ -11,6 +11,8 @@ const APIS: Readonly<Record<string, readonly string[]>> = {
   "NotificationEvent.notification": ["service-worker/actions.ts"],
   // Used only as a type.
   RTCPeerConnectionIceErrorEvent: ["calls/relayProbe.ts"],
+  // On iOS, a reload discards unsaved settings without a prompt.
+  "Window.beforeunload_event": ["ui/LeavePrompt.tsx"],
 };
 
 /** Features that any file may use. A CSS property includes its keywords. */

@@ -1,5 +1,6 @@
 import { useEffect } from "react";
 import { navigate, type Route } from "../browser/router";
+import { redirectTyping } from "../features/composer/redirectTyping";
 import { focusPage } from "../ui/focus";
 import { onShortcuts } from "../ui/shortcuts";
 
@@ -41,6 +42,7 @@ export function usePageShortcuts(
   route: Route,
   show: (overlay: "shortcuts" | "switcher") => void,
 ): void {
+  useEffect(() => redirectTyping(route.page === "room"), [route.page]);
   useEffect(
     () =>
       onShortcuts({

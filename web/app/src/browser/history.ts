@@ -13,6 +13,29 @@ const layers: { close(): void; mayClose(): boolean }[] = [];
 /** Callbacks to run once a requested back navigation has completed. */
 let afterBack: (() => void)[] | null = null;
 
+/** The forms with unsaved changes. Each has the path of its page, and asks before it is left. */
+const guards = new Set<{ readonly path: string; ask(leave: () => void): void }>();
+
+/**
+ * Stops navigations away from the current page, including Back and Forward. `ask` receives a
+ * function that continues the navigation. Returns a function that removes the guard.
+ */
+export function guardPage(ask: (leave: () => void) => void): () => void {
+  const guard = { path: location.pathname, ask };
+  guards.add(guard);
+  return () => void guards.delete(guard);
+}
+
+/** Returns the guard that has stopped a navigation, if any. One answer applies to all forms. */
+function stopAtGuard(path: string, resume: () => void) {
+  const guard = [...guards].find((other) => other.path !== path);
+  guard?.ask(() => {
+    guards.clear();
+    resume();
+  });
+  return guard;
+}
+
 function currentState(): HistoryState {
   return (history.state as HistoryState | null) ?? {};
 }
@@ -30,6 +53,12 @@ function goBack(steps: number, then: () => void = () => undefined): void {
 }
 
 function onPopState(): void {
+  const path = location.pathname;
+  const guard = stopAtGuard(path, () => goUp(path));
+  if (guard) {
+    // The browser has already moved, so the page gets a new entry after the destination.
+    history.pushState({ from: path } satisfies HistoryState, "", guard.path);
+  }
   const waiting = afterBack;
   afterBack = null;
   if (waiting === null) {
@@ -111,6 +140,9 @@ function closeLayersThen(act: () => void): void {
 
 /** Navigates to a path and closes all overlays. */
 export function goTo(path: string, how: "push" | "replace"): void {
+  if (stopAtGuard(path, () => goTo(path, how))) {
+    return;
+  }
   closeLayersThen(() => {
     if (path === location.pathname) {
       return;
@@ -133,6 +165,9 @@ export function goTo(path: string, how: "push" | "replace"): void {
 
 /** Navigates to a parent page, by going back if the user came from there. */
 export function goUp(path: string): void {
+  if (stopAtGuard(path, () => goUp(path))) {
+    return;
+  }
   closeLayersThen(() => {
     if (currentState().from === path) {
       history.back();

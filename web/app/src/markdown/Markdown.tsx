@@ -1,13 +1,16 @@
 import type { Mention } from "@kodama/client";
-import { memo, useMemo, useState } from "react";
+import { memo, use, useMemo, useState } from "react";
 import { useT } from "../i18n/i18n";
+import { textDirection } from "../text/textDirection";
 import { excerptOf } from "./excerpt";
 import { ChecklistContext, renderParagraph } from "./inline";
 import { withMentions } from "./mentions";
 import { needsParser, parse, useParser } from "./parse";
 import { sources } from "./sources";
+import { KeywordContext } from "./TextRun";
 
-export { EmojiTextContext, MentionContext } from "./inline";
+export { MentionContext } from "./inline";
+export { EmojiTextContext } from "./TextRun";
 
 type OnCheck = ((source: string) => void) | undefined;
 
@@ -81,6 +84,7 @@ function Text({
   readonly mentions: readonly Mention[];
   readonly onCheck: OnCheck;
 }) {
+  const keywords = use(KeywordContext);
   const reader = useParser();
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the parser there, it is read anew
   const blocks = useMemo(() => {
@@ -89,13 +93,13 @@ function Text({
   }, [shown, whole, mentions, reader]);
   return (
     <div
-      key={`${needsParser(shown) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
+      key={`${keywords}${needsParser(shown) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
       ref={(element) => {
         if (element) {
           sources.set(element, { whole, shown });
         }
       }}
-      dir="auto"
+      dir={textDirection(shown)}
       // Font selection and line breaking depend on this, also on English pages.
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(shown) ? "ja" : undefined}
       data-typed

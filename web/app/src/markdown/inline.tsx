@@ -1,4 +1,5 @@
 import { type ComponentType, createContext, type ReactNode, use } from "react";
+import { TextRun } from "./TextRun";
 import type { Block, Inline } from "./tree";
 
 /** Set within a text whose checklists the user may change. */
@@ -10,11 +11,6 @@ export const ChecklistContext = createContext<
 export const MentionContext = createContext<
   ComponentType<{ readonly text: string; readonly userId: string | null }>
 >(({ text }) => <strong>{text}</strong>);
-
-/** Supplies the component that renders text with colons, which may contain custom emoji. */
-export const EmojiTextContext = createContext<ComponentType<{ readonly text: string }>>(
-  ({ text }) => text,
-);
 
 /** Supplies the component that renders a link label that starts with `#`. */
 export const ChannelLabelContext = createContext<
@@ -30,11 +26,6 @@ function LinkLabel({ href, children }: Extract<Inline, { kind: "link" }>) {
   ) : (
     label
   );
-}
-
-function EmojiText(props: { readonly text: string }) {
-  const Shown = use(EmojiTextContext);
-  return <Shown {...props} />;
 }
 
 function MentionNode(props: { readonly text: string; readonly userId: string | null }) {
@@ -56,7 +47,7 @@ export function renderParagraph(block: Block, index: number): ReactNode {
 export function renderInline(node: Inline, index: number): ReactNode {
   switch (node.kind) {
     case "text":
-      return node.text.includes(":") ? <EmojiText key={index} text={node.text} /> : node.text;
+      return <TextRun key={index} text={node.text} />;
     case "break":
       return <br key={index} />;
     case "name":

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { nameComparator } from "../text/collation";
 import { matchRank } from "../text/fold";
+import { keywordRanges } from "../text/keywords";
 import { parseMarkdown } from "./parser";
 import { tokenize } from "./tokenize";
 import type { Range } from "./tree";
@@ -12,6 +13,7 @@ interface Samples {
   readonly language: string;
   readonly names?: readonly [string, string][];
   readonly mentions?: readonly [string, string][];
+  readonly keywords?: readonly [string, string, boolean][];
   readonly links?: readonly string[];
   readonly emphasis?: readonly string[];
   readonly sorted?: readonly string[];
@@ -40,6 +42,10 @@ describe.each(SAMPLES)("$language", (samples) => {
 
   test.each(mentions)("finds the mentions of %s in %s", (username, sample) => {
     expectRanges(sample, (text) => findMentions(text, [{ userId: "1", username }]));
+  });
+
+  test.each(samples.keywords ?? [])("the keyword %s in %s: %s", (keyword, text, matches) => {
+    expect(keywordRanges(text, [keyword]).length > 0).toBe(matches);
   });
 
   test.each(links)("finds the links in %s", (sample) => expectRanges(sample, tokenize));

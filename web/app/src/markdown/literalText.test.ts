@@ -1,6 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { render } from "@testing-library/react";
+import { createElement } from "react";
 import { describe, expect, it } from "vitest";
+import { textView } from "../../../embed/src/text";
+import { Markdown } from "./Markdown";
 import { parse, plainText } from "./parse";
 import { parseMarkdown } from "./parser";
 
@@ -18,7 +22,10 @@ function taken(source: string): { readonly shown: string; readonly marks: string
 }
 
 /** One sample per line, grouped under category headings. */
-const AS_TYPED = readFileSync(join(import.meta.dirname, "as-typed.txt"), "utf8")
+const AS_TYPED = readFileSync(
+  join(import.meta.dirname, "../../../../docs/wire/as-typed.txt"),
+  "utf8",
+)
   .split("\n")
   .filter((line) => line !== "" && !line.startsWith("== "));
 
@@ -47,6 +54,19 @@ describe("literal text is preserved", () => {
     ["007. a\n008. b", "007. a 008. b"],
   ])("keeps the typed list numbers in %j", (source, expected) => {
     expect(plainText(source)).toBe(expected);
+  });
+
+  it("in the room, the widget and previews", () => {
+    const texts = AS_TYPED.map((source, key) => createElement(Markdown, { source, key }));
+    const { container } = render(createElement("div", { "data-prose": "" }, texts));
+
+    expect([...container.querySelectorAll("[data-typed]")].map((text) => text.textContent)).toEqual(
+      AS_TYPED,
+    );
+    expect(AS_TYPED.map((source) => textView(source, new Map()).textContent)).toEqual(AS_TYPED);
+    expect(AS_TYPED.map((source) => plainText(source))).toEqual(
+      AS_TYPED.map((source) => source.replace(/\s+/g, " ").trim()),
+    );
   });
 
   it("removes a backslash only if it escapes effective syntax", () => {

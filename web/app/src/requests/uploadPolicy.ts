@@ -3,6 +3,7 @@ import { ProblemError } from "@kodama/client";
 const REASONS = [
   ["file_type", "file.policy.type"],
   ["malware", "file.policy.infected"],
+  ["encrypted_file", "file.policy.encrypted"],
   ["scan_limit", "file.policy.limit"],
   ["scanner_unavailable", "file.policy.outage"],
 ] as const;

@@ -1,4 +1,5 @@
 import { type ComponentProps, useId } from "react";
+import { textDirection } from "../text/textDirection";
 import { cx } from "./classes";
 
 /** A labelled multi-line input with a hint or an error message. */
@@ -20,7 +21,7 @@ export function TextAreaField({
       </label>
       <textarea
         rows={3}
-        dir="auto"
+        dir={textDirection(String(rest.value ?? ""))}
         {...rest}
         id={id}
         aria-invalid={error !== undefined}

@@ -1,9 +1,10 @@
 import { isComposing } from "./composing";
+import { isNavigating } from "./inputMode";
 
 /**
  * The keyboard shortcuts, used by both the key handlers and the shortcuts dialog. `Mod` is Ctrl, or
  * ⌘ on a Mac. `when` is the context in which a key applies; for example, single-letter message
- * shortcuts are inactive while the user types.
+ * shortcuts need keyboard navigation.
  */
 export const SHORTCUTS = [
   { name: "search", keys: ["Mod+K"], when: "always", label: "keys.search" },
@@ -88,6 +89,15 @@ export function keyComboOf(event: KeyboardEvent): string {
     .join("+");
 }
 
+/** Whether a key press is a shortcut in a context. */
+export function isShortcut(event: KeyboardEvent, where: Scope): boolean {
+  const press = keyComboOf(event);
+  return (
+    !isComposing(event) &&
+    SHORTCUTS.some(({ keys, when }) => when === where && keys.some((key) => key === press))
+  );
+}
+
 /**
  * Registers handlers for the global shortcuts, or for those of one context. A handler that returns
  * `false` leaves the event to other handlers. Returns a function that unregisters them.
@@ -98,7 +108,11 @@ export function onShortcuts<W extends Scope = "always">(
 ): () => void {
   const requested = new Map<string, (event: KeyboardEvent) => unknown>(Object.entries(actions));
   const onKeyDown = (event: KeyboardEvent) => {
-    if (event.defaultPrevented || isComposing(event)) {
+    if (
+      event.defaultPrevented ||
+      isComposing(event) ||
+      (where === "onMessage" && !isNavigating())
+    ) {
       return;
     }
     const press = keyComboOf(event);

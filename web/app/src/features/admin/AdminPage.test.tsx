@@ -87,6 +87,8 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
     ]),
     rooms: {
       list: vi.fn(async () => ({ rooms: [DESIGN] })),
+      defaultChannels: async () => [{ roomId: "r9", name: "news" }],
+      setDefaultChannels: vi.fn(async () => []),
       change: vi.fn(async (_: string, { archived }: { readonly archived?: boolean }) => ({
         ...DESIGN,
         ...(archived ? { archivedAt: "2026-01-02T00:00:00.000Z" } : { owner: BEN }),
@@ -220,12 +222,15 @@ describe("user administration", () => {
   });
 });
 
+const save = () => userEvent.click(screen.getByRole("button", { name: "Save" }));
+
 describe("server settings", () => {
-  it("apply immediately and mark those fixed by configuration", async () => {
+  it("apply on Save and mark those fixed by configuration", async () => {
     const { api } = show();
     await openSection("settings");
     const emoji = await screen.findByRole("radiogroup", { name: "Who can add custom emoji" });
     await userEvent.click(within(emoji).getByRole("radio", { name: "Administrators" }));
+    await save();
     expect(api.changeSettings).toHaveBeenCalledWith({ emoji: "admins" });
     expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
     expect(screen.getByText(/Set in the server configuration/)).toBeVisible();
@@ -239,6 +244,7 @@ describe("server settings", () => {
       await screen.findByRole("switch", { name: "Link previews", checked: false }),
     );
     await screen.findByRole("switch", { name: "Link previews", checked: true });
+    await save();
     expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ linkPreviews: true });
   });
 
@@ -249,6 +255,7 @@ describe("server settings", () => {
       await screen.findByRole("switch", { name: "Offline reading", checked: true }),
     );
     await screen.findByRole("switch", { name: "Offline reading", checked: false });
+    await save();
     expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ offlineStorage: false });
   });
 
@@ -260,6 +267,28 @@ describe("server settings", () => {
     await userEvent.type(name, "Yakushima");
     await userEvent.click(screen.getByRole("button", { name: "Save" }));
     await waitFor(() => expect(useTeamName.getState().name).toBe("Yakushima"));
+  });
+
+  it("keep all changes after a failure, and confirm each shorter retention period", async () => {
+    const { api } = show();
+    await openSection("settings");
+    await userEvent.click(await screen.findByRole("button", { name: "Remove #news" }));
+    api.rooms.setDefaultChannels.mockRejectedValueOnce(new Error("offline"));
+    await save();
+    expect(screen.getByText("Unsaved changes")).toBeVisible();
+
+    await userEvent.selectOptions(screen.getByLabelText("Message retention"), "30 days");
+    await userEvent.selectOptions(screen.getByLabelText("Audit log retention"), "90 days");
+    await save();
+    await userEvent.click(screen.getByRole("button", { name: "Delete older messages" }));
+    expect(api.changeSettings).not.toHaveBeenCalled();
+    await userEvent.click(screen.getByRole("button", { name: "Delete older entries" }));
+    await screen.findByText("Saved");
+    expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({
+      retentionDays: 30,
+      auditRetentionDays: 90,
+    });
+    expect(api.rooms.setDefaultChannels.mock.calls).toEqual([[[]], [[]]]);
   });
 
   it("map to their wire names and format their values", () => {
@@ -351,6 +380,7 @@ it("asks for confirmation before audit log entries expire", async () => {
   const { api } = show();
   await openSection("settings");
   await userEvent.selectOptions(await screen.findByLabelText("Audit log retention"), "3 years");
+  await save();
   expect(api.changeSettings).not.toHaveBeenCalled();
   await userEvent.click(screen.getByRole("button", { name: "Delete older entries" }));
   expect(api.changeSettings).toHaveBeenLastCalledWith({ auditRetentionDays: 1095 });
@@ -381,8 +411,10 @@ it("asks for confirmation before shortening retention", async () => {
   const stored = await screen.findByLabelText("Message retention");
   expect(await screen.findByText(/remain in backups for 7 days/)).toBeVisible();
   await userEvent.selectOptions(stored, "3 years");
+  await save();
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 1095 });
   await userEvent.selectOptions(stored, "30 days");
+  await save();
   expect(api.changeSettings).toHaveBeenCalledTimes(1);
   await userEvent.click(screen.getByRole("button", { name: "Delete older messages" }));
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 30 });

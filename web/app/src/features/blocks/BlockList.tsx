@@ -1,8 +1,10 @@
 // biome-ignore-all lint/suspicious/noArrayIndexKey: only controls have an ID and state
+
 import type { Block, BlockText } from "@kodama/client";
 import { useId } from "react";
 import { useT } from "../../i18n/i18n";
 import { Table } from "../../markdown/richText";
+import { textDirection } from "../../text/textDirection";
 import { Button } from "../../ui/Button";
 import { BlockImage } from "./BlockImage";
 import { BotText } from "./BotText";
@@ -43,7 +45,7 @@ function BlockView({
   switch (block.type) {
     case "header":
       return (
-        <h3 dir="auto" className="text-lg leading-snug font-bold">
+        <h3 dir={textDirection(text?.text ?? "")} className="text-lg leading-snug font-bold">
           {text && <BotText text={text} inline />}
         </h3>
       );

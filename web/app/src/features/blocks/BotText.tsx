@@ -5,6 +5,8 @@ import { renderInline } from "../../markdown/inline";
 import { Markdown } from "../../markdown/Markdown";
 import { parseInline } from "../../markdown/parse";
 import { findMentions, unknownUsernames } from "../../markdown/richText";
+import { KeywordContext } from "../../markdown/TextRun";
+import { textDirection } from "../../text/textDirection";
 import { useChannelLinks } from "./useChannelLinks";
 
 /** Describes the message around a text. Views and ephemeral messages use the default. */
@@ -23,6 +25,7 @@ export const BotText = memo(function BotText({
   readonly inline?: boolean;
 }) {
   const { collapsible } = use(MessageTextContext);
+  const keywords = use(KeywordContext);
   const source = useChannelLinks(markdown ? text : "");
   const mentions = useMentions(source);
   if (markdown && !inline) {
@@ -36,9 +39,9 @@ export const BotText = memo(function BotText({
   return (
     <span
       // Remounts a changed text, because browser translation may have replaced its nodes.
-      key={JSON.stringify(nodes)}
+      key={JSON.stringify([nodes, keywords])}
       data-prose
-      dir="auto"
+      dir={textDirection(text)}
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(text) ? "ja" : undefined}
       className={inline ? undefined : "block typed"}
     >

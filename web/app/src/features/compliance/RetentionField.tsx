@@ -1,4 +1,4 @@
-import { useId, useState } from "react";
+import { useId } from "react";
 import { type Language, useLanguage, useT } from "../../i18n/i18n";
 import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { Setting } from "../../ui/Setting";
@@ -9,48 +9,31 @@ const PRESETS = [FOREVER, 30, 90, 180, YEAR, 3 * YEAR, 5 * YEAR, 10 * YEAR];
 /** The select value for "use the server default". */
 const SERVER_DEFAULT = "server";
 
-/** The texts for other data than messages. */
-interface RetentionTexts {
-  readonly hint: string;
-  readonly title: string;
-  readonly warning: (time: string) => string;
-  readonly confirm: string;
-}
-
-/** A select for a retention period. Asks for confirmation if the new period would delete data. */
+/** A select for a retention period. Confirm a shorter one with `RetentionDialog` before saving it. */
 export function RetentionField({
   label,
-  texts,
+  hint,
   days,
   serverDays,
   backupDays,
   onChange,
 }: {
   readonly label: string;
-  readonly texts?: RetentionTexts;
+  readonly hint?: string;
   /** 0 means forever. Undefined means the server default. */
   readonly days: number | undefined;
   /** The server default, if a room can inherit it. */
   readonly serverDays?: number;
   /** The backup retention in days, if known. */
   readonly backupDays?: number | undefined;
-  readonly onChange: (days: number | undefined) => Promise<unknown>;
+  readonly onChange: (days: number | undefined) => void;
 }) {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const id = useId();
-  const [requested, setRequested] = useState<{ readonly days: number | undefined }>();
   const say = (some: number) =>
     some === FOREVER ? t("retention.forever") : formatRetention(some, language);
-  const held = (some: number | undefined) => some ?? serverDays ?? FOREVER;
-  const choose = (value: string) => {
-    const next = value === SERVER_DEFAULT ? undefined : Number(value);
-    if (isShorter(held(next), held(days))) {
-      setRequested({ days: next });
-    } else {
-      void onChange(next);
-    }
-  };
+  const choose = (value: string) => onChange(value === SERVER_DEFAULT ? undefined : Number(value));
   const choices = [...new Set([...PRESETS, ...(days === undefined ? [] : [days])])];
   return (
     <Setting
@@ -58,7 +41,7 @@ export function RetentionField({
       label={label}
       hint={
         backupDays === undefined
-          ? (texts?.hint ?? t("retention.hint"))
+          ? (hint ?? t("retention.hint"))
           : t("retention.hint.backups", { time: formatRetention(backupDays, language) })
       }
     >
@@ -79,24 +62,41 @@ export function RetentionField({
             </option>
           ))}
       </select>
-      {requested !== undefined && (
-        <ConfirmDialog
-          title={texts?.title ?? t("retention.sure.title")}
-          hint={
-            texts?.warning(say(held(requested.days))) ??
-            t("retention.sure.hint", { time: say(held(requested.days)) })
-          }
-          action={texts?.confirm ?? t("retention.sure")}
-          onClose={() => setRequested(undefined)}
-          onConfirm={() => onChange(requested.days)}
-        />
-      )}
     </Setting>
   );
 }
 
+const WARNINGS = {
+  messages: ["retention.sure.title", "retention.sure.hint", "retention.sure"],
+  audit: ["audit.retention.title", "audit.retention.warning", "audit.retention.confirm"],
+} as const;
+
+/** Asks before a shorter retention period deletes data. */
+export function RetentionDialog({
+  of,
+  days,
+  ...handlers
+}: {
+  readonly of: keyof typeof WARNINGS;
+  readonly days: number;
+  readonly onConfirm: () => Promise<unknown>;
+  readonly onClose: () => void;
+}) {
+  const t = useT();
+  const language = useLanguage((state) => state.language);
+  const [title, hint, action] = WARNINGS[of];
+  return (
+    <ConfirmDialog
+      title={t(title)}
+      hint={t(hint, { time: formatRetention(days, language) })}
+      action={t(action)}
+      {...handlers}
+    />
+  );
+}
+
 /** Whether the new period would delete messages that are currently retained. */
-function isShorter(next: number, now: number): boolean {
+export function isShorter(next: number, now: number): boolean {
   return next !== FOREVER && (now === FOREVER || next < now);
 }
 

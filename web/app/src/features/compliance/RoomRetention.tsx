@@ -1,4 +1,5 @@
 import type { Room } from "@kodama/client";
+import { useState } from "react";
 import { useChat } from "../../chat/context";
 import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
 import { useLanguage, useT } from "../../i18n/i18n";
@@ -6,7 +7,7 @@ import { LoadStatus } from "../../requests/LoadStatus";
 import { useAction } from "../../requests/useAction";
 import { useLoad } from "../../requests/useLoad";
 import { ErrorNotice } from "../../ui/Notice";
-import { formatRetention, RetentionField } from "./RetentionField";
+import { formatRetention, isShorter, RetentionDialog, RetentionField } from "./RetentionField";
 
 /**
  * The room's retention period: editable for users with permission, and otherwise shown unless it is
@@ -23,6 +24,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
   );
   const held = loaded.value;
   const saving = useAction();
+  const [requested, setRequested] = useState<{ readonly days: number | undefined }>();
 
   if (held === undefined) {
     return <LoadStatus of={loaded} quiet />;
@@ -34,6 +36,8 @@ export function RoomRetention({ room }: { readonly room: Room }) {
       </p>
     );
   }
+  const save = (days: number | undefined) =>
+    saving.run(async () => loaded.set(await api.setRetention(room.roomId, days)));
   return (
     <div className="px-5 pt-3">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
@@ -42,9 +46,19 @@ export function RoomRetention({ room }: { readonly room: Room }) {
         days={held.own ? held.retentionDays : undefined}
         serverDays={held.serverRetentionDays}
         onChange={(days) =>
-          saving.run(async () => loaded.set(await api.setRetention(room.roomId, days)))
+          isShorter(days ?? held.serverRetentionDays, held.retentionDays)
+            ? setRequested({ days })
+            : void save(days)
         }
       />
+      {requested && (
+        <RetentionDialog
+          of="messages"
+          days={requested.days ?? held.serverRetentionDays}
+          onConfirm={() => save(requested.days)}
+          onClose={() => setRequested(undefined)}
+        />
+      )}
     </div>
   );
 }

@@ -13,6 +13,7 @@ import {
 } from "react";
 import { useT } from "../../i18n/i18n";
 import { useParser } from "../../markdown/parse";
+import { textDirection } from "../../text/textDirection";
 import { IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
@@ -189,7 +190,7 @@ export function MessageInput({
           {...rest}
           ref={area}
           rows={1}
-          dir="auto"
+          dir={textDirection(text)}
           value={text}
           aria-autocomplete="list"
           aria-controls={activeId && listId}

@@ -6,6 +6,7 @@ import { usePlainText } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { LoadStatus } from "../../requests/LoadStatus";
 import { useLoad } from "../../requests/useLoad";
+import { textDirection } from "../../text/textDirection";
 import { Button } from "../../ui/Button";
 import { copyToClipboard } from "../../ui/clipboard";
 import { plainName } from "../../ui/FileName";
@@ -77,7 +78,7 @@ function Item({ draftKey }: { readonly draftKey: string }) {
             {notes.filter(Boolean).join(" · ")}
           </span>
         </p>
-        <p dir="auto" className="line-clamp-3 text-body wrap-anywhere">
+        <p dir={textDirection(typed, preview)} className="line-clamp-3 text-body wrap-anywhere">
           {preview}
         </p>
       </div>

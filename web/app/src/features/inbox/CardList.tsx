@@ -12,6 +12,7 @@ import { useChat, useChatState } from "../../chat/context";
 import { markRead } from "../../chat/store/markAsRead";
 import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
+import { startNavigating } from "../../ui/inputMode";
 import type { CardSlots } from "./CardMessages";
 import { type CardAction, CardView, cardElement } from "./CardView";
 import { type Card, inSeenOrder, isUnread, positionsOf, withHeld } from "./cards";
@@ -91,6 +92,7 @@ export function CardList({ filter, cards: listed, hasPanel, slots, emptySlot, fo
     [],
   );
   const move = (step: number) => {
+    startNavigating();
     const card = cards[(currentIndex() ?? startIndex - step) + step];
     return card && focus(card.key);
   };

@@ -1,5 +1,6 @@
 import { AtSign, Check, PanelRight, Reply } from "lucide-react";
 import { type KeyboardEvent, memo, Suspense, useEffect, useRef, useSyncExternalStore } from "react";
+import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { shallow } from "zustand/vanilla/shallow";
 import { useChat } from "../../chat/context";
@@ -14,10 +15,12 @@ import type { LoadState } from "../../requests/useLoad";
 import { Button, IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { isComposing } from "../../ui/composing";
+import { isNavigating, lastClicked } from "../../ui/inputMode";
 import { Link } from "../../ui/Link";
 import { lazyComponent } from "../../ui/lazy";
-import { keyComboOf } from "../../ui/shortcuts";
+import { isShortcut, keyComboOf } from "../../ui/shortcuts";
 import { ComposerArea } from "../composer/ComposerArea";
+import { continueDraft, isStrayText } from "../composer/redirectTyping";
 import { draftKeyOf } from "../drafts/draftKey";
 import { draftsOf } from "../drafts/plugin";
 import { GoToMessageContext } from "../messages/navigation";
@@ -99,6 +102,15 @@ export const CardView = memo(function CardView(props: Props) {
     lastQuote.current = quoteSeq;
   });
 
+  const replyOnTyping = ({ currentTarget, nativeEvent }: KeyboardEvent<HTMLElement>) => {
+    const isForCard = isNavigating()
+      ? !isShortcut(nativeEvent, "inInbox")
+      : currentTarget.contains(lastClicked() ?? null);
+    if (isForCard && isStrayText(nativeEvent)) {
+      flushSync(() => onAction("reply", card)); // The composer must exist before the key is typed.
+      continueDraft(currentTarget);
+    }
+  };
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     const { currentTarget, target, nativeEvent } = event;
     if (
@@ -138,6 +150,7 @@ export const CardView = memo(function CardView(props: Props) {
         role="group"
         aria-labelledby={`${id}-title`}
         tabIndex={-1}
+        onKeyDownCapture={replyOnTyping}
         onKeyDown={onKeyDown}
         className={cx(
           "relative touch-pan-y touch-pinch-zoom scroll-my-1.5 rounded-2xl border bg-paper -outline-offset-2",

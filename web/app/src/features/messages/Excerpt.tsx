@@ -2,6 +2,7 @@ import type { Message } from "@kodama/client";
 import { useName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
+import { textDirection } from "../../text/textDirection";
 import { userColor } from "../../ui/userColor";
 import { AccountBadge } from "../users/UserBadges";
 
@@ -17,7 +18,10 @@ export function Excerpt({ message }: { readonly message: Message | null }) {
     <span {...userColor(message.userId)} className="flex min-w-0 items-baseline gap-2">
       <Name userId={message.userId} />
       <AccountBadge userId={message.userId} />
-      <span dir="auto" className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}>
+      <span
+        dir={textDirection(message.content, text)}
+        className={isDeleted ? "truncate text-ink-faint" : "truncate text-ink-soft"}
+      >
         {text}
       </span>
     </span>

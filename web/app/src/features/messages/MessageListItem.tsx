@@ -6,6 +6,7 @@ import { usePreview } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
+import { textDirection } from "../../text/textDirection";
 import { Avatar } from "../../ui/Avatar";
 import { cx } from "../../ui/classes";
 import { Link } from "../../ui/Link";
@@ -65,7 +66,7 @@ export function MessageListItem({
         </p>
         <Link
           to={routeOf(message)}
-          dir="auto"
+          dir={textDirection(message.content, text)}
           className={cx(
             "line-clamp-3 text-body wrap-anywhere after:absolute after:inset-0 after:rounded-xl",
             isDeleted && "text-ink-faint",

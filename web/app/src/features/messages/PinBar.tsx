@@ -6,6 +6,7 @@ import { useChatState } from "../../chat/context";
 import { useName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
+import { textDirection } from "../../text/textDirection";
 import { routeOf } from "./navigation";
 
 /**
@@ -63,7 +64,9 @@ function PinLine({
       <bdi translate="no" className="shrink-0 font-semibold">
         {name}
       </bdi>
-      <bdi className="min-w-0 flex-1 truncate">{text}</bdi>
+      <bdi className="min-w-0 flex-1 truncate" dir={textDirection(pin.content, text)}>
+        {text}
+      </bdi>
       <span translate="no" className="tabular shrink-0 text-xs text-ink-faint">
         {position}
       </span>

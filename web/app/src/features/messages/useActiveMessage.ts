@@ -39,7 +39,12 @@ export function useActiveMessage(
         event instanceof PointerEvent
           ? event.pointerType !== "mouse"
           : !matchMedia("(any-hover: hover)").matches;
-      if (isTouch || bar.current?.querySelector("[aria-expanded=true]")) {
+      // A click on a message can pass the focus on to the composer.
+      const staysHovered =
+        event instanceof FocusEvent &&
+        event.target instanceof HTMLTextAreaElement &&
+        (event.relatedTarget as Element | null)?.matches(`${MESSAGE}:hover`);
+      if (isTouch || staysHovered || bar.current?.querySelector("[aria-expanded=true]")) {
         return;
       }
       const next = messageAt(event.target, part);

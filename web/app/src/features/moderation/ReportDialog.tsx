@@ -4,6 +4,7 @@ import { useChat } from "../../chat/context";
 import { useSummary } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
 import { FormDialog } from "../../requests/FormDialog";
+import { textDirection } from "../../text/textDirection";
 import { TextAreaField } from "../../ui/TextAreaField";
 
 /** In code points. */
@@ -39,7 +40,7 @@ export default function ReportDialog({
       onClose={onClose}
     >
       <blockquote
-        dir="auto"
+        dir={textDirection(message.content, summary)}
         className="line-clamp-3 border-s-3 border-line-strong ps-3 text-sm wrap-anywhere text-ink-soft"
       >
         {summary}

@@ -2,6 +2,7 @@ import { X } from "lucide-react";
 import { type FormEvent, useId, useRef, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { Button, IconButton } from "../../ui/Button";
+import { LeavePrompt } from "../../ui/LeavePrompt";
 import { ErrorNotice } from "../../ui/Notice";
 import { useSettingsChange } from "./useSettingsChange";
 
@@ -81,6 +82,7 @@ export function KeywordSetting({ keywords }: { readonly keywords: readonly strin
           ))}
         </ul>
       )}
+      {typed.length > 0 && !busy && <LeavePrompt />}
     </form>
   );
 }

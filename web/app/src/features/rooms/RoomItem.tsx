@@ -9,6 +9,7 @@ import { isMuted } from "../../chat/store/muted";
 import { nameOf, titleMembers, useName, useOnline, useRoomName } from "../../chat/store/names";
 import { usePreview } from "../../content/useSummary";
 import { useT } from "../../i18n/i18n";
+import { textDirection } from "../../text/textDirection";
 import { Avatar } from "../../ui/Avatar";
 import { AvatarStack } from "../../ui/AvatarStack";
 import { cx } from "../../ui/classes";
@@ -232,7 +233,9 @@ function Preview({ room }: { readonly room: Room }) {
   return (
     <span className="flex pb-1 text-fine leading-snug font-normal text-ink-soft">
       {room.roomType !== "direct" && <Author userId={message.userId} />}
-      <bdi className="truncate">{text}</bdi>
+      <bdi className="truncate" dir={textDirection(message.content, text)}>
+        {text}
+      </bdi>
     </span>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect, useState } from "react";
 import { clearSharedText, joinSharedText, sharedText } from "../../browser/shareTarget";
 import { clearShare, loadShare } from "../../browser/workerStorage";
 import { useLoad } from "../../requests/useLoad";
+import { textDirection } from "../../text/textDirection";
 
 /** The text and files that another app has shared. */
 export interface Shared {
@@ -34,7 +35,7 @@ export function SharedContent({ text, files }: Shared) {
   return (
     <div translate="no" className="mb-3 space-y-2 rounded-xl bg-wash px-3.5 py-2.5">
       {text !== "" && (
-        <p dir="auto" className="line-clamp-4 whitespace-pre-wrap wrap-anywhere">
+        <p dir={textDirection(text)} className="line-clamp-4 whitespace-pre-wrap wrap-anywhere">
           {text}
         </p>
       )}

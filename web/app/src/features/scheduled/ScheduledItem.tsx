@@ -6,6 +6,7 @@ import { useCachedMessage } from "../../chat/store/useCachedMessage";
 import { usePlainText } from "../../content/useSummary";
 import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
+import { textDirection } from "../../text/textDirection";
 import { Button } from "../../ui/Button";
 import { Link } from "../../ui/Link";
 import { Excerpt } from "../messages/Excerpt";
@@ -45,7 +46,11 @@ export function ScheduledItem({
         {room ? <RoomLink room={room} /> : <span>{t("scheduled.noRoom")}</span>}
         <span className="text-fine text-ink-soft">{details.filter(Boolean).join(" · ")}</span>
       </p>
-      <p id={textId} dir="auto" className="line-clamp-3 text-body wrap-anywhere">
+      <p
+        id={textId}
+        dir={textDirection(content, text)}
+        className="line-clamp-3 text-body wrap-anywhere"
+      >
         {options ? `${text} · ${options}` : text}
       </p>
       {message.forward && <ForwardSource {...message.forward} />}

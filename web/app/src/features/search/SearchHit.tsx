@@ -10,6 +10,7 @@ import { useDates } from "../../i18n/dates";
 import { useT } from "../../i18n/i18n";
 import { useToday } from "../../i18n/today";
 import { parseWithSource, useParser } from "../../markdown/parse";
+import { textDirection } from "../../text/textDirection";
 import { Avatar } from "../../ui/Avatar";
 import { Link } from "../../ui/Link";
 import { READABLE_ITEM } from "../../ui/listNavigation";
@@ -118,7 +119,7 @@ function HitText({ message }: { readonly message: SearchResult }) {
   const pieces = useMemo(() => highlightedSnippet(shown, parseWithSource), [shown, reader]);
   return (
     <span
-      dir="auto"
+      dir={textDirection(message.content, pieces.map(({ text }) => text).join(""))}
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(message.content) ? "ja" : undefined}
       className="line-clamp-3 text-body wrap-anywhere"
     >
@@ -140,7 +141,10 @@ function HitExtras({ message, query }: { readonly message: SearchResult; readonl
   const summary = useSummary(extras);
   return (
     summary && (
-      <span dir="auto" className="line-clamp-3 text-body wrap-anywhere">
+      <span
+        dir={textDirection(forwardedText(message), summary)}
+        className="line-clamp-3 text-body wrap-anywhere"
+      >
         <Highlighted pieces={highlightedSummary(summary, query)} />
       </span>
     )

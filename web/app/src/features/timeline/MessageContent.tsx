@@ -1,6 +1,7 @@
 import { type ReactNode, Suspense, use } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
+import { KeywordContext } from "../../markdown/TextRun";
 import { cx } from "../../ui/classes";
 import { lazyComponent } from "../../ui/lazy";
 import { attachmentsHeight } from "../attachments/imageSize";
@@ -13,6 +14,7 @@ import { useMentionRanges } from "./useMentions";
 const Attachments = lazyComponent(() => import("../attachments/Attachments"));
 const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
 const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
+const KeywordNote = lazyComponent(() => import("./KeywordNote"));
 export const MessageBlocks = lazyComponent(() => import("../blocks/MessageBlocks"));
 const UnfinishedAnswer = lazyComponent(() => import("./streaming/UnfinishedAnswer"));
 
@@ -45,6 +47,9 @@ export function MessageContent({
     const room = rooms.get(message?.roomId ?? "");
     return row.mine && !room?.archived && room?.role !== null;
   });
+  const keywords = useChatState(({ notificationSettings: settings }) =>
+    !row.mine && settings?.keywords?.length ? settings.keywords : undefined,
+  );
   if (message?.call) {
     return (
       <Text row={row}>
@@ -84,15 +89,17 @@ export function MessageContent({
   );
   return (
     <>
-      <Text row={row}>
-        {message?.blocks ? (
-          <Suspense fallback={textSlot}>
-            <MessageBlocks message={message} {...body} />
-          </Suspense>
-        ) : (
-          textSlot
-        )}
-      </Text>
+      <KeywordContext value={keywords}>
+        <Text row={row}>
+          {message?.blocks ? (
+            <Suspense fallback={textSlot}>
+              <MessageBlocks message={message} {...body} />
+            </Suspense>
+          ) : (
+            textSlot
+          )}
+        </Text>
+      </KeywordContext>
       {forwarded && (
         <Suspense>
           <Forwarded id={hasText || files ? `${id}-forwarded` : id} forwarded={forwarded} />
@@ -104,6 +111,11 @@ export function MessageContent({
             <Attachments files={files} />
           </Suspense>
         </div>
+      )}
+      {isMention && keywords && message && (
+        <Suspense>
+          <KeywordNote message={message} keywords={keywords} />
+        </Suspense>
       )}
     </>
   );

@@ -3,16 +3,16 @@ import { useT } from "../../../i18n/i18n";
 import { ConfigSwitch } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 
-/** The switch that copies audit entries to the server log. It loads when it is expanded. */
+/** The switch that copies audit entries to the server log. It loads when it is first expanded. */
 export function AuditStreamSetting() {
   const t = useT();
-  const [isOpen, setOpen] = useState(false);
+  const [wasOpened, setOpened] = useState(false);
   return (
-    <details onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details onToggle={() => setOpened(true)}>
       <summary className="cursor-pointer py-2 text-sm text-ink-soft">
         {t("auditStream.title")}
       </summary>
-      {isOpen && (
+      {wasOpened && (
         <ConfigForm label={t("auditStream.title")}>
           <ConfigSwitch name="log.audit" label={t("auditStream.on")} hint={t("auditStream.hint")} />
         </ConfigForm>

@@ -1,13 +1,13 @@
 import { ProblemError } from "@kodama/client";
-import { type FormEvent, useState } from "react";
+import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
 import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
+import { SettingsForm } from "../SettingsForm";
 
 /** The template's own placeholder, as a value for the texts that mention it. */
 const PLACEHOLDER = { id: "{id}" };
@@ -37,14 +37,25 @@ export function MeetingLinkForm() {
       setOutcome("invalid");
     }
   };
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    void saving.run(save);
-  };
   const error = outcome === "invalid" ? t("meetingLinks.invalid", PLACEHOLDER) : saving.error;
   return (
-    <form onSubmit={submit} noValidate className="space-y-3 py-3 text-sm">
-      <p className="phrases text-ink-soft">{t("meetingLinks.hint")}</p>
+    <SettingsForm
+      label={t("meetingLinks.title")}
+      isChanged={value.trim() !== (settings.meetingUrlTemplate ?? "")}
+      busy={saving.busy}
+      savedText={
+        outcome === "saved" &&
+        t(settings.meetingUrlTemplate ? "meetingLinks.on" : "meetingLinks.off")
+      }
+      errorSlot={error !== null && <ErrorNotice>{error}</ErrorNotice>}
+      onSave={() => void saving.run(save)}
+      onDiscard={() => {
+        setTyped(undefined);
+        setOutcome(undefined);
+        saving.clear();
+      }}
+    >
+      <p className="phrases text-sm text-ink-soft">{t("meetingLinks.hint")}</p>
       <Field
         label={t("meetingLinks.template")}
         hint={t("meetingLinks.template.hint", PLACEHOLDER)}
@@ -59,16 +70,6 @@ export function MeetingLinkForm() {
           setOutcome(undefined);
         }}
       />
-      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
-      <div className="flex items-center gap-3">
-        <Button type="submit" busy={saving.busy}>
-          {t("app.save")}
-        </Button>
-        <p role="status" className="text-ink-soft">
-          {outcome === "saved" &&
-            t(settings.meetingUrlTemplate ? "meetingLinks.on" : "meetingLinks.off")}
-        </p>
-      </div>
-    </form>
+    </SettingsForm>
   );
 }

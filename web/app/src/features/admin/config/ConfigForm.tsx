@@ -10,8 +10,8 @@ import { useT } from "../../../i18n/i18n";
 import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
 import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
 import { ErrorNotice } from "../../../ui/Notice";
+import { SettingsForm } from "../SettingsForm";
 
 interface FormState {
   readonly settings: readonly ConfigSetting[];
@@ -66,7 +66,7 @@ export function ConfigForm({
   children,
 }: {
   readonly label: string;
-  /** Shown after the Save button. */
+  /** Shown between the fields and the Save bar. */
   readonly actionsSlot?: ReactNode;
   readonly onSaved?: (config: ServerConfig) => void;
   readonly children: ReactNode;
@@ -119,36 +119,29 @@ export function ConfigForm({
     <FormContext
       value={{ settings, publicUrl, changes, rejections, busy: action.busy, change, run, save }}
     >
-      <form
-        aria-label={label}
-        className="space-y-4 py-3"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void save(changes);
+      <SettingsForm
+        label={label}
+        isChanged={Object.keys(changes).length > 0}
+        busy={action.busy}
+        savedText={isSaved && t("config.saved")}
+        errorSlot={
+          rejections.length > 0 ? (
+            <Problems title={t("config.rejected")} lines={rejections} />
+          ) : (
+            action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>
+          )
+        }
+        onSave={() => void save(changes)}
+        onDiscard={() => {
+          setChanges({});
+          setRejections([]);
+          action.clear();
         }}
       >
         {problems.length > 0 && <Problems title={t("config.problems")} lines={problems} />}
         {children}
-        {rejections.length > 0 ? (
-          <Problems title={t("config.rejected")} lines={rejections} />
-        ) : (
-          action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>
-        )}
-        <div className="flex flex-wrap items-center gap-2">
-          <Button
-            type="submit"
-            kind="primary"
-            busy={action.busy}
-            disabled={Object.keys(changes).length === 0}
-          >
-            {t("config.save")}
-          </Button>
-          {actionsSlot}
-          <p role="status" className="text-fine text-ink-soft">
-            {isSaved ? t("config.saved") : ""}
-          </p>
-        </div>
-      </form>
+        {actionsSlot && <div className="flex flex-wrap items-center gap-2">{actionsSlot}</div>}
+      </SettingsForm>
     </FormContext>
   );
 }

@@ -11,6 +11,7 @@ import { ConfirmDialog } from "../../../requests/ConfirmDialog";
 import { LoadMore } from "../../../requests/LoadMore";
 import { useAction } from "../../../requests/useAction";
 import { isEmptyList, usePages } from "../../../requests/usePages";
+import { textDirection } from "../../../text/textDirection";
 import { Button } from "../../../ui/Button";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
@@ -119,7 +120,7 @@ function ReportItem({
       </p>
       <blockquote
         id={id}
-        dir="auto"
+        dir={textDirection(report.content)}
         className="border-s-3 border-line-strong ps-3 text-body whitespace-pre-wrap wrap-anywhere"
       >
         <span>{report.content}</span>
@@ -134,7 +135,7 @@ function ReportItem({
             })}
           />
         </p>
-        <p dir="auto" className="text-sm whitespace-pre-wrap wrap-anywhere">
+        <p dir={textDirection(report.reason)} className="text-sm whitespace-pre-wrap wrap-anywhere">
           <InlineText text={report.reason} />
         </p>
       </div>

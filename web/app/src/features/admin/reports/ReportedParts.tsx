@@ -1,5 +1,6 @@
 import type { Message } from "@kodama/client";
 import { useT } from "../../../i18n/i18n";
+import { textDirection } from "../../../text/textDirection";
 
 /** What a reported message shows besides its text. Nothing in it is a link or a control. */
 export function ReportedParts({ message }: { readonly message: Message }) {
@@ -22,7 +23,7 @@ export function ReportedParts({ message }: { readonly message: Message }) {
       !!lines?.length && (
         <dl key={part} className="mt-2">
           <dt className="text-fine text-ink-faint">{t(`reports.part.${part}`)}</dt>
-          <dd dir="auto">{lines.filter(Boolean).join("\n")}</dd>
+          <dd dir={textDirection(lines.join("\n"))}>{lines.filter(Boolean).join("\n")}</dd>
         </dl>
       ),
   );

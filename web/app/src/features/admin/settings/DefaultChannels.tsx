@@ -3,53 +3,53 @@ import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
+import { type LoadState, useLoad } from "../../../requests/useLoad";
 import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
+import type { Channel } from "./useTeamSettings";
 
 const MAX_CHANNELS = 20;
 const MAX_OFFERED = 8;
 const ROW = "flex flex-wrap gap-1.5 empty:hidden";
 
-/** Chooses the channels that every new account joins. Each change applies immediately. */
-export function DefaultChannels() {
+/** Chooses the channels that every new account joins. */
+export function DefaultChannels({
+  chosen,
+  loading,
+  onChange,
+}: {
+  readonly chosen: readonly Channel[] | undefined;
+  readonly loading: LoadState;
+  readonly onChange: (chosen: readonly Channel[]) => void;
+}) {
   const t = useT();
   const { api } = useChat().client;
   const [text, setText] = useState("");
   const query = text.trim().replace(/^[#＃]/, "");
-  const chosen = useLoad((signal) => api.admin.rooms.defaultChannels({ signal }), [api]);
   const found = useLoad((signal) => api.channels(query, { signal }), [api, query], {
     enabled: query !== "",
     delayMs: 150,
   });
-  const saving = useAction();
-  const ids = chosen.value?.map(({ roomId }) => roomId) ?? [];
+  const ids = chosen?.map(({ roomId }) => roomId) ?? [];
   const offered = found.value
     ?.filter(({ roomId, archived }) => !archived && !ids.includes(roomId))
     .slice(0, MAX_OFFERED);
-  const toggle = (roomId: string, button: HTMLElement) => {
+  const toggle = (channel: Channel, button: HTMLElement) => {
     // The button is about to be removed.
     button.closest("fieldset")?.querySelector("input")?.focus();
-    const next = ids.includes(roomId) ? ids.filter((id) => id !== roomId) : [...ids, roomId];
-    void saving.run(async () => {
-      chosen.set(await api.admin.rooms.setDefaultChannels(next));
-      setText("");
-    });
+    const others = chosen?.filter(({ roomId }) => roomId !== channel.roomId) ?? [];
+    onChange(ids.includes(channel.roomId) ? others : [...others, channel]);
+    setText("");
   };
-  const buttons = (
-    channels: readonly { roomId: string; name: string }[],
-    action: "add" | "remove",
-  ) =>
+  const buttons = (channels: readonly Channel[], action: "add" | "remove") =>
     channels.map(({ roomId, name }) => (
       <Button
         key={roomId}
         size="small"
         className="max-w-full"
-        disabled={saving.busy || (action === "add" && ids.length >= MAX_CHANNELS)}
+        disabled={action === "add" && ids.length >= MAX_CHANNELS}
         aria-label={t(`team.defaults.${action}`, { name })}
-        onClick={(event) => toggle(roomId, event.currentTarget)}
+        onClick={(event) => toggle({ roomId, name }, event.currentTarget)}
       >
         <bdi translate="no" className="truncate">{`#${name}`}</bdi>
         {action === "add" ? (
@@ -65,15 +65,16 @@ export function DefaultChannels() {
       <p className="clear-both text-fine text-ink-faint">
         {t("team.defaults.hint", { max: MAX_CHANNELS })}
       </p>
-      <LoadStatus of={chosen} quiet />
-      {chosen.value && (
+      <LoadStatus of={loading} quiet />
+      {chosen && (
         <>
-          <div className={ROW}>{buttons(chosen.value, "remove")}</div>
+          <div className={ROW}>{buttons(chosen, "remove")}</div>
           <Field
             type="search"
             label={t("team.defaults.find")}
             autoComplete="off"
             value={text}
+            onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
             onChange={(event) => setText(event.target.value)}
           />
           <LoadStatus of={found} quiet />
@@ -85,7 +86,6 @@ export function DefaultChannels() {
           )}
         </>
       )}
-      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
     </fieldset>
   );
 }

@@ -1,26 +1,30 @@
-import type { EditableSettings, ServerSettings } from "@kodama/client";
-import { type FormEvent, useState } from "react";
-import { useTeamName } from "../../../browser/teamName";
+import type { ServerSettings } from "@kodama/client";
+import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { duration } from "../../../i18n/duration";
 import { useLanguage, useT } from "../../../i18n/i18n";
 import { useFormatSize } from "../../../i18n/size";
 import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
 import { isRoomName, MAX_ROOM_NAME } from "../../../text/validation";
-import { Button } from "../../../ui/Button";
 import { Field } from "../../../ui/Field";
 import { ErrorNotice } from "../../../ui/Notice";
 import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { Setting, Switch } from "../../../ui/Setting";
-import { formatRetention, RetentionField } from "../../compliance/RetentionField";
+import {
+  formatRetention,
+  isShorter,
+  RetentionDialog,
+  RetentionField,
+} from "../../compliance/RetentionField";
 import { useBackupDays } from "../../compliance/useBackupDays";
 import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
+import { SettingsForm } from "../SettingsForm";
 import { BlockedWords } from "./BlockedWords";
 import { DefaultChannels } from "./DefaultChannels";
 import { EmailDomains } from "./EmailDomains";
 import { isFixed, withValue } from "./settings";
+import { useTeamSettings } from "./useTeamSettings";
 
 const MEGABYTE = 1024 * 1024;
 /** Decimal, like all file sizes shown in the web app. */
@@ -31,28 +35,39 @@ const SIZES = [10, 25, 100, 250, 1000].map((size) => size * MEGABYTE);
 const USER_QUOTAS = [0, 1, 5, 20, 100].map((size) => size * GIGABYTE);
 const QUOTAS = [0, 50, 100, 500, 1000, 5000].map((size) => size * GIGABYTE);
 
-/**
- * The server-wide settings. Each change applies immediately, unless the setting is fixed by the
- * server's configuration.
- */
+/** The server-wide settings. Those that the server's configuration fixes are read-only. */
 export default function TeamSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const fileSize = useFormatSize();
   const { api } = useChat().client;
-  const loaded = useLoad((signal) => api.admin.settings({ signal }), [api]);
-  const settings = loaded.value;
+  const { loaded, defaults, values: settings, change, ...form } = useTeamSettings();
+  const saved = loaded.value;
+  const [isSaved, setSaved] = useState(false);
+  /** The index of the shortened retention period that awaits confirmation. */
+  const [asking, setAsking] = useState<number>();
   const saving = useAction();
   const backupDays = useBackupDays(api.admin);
-  if (settings === undefined) {
+  if (settings === undefined || saved === undefined) {
     return <LoadStatus of={loaded} />;
   }
-  const save = async (choice: Partial<EditableSettings>) => {
-    const changed = await api.admin.changeSettings(choice);
-    loaded.set(changed);
-    useTeamName.setState({ name: changed.name });
+  const shortened = (
+    [
+      { of: "messages", days: settings.retentionDays, before: saved.retentionDays },
+      {
+        of: "audit",
+        days: settings.auditRetentionDays ?? 0,
+        before: saved.auditRetentionDays ?? 0,
+      },
+    ] as const
+  ).filter(({ days, before }) => isShorter(days, before));
+  const save = async (confirmed: number) => {
+    setAsking(confirmed < shortened.length ? confirmed : undefined);
+    if (confirmed >= shortened.length) {
+      setSaved(await saving.run(form.save));
+    }
   };
-  const change = (choice: Partial<EditableSettings>) => saving.run(() => save(choice));
+  const isValid = settings.name === saved.name || isRoomName(settings.name);
   const circle = [
     { value: "members", label: t("team.members") },
     { value: "admins", label: t("team.admins") },
@@ -65,167 +80,166 @@ export default function TeamSettings() {
   const stored = (days: number) =>
     days === 0 ? t("retention.forever") : formatRetention(days, language);
   return (
-    <div className="divide-y divide-line border-y border-line">
-      {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
-      <Name settings={settings} onChange={(name) => change({ name })} />
-      <ChoiceSetting
-        name="registration"
-        label={t("team.registration")}
-        settings={settings}
-        options={[
-          { value: "open", label: t("team.registration.open") },
-          { value: "invite", label: t("team.registration.invite") },
-          { value: "closed", label: t("team.registration.closed") },
-        ]}
-        onChange={(registration) => void change({ registration })}
-      />
-      {settings.registration === "open" &&
-        (isFixed(settings, "emailDomains") ? (
-          <FixedSetting label={t("team.domains")} value={settings.emailDomains.join(", ")} />
+    <SettingsForm
+      label={t("section.settings")}
+      isChanged={form.isChanged}
+      isValid={isValid}
+      busy={saving.busy}
+      savedText={isSaved && t("config.saved")}
+      errorSlot={saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      onSave={() => void save(0)}
+      onDiscard={() => {
+        form.discard();
+        saving.clear();
+        setSaved(false);
+      }}
+    >
+      <div className="divide-y divide-line border-t border-line">
+        {isFixed(settings, "name") ? (
+          <FixedSetting label={t("team.name")} value={settings.name} />
         ) : (
-          <EmailDomains
-            key={settings.emailDomains.join()}
-            settings={settings}
-            onChange={(emailDomains) => change({ emailDomains })}
+          <Field
+            label={t("team.name")}
+            hint={t("onboarding.name.hint")}
+            error={isValid ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+            value={settings.name}
+            onChange={(event) => change({ name: event.target.value })}
+            className="py-3"
           />
-        ))}
-
-      <DefaultChannels />
-      <ChoiceSetting
-        name="emoji"
-        label={t("team.emoji")}
-        settings={settings}
-        options={circle}
-        onChange={(emoji) => void change({ emoji })}
-      />
-      <CustomEmojiSetting />
-      <SwitchSetting
-        name="linkPreviews"
-        label={t("team.linkPreviews")}
-        hint={t("team.linkPreviews.hint")}
-        settings={settings}
-        onChange={(linkPreviews) => void change({ linkPreviews })}
-      />
-      {settings.offlineStorage !== undefined && (
-        <SwitchSetting
-          name="offlineStorage"
-          label={t("team.offlineStorage")}
-          hint={t("team.offlineStorage.hint")}
+        )}
+        <ChoiceSetting
+          name="registration"
+          label={t("team.registration")}
           settings={settings}
-          onChange={(offlineStorage) => void change({ offlineStorage })}
+          options={[
+            { value: "open", label: t("team.registration.open") },
+            { value: "invite", label: t("team.registration.invite") },
+            { value: "closed", label: t("team.registration.closed") },
+          ]}
+          onChange={(registration) => change({ registration })}
         />
-      )}
-      {isFixed(settings, "blockedWords") ? (
-        <FixedSetting label={t("words.title")} value={settings.blockedWords?.join(", ") ?? ""} />
-      ) : (
-        <BlockedWords
-          words={settings.blockedWords ?? []}
-          onSave={(blockedWords) => save({ blockedWords })}
-        />
-      )}
-      <NumberSetting
-        name="editWindowS"
-        label={t("team.edit")}
-        settings={settings}
-        presets={WINDOWS_S}
-        format={window}
-        onChange={(editWindowS) => void change({ editWindowS })}
-      />
-      <NumberSetting
-        name="maxFileSize"
-        label={t("team.size")}
-        settings={settings}
-        presets={SIZES}
-        format={size}
-        onChange={(maxFileSize) => void change({ maxFileSize })}
-      />
-      <NumberSetting
-        name="fileQuotaPerPerson"
-        label={t("team.quota.person")}
-        settings={settings}
-        presets={USER_QUOTAS}
-        format={quota}
-        onChange={(fileQuotaPerPerson) => void change({ fileQuotaPerPerson })}
-      />
-      <NumberSetting
-        name="fileQuota"
-        label={t("team.quota")}
-        settings={settings}
-        presets={QUOTAS}
-        format={quota}
-        onChange={(fileQuota) => void change({ fileQuota })}
-      />
-      {isFixed(settings, "retentionDays") ? (
-        <FixedSetting label={t("retention.label")} value={stored(settings.retentionDays)} />
-      ) : (
-        <RetentionField
-          label={t("retention.label")}
-          days={settings.retentionDays}
-          backupDays={backupDays}
-          onChange={(retentionDays = 0) => change({ retentionDays })}
-        />
-      )}
-      <ChoiceSetting
-        name="roomRetention"
-        label={t("team.keep.rooms")}
-        settings={settings}
-        options={[
-          { value: "admins", label: t("team.admins") },
-          { value: "owners", label: t("team.keep.owners") },
-        ]}
-        onChange={(roomRetention) => void change({ roomRetention })}
-      />
-      {settings.auditRetentionDays !== undefined && (
-        <RetentionField
-          texts={{
-            hint: t("audit.retention.hint"),
-            title: t("audit.retention.title"),
-            warning: (time) => t("audit.retention.warning", { time }),
-            confirm: t("audit.retention.confirm"),
-          }}
-          label={t("audit.retention")}
-          days={settings.auditRetentionDays}
-          onChange={(auditRetentionDays = 0) => change({ auditRetentionDays })}
-        />
-      )}
-    </div>
-  );
-}
+        {settings.registration === "open" &&
+          (isFixed(settings, "emailDomains") ? (
+            <FixedSetting label={t("team.domains")} value={settings.emailDomains.join(", ")} />
+          ) : (
+            <EmailDomains
+              text={settings.domains ?? ""}
+              isSet={saved.emailDomains.length > 0}
+              onChange={(domains) => change({ domains })}
+            />
+          ))}
 
-function Name({
-  settings,
-  onChange,
-}: {
-  readonly settings: ServerSettings;
-  readonly onChange: (name: string) => Promise<boolean>;
-}) {
-  const t = useT();
-  const [name, setName] = useState(settings.name);
-  if (isFixed(settings, "name")) {
-    return <FixedSetting label={t("team.name")} value={settings.name} />;
-  }
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    void onChange(name.trim());
-  };
-  const changed = name.trim() !== settings.name;
-  const good = isRoomName(name);
-  return (
-    <form onSubmit={submit} noValidate className="flex flex-wrap items-start gap-2 py-3">
-      <Field
-        label={t("team.name")}
-        hint={t("onboarding.name.hint")}
-        error={good ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
-        value={name}
-        onChange={(event) => setName(event.target.value)}
-        className="min-w-52 flex-1"
-      />
-      {changed && good && (
-        <Button kind="primary" type="submit" className="mt-6.5 min-h-11 md:min-h-11">
-          {t("app.save")}
-        </Button>
+        <DefaultChannels
+          chosen={settings.channels}
+          loading={defaults}
+          onChange={(channels) => change({ channels })}
+        />
+        <ChoiceSetting
+          name="emoji"
+          label={t("team.emoji")}
+          settings={settings}
+          options={circle}
+          onChange={(emoji) => change({ emoji })}
+        />
+        <CustomEmojiSetting />
+        <SwitchSetting
+          name="linkPreviews"
+          label={t("team.linkPreviews")}
+          hint={t("team.linkPreviews.hint")}
+          settings={settings}
+          onChange={(linkPreviews) => change({ linkPreviews })}
+        />
+        {settings.offlineStorage !== undefined && (
+          <SwitchSetting
+            name="offlineStorage"
+            label={t("team.offlineStorage")}
+            hint={t("team.offlineStorage.hint")}
+            settings={settings}
+            onChange={(offlineStorage) => change({ offlineStorage })}
+          />
+        )}
+        {isFixed(settings, "blockedWords") ? (
+          <FixedSetting label={t("words.title")} value={settings.blockedWords?.join(", ") ?? ""} />
+        ) : (
+          <BlockedWords
+            words={settings.blockedWords ?? []}
+            onSave={(blockedWords) => form.apply({ blockedWords })}
+          />
+        )}
+        <NumberSetting
+          name="editWindowS"
+          label={t("team.edit")}
+          settings={settings}
+          presets={WINDOWS_S}
+          format={window}
+          onChange={(editWindowS) => change({ editWindowS })}
+        />
+        <NumberSetting
+          name="maxFileSize"
+          label={t("team.size")}
+          settings={settings}
+          presets={SIZES}
+          format={size}
+          onChange={(maxFileSize) => change({ maxFileSize })}
+        />
+        <NumberSetting
+          name="fileQuotaPerPerson"
+          label={t("team.quota.person")}
+          settings={settings}
+          presets={USER_QUOTAS}
+          format={quota}
+          onChange={(fileQuotaPerPerson) => change({ fileQuotaPerPerson })}
+        />
+        <NumberSetting
+          name="fileQuota"
+          label={t("team.quota")}
+          settings={settings}
+          presets={QUOTAS}
+          format={quota}
+          onChange={(fileQuota) => change({ fileQuota })}
+        />
+        {isFixed(settings, "retentionDays") ? (
+          <FixedSetting label={t("retention.label")} value={stored(settings.retentionDays)} />
+        ) : (
+          <RetentionField
+            label={t("retention.label")}
+            days={settings.retentionDays}
+            backupDays={backupDays}
+            onChange={(retentionDays = 0) => change({ retentionDays })}
+          />
+        )}
+        <ChoiceSetting
+          name="roomRetention"
+          label={t("team.keep.rooms")}
+          settings={settings}
+          options={[
+            { value: "admins", label: t("team.admins") },
+            { value: "owners", label: t("team.keep.owners") },
+          ]}
+          onChange={(roomRetention) => change({ roomRetention })}
+        />
+        {settings.auditRetentionDays !== undefined && (
+          <RetentionField
+            hint={t("audit.retention.hint")}
+            label={t("audit.retention")}
+            days={settings.auditRetentionDays}
+            onChange={(auditRetentionDays = 0) => change({ auditRetentionDays })}
+          />
+        )}
+      </div>
+      {shortened.map(
+        ({ of, days }, index) =>
+          index === asking && (
+            <RetentionDialog
+              key={of}
+              of={of}
+              days={days}
+              onConfirm={() => save(index + 1)}
+              onClose={() => setAsking((now) => (now === index ? undefined : now))}
+            />
+          ),
       )}
-    </form>
+    </SettingsForm>
   );
 }
 

@@ -1,6 +1,7 @@
 import type { MouseEvent, ReactNode } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { textDirection } from "../../../text/textDirection";
 import { Button } from "../../../ui/Button";
 import { copyToClipboard } from "../../../ui/clipboard";
 import { focusPage } from "../../../ui/focus";
@@ -35,7 +36,7 @@ export function UnsentText({
     <div className="my-1 max-w-136 rounded-xl border border-line bg-raise px-3 pt-2 pb-1 text-fine print:hidden">
       <p className="phrases text-danger">{reason}</p>
       <p
-        dir="auto"
+        dir={textDirection(text)}
         translate="no"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
         tabIndex={0}

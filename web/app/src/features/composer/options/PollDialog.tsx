@@ -6,6 +6,7 @@ import { useDates } from "../../../i18n/dates";
 import { useT } from "../../../i18n/i18n";
 import { FormDialog } from "../../../requests/FormDialog";
 import TimeDialog from "../../../requests/TimeDialog";
+import { textDirection } from "../../../text/textDirection";
 import { Button } from "../../../ui/Button";
 import { isComposing } from "../../../ui/composing";
 import { Field } from "../../../ui/Field";
@@ -120,7 +121,7 @@ export function PollDialog({ room, content, options, onClose }: DraftDialogProps
             // biome-ignore lint/suspicious/noArrayIndexKey: options are only appended
             key={index}
             label={t("newPoll.option", { number: index + 1 })}
-            dir="auto"
+            dir={textDirection(text)}
             autoComplete="off"
             enterKeyHint="next"
             value={text}

@@ -2,6 +2,7 @@ import type { MessageRef } from "@kodama/client";
 import { useCachedMessage } from "../../../chat/store/useCachedMessage";
 import { usePreview } from "../../../content/useSummary";
 import { useT } from "../../../i18n/i18n";
+import { textDirection } from "../../../text/textDirection";
 import { cx } from "../../../ui/classes";
 import { Link } from "../../../ui/Link";
 import { routeOf } from "../../messages/navigation";
@@ -26,7 +27,10 @@ export function LinkedMessage({ roomId, seq }: MessageRef) {
   return (
     <Link to={routeOf(message)} className={cx(CARD, "hover:border-line-strong")}>
       <Attribution userId={message.userId} roomId={roomId} timestamp={message.timestamp} />
-      <span dir="auto" className="line-clamp-2 leading-5 wrap-anywhere">
+      <span
+        dir={textDirection(message.content, text)}
+        className="line-clamp-2 leading-5 wrap-anywhere"
+      >
         {text}
       </span>
     </Link>

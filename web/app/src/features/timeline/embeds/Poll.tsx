@@ -7,6 +7,7 @@ import { useT } from "../../../i18n/i18n";
 import { renderInline } from "../../../markdown/inline";
 import { parseInline } from "../../../markdown/parse";
 import type { Inline } from "../../../markdown/tree";
+import { textDirection } from "../../../text/textDirection";
 import { AvatarStack } from "../../../ui/AvatarStack";
 import { cx } from "../../../ui/classes";
 import { showMessageDialog } from "../../messages/dialogs/openDialog";
@@ -129,7 +130,11 @@ function Option({
           className={cx("shrink-0", !mine && (onToggle ? "text-ink-faint" : "invisible"))}
         />
         <span className="sr-only select-none">{t("poll.option", { text, count })}</span>
-        <bdi aria-hidden="true" className="min-w-0 flex-1 wrap-anywhere">
+        <bdi
+          aria-hidden="true"
+          dir={textDirection(option.text, text)}
+          className="min-w-0 flex-1 wrap-anywhere"
+        >
           {text}
         </bdi>
         <AvatarStack users={users} />

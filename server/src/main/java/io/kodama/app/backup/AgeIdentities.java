@@ -36,11 +36,16 @@ final class AgeIdentities {
   static AgeIdentities read(List<Path> files) throws IOException {
     List<String> keys = new ArrayList<>();
     for (Path file : files) {
+      List<String> words =
+          AgeKeyFile.words(file).stream().map(word -> word.toUpperCase(Locale.ROOT)).toList();
       List<String> found =
-          AgeKeyFile.words(file).stream()
-              .map(word -> word.toUpperCase(Locale.ROOT))
-              .filter(word -> word.startsWith(AgeKeyFile.PRIVATE_PREFIX))
-              .toList();
+          words.stream().filter(word -> word.startsWith(AgeKeyFile.PRIVATE_PREFIX)).toList();
+      if (found.isEmpty()
+          && words.stream().anyMatch(word -> word.startsWith("AGE-SECRET-KEY-PQ-"))) {
+        throw new IOException(
+            file
+                + " contains a post-quantum age key, which is not supported; use the X25519 key to which the backup was encrypted");
+      }
       if (found.isEmpty()) {
         throw new IOException(
             "%s contains no private key that starts with %s; use the file that age-keygen wrote, and if it has a passphrase, decrypt it with \"age -d\" first"

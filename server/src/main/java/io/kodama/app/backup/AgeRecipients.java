@@ -42,11 +42,17 @@ public final class AgeRecipients {
   static AgeRecipients parse(List<String> encoded) throws IOException {
     Map<String, RecipientStanzaWriter> keys = new TreeMap<>();
     for (String text : encoded) {
-      if (text.toUpperCase(Locale.ROOT).contains(AgeKeyFile.PRIVATE_PREFIX)) {
+      if (text.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-")) {
         throw new IOException(
             "found a private key, which must stay off the server; use the public key that \"age-keygen -y KEY_FILE\" prints");
       }
       String key = text.toLowerCase(Locale.ROOT);
+      // The data of a key never contains "1", so an X25519 key cannot start like this.
+      if (key.startsWith("age1pq1") || key.startsWith("age1tagpq1")) {
+        throw new IOException(
+            "recipient %d is a post-quantum age key, which is not supported; create an X25519 key by running age-keygen without -pq"
+                .formatted(encoded.indexOf(text) + 1));
+      }
       try {
         keys.put(key, X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(key));
       } catch (GeneralSecurityException | RuntimeException _) {

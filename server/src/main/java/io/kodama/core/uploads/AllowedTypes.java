@@ -2,6 +2,8 @@ package io.kodama.core.uploads;
 
 import io.kodama.platform.config.SettingType;
 import io.kodama.platform.media.ContentType;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -19,7 +21,7 @@ public record AllowedTypes(List<String> entries) {
   private static final Pattern EXTENSION =
       Pattern.compile("(?:\\*?\\.)?([\\w+-]+(?:\\.[\\w+-]+)?)");
   private static final Pattern MEDIA_TYPE = Pattern.compile("[a-z]+/(\\*|[\\w.+-]+)");
-  private static final String UNKNOWN = "application/octet-stream";
+  static final String UNKNOWN = "application/octet-stream";
 
   static AllowedTypes parse(String text) {
     return new AllowedTypes(
@@ -50,7 +52,11 @@ public record AllowedTypes(List<String> entries) {
    * @param name an {@linkplain #allowsName allowed name}
    * @param detected the result of {@link ContentType#of}
    */
-  boolean allowsContent(String name, String detected) {
+  boolean allowsContent(String name, String detected, Path content) throws IOException {
+    return allowsType(name, detected) || TypeFamilies.fitsName(name, content);
+  }
+
+  private boolean allowsType(String name, String detected) {
     if (entries.isEmpty() || isListed(detected)) {
       return true;
     }

@@ -85,7 +85,7 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
     return switch (scan("Kodama scanner test".getBytes(StandardCharsets.US_ASCII))) {
       case ScanResult.Clean() -> Optional.empty();
       case ScanResult.Unavailable(String reason) -> Optional.of(reason);
-      case ScanResult.Infected _, ScanResult.OverLimit _ ->
+      case ScanResult.Infected _, ScanResult.Encrypted _, ScanResult.OverLimit _ ->
           Optional.of("clamd rejects a harmless text. Check its signatures and limits.");
     };
   }
@@ -193,6 +193,9 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
     if (reply.startsWith("INSTREAM size limit exceeded")
         || reply.startsWith("stream: Heuristics.Limits.Exceeded")) {
       return new ScanResult.OverLimit();
+    }
+    if (reply.startsWith("stream: Heuristics.Encrypted.")) {
+      return new ScanResult.Encrypted();
     }
     Matcher found = FOUND.matcher(reply);
     return found.matches()

@@ -34,6 +34,10 @@ public final class FileRejectedException extends IOException {
           throw new FileRejectedException(
               "The virus scanner found malware in this file. Signature: " + signature,
               ErrorReason.MALWARE);
+      case ScanResult.Encrypted() ->
+          throw new FileRejectedException(
+              "The virus scanner cannot check an encrypted file. Upload it without a password.",
+              ErrorReason.ENCRYPTED_FILE);
       case ScanResult.OverLimit() ->
           throw new FileRejectedException(
               "This file exceeds the limits of the virus scanner. An administrator can raise them.",

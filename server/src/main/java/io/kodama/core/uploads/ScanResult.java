@@ -9,6 +9,9 @@ public sealed interface ScanResult {
   /** A signature matches. */
   record Infected(String signature) implements ScanResult {}
 
+  /** The file is encrypted, and the scanner is configured to report what it cannot read. */
+  record Encrypted() implements ScanResult {}
+
   /** The file exceeds a limit of size, nesting or time, so it was not scanned completely. */
   record OverLimit() implements ScanResult {}
 

@@ -16,6 +16,7 @@ import io.kodama.platform.config.Config;
 import io.kodama.platform.media.FileName;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
@@ -83,8 +84,8 @@ public final class UploadPolicy {
   }
 
   /** Checks the detected media type of an attachment. */
-  public void checkContentType(String name, String detected) throws FileRejectedException {
-    if (!settings.get().types().allowsContent(name, detected)) {
+  public void checkContentType(String name, String detected, Path content) throws IOException {
+    if (!settings.get().types().allowsContent(name, detected, content)) {
       throw FileRejectedException.type("Its content is " + detected + ".");
     }
   }

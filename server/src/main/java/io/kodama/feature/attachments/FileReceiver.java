@@ -248,7 +248,7 @@ public final class FileReceiver {
       throws IOException {
     String name = FileName.of(incoming.name());
     String type = ContentType.of(readHead(tempFile), name);
-    policy.checkContentType(name, type);
+    policy.checkContentType(name, type, tempFile);
     boolean isStaged = incoming.room().value() == id.value();
     boolean isClean = scan(incoming, tempFile, received, isStaged);
     byte[] storedDigest = GpsStripper.strip(tempFile, type) ? digestOf(tempFile) : received;

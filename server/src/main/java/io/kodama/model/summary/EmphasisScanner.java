@@ -63,6 +63,13 @@ final class EmphasisScanner {
       return mark == '*' && length > 1;
     }
 
+    InlineElement.Kind kind(int size) {
+      if (mark == '~') {
+        return InlineElement.Kind.STRIKETHROUGH;
+      }
+      return size == 2 ? InlineElement.Kind.BOLD : InlineElement.Kind.ITALIC;
+    }
+
     boolean opens() {
       String before = around.before;
       String after = around.after;
@@ -110,6 +117,7 @@ final class EmphasisScanner {
   private final String text;
   private final BitSet delimiters = new BitSet();
   private final List<Run> open = new ArrayList<>();
+  private final List<InlineElement> elements = new ArrayList<>();
   private int lastBlankLine = -1;
   private int lastParenthesis = -1;
 
@@ -117,12 +125,12 @@ final class EmphasisScanner {
     this.text = text;
   }
 
-  /** Returns the offsets of the delimiters that have a partner. */
-  static BitSet scan(String text) {
+  /** Returns the emphasized ranges. */
+  static List<InlineElement> scan(String text) {
     return new EmphasisScanner(text).scan();
   }
 
-  private BitSet scan() {
+  private List<InlineElement> scan() {
     Matcher token = TOKEN.matcher(text);
     Matcher run = RUN.matcher(text);
     while (token.find()) {
@@ -138,7 +146,7 @@ final class EmphasisScanner {
         lastBlankLine = token.start();
       }
     }
-    return delimiters;
+    return elements;
   }
 
   private void add(Run run) {
@@ -165,11 +173,12 @@ final class EmphasisScanner {
     for (int at = open.size() - 1; at >= 0 && unused(closer) > 0; at--) {
       Run opener = open.get(at);
       while (matches(opener, closer)) {
-        int size = Math.min(Math.min(unused(opener), unused(closer)), 2);
+        int size = Math.min(unused(opener), unused(closer)) == 2 ? 2 : 1;
         int to = opener.from + unused(opener);
         int from = closer.from + closer.length - unused(closer);
         delimiters.set(to - size, to);
         delimiters.set(from, from + size);
+        elements.add(new InlineElement(opener.kind(size), to - size, to, from, from + size));
         open.subList(unused(opener) > 0 ? at + 1 : at, open.size()).clear();
       }
     }

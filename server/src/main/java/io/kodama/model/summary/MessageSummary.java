@@ -69,7 +69,9 @@ public record MessageSummary(
     }
     String text =
         MessageText.isText(message.messageType())
-            ? PlainText.of(message.ownText(), message.mentions(), displayNames)
+            ? TextDirection.mark(
+                PlainText.of(message.ownText(), message.mentions(), displayNames),
+                message.ownText())
             : "";
     String options = pollOptions(message).map(this::plain).collect(joining(" / "));
     List<String> files = message.allFiles().stream().map(Attachment::name).toList();

@@ -17,15 +17,6 @@ import java.util.regex.Pattern;
 public final class PlainText {
 
   private static final Pattern SPACES = Pattern.compile("[" + CharClasses.SPACE + "]++");
-  private static final Pattern BACKSLASHES =
-      Pattern.compile("(?<!\\\\)\\\\++(?=[*_~`\\[\\]()>+\\-.])");
-  private static final Pattern AFTER_DRIVE_LETTER = Pattern.compile("(?<=(?<![A-Za-z])[A-Za-z]:)");
-
-  /** The label of a link, if all brackets in it are escaped. */
-  private static final Pattern LINK_LABEL =
-      Pattern.compile("(?i)(?<!\\\\)\\[(?:[^\\[\\]\n]|(?<=\\\\)[\\[\\]])*+]\\([a-z]++:");
-
-  private static final Pattern ESCAPED_BRACKET = Pattern.compile("\\\\[\\[\\]]");
   private static final Pattern MARK = Pattern.compile("(?<!\\\\)[*_~`]");
 
   private PlainText() {}
@@ -45,9 +36,8 @@ public final class PlainText {
   }
 
   /** Returns the text on one line. A mention of a user without a display name stays as typed. */
-  static String of(String markdown, List<Mention> mentions, Map<UserId, String> displayNames) {
-    String source = markdown.replace("\r\n", " \n").replace('\r', '\n'); // keeps the offsets
-    SyntaxScanner syntax = new SyntaxScanner(source, findEscapes(source));
+  static String of(String source, List<Mention> mentions, Map<UserId, String> displayNames) {
+    SyntaxScanner syntax = SyntaxScanner.of(source);
     Map<Integer, Mention> named = new HashMap<>();
     for (Mention mention : mentions) {
       if (mention.userId() != null && displayNames.containsKey(mention.userId())) {
@@ -69,38 +59,5 @@ public final class PlainText {
       codePoints += Character.isHighSurrogate(source.charAt(at)) ? 0 : 1;
     }
     return SPACES.matcher(text).replaceAll(" ").strip();
-  }
-
-  /**
-   * Finds the backslashes before a bracket in a link label, or before syntax that would otherwise
-   * have applied.
-   */
-  private static BitSet findEscapes(String source) {
-    BitSet escapes = new BitSet();
-    Matcher run = BACKSLASHES.matcher(source);
-    if (!run.find()) {
-      return escapes;
-    }
-    for (Matcher label = LINK_LABEL.matcher(source); label.find(); ) {
-      int from = label.start();
-      ESCAPED_BRACKET
-          .matcher(label.group())
-          .results()
-          .forEach(found -> escapes.set(from + found.start()));
-    }
-    SyntaxScanner unescaped = new SyntaxScanner(run.replaceAll(""), new BitSet());
-    Matcher path = AFTER_DRIVE_LETTER.matcher(source).useTransparentBounds(true);
-    int removed = 0;
-    run.reset();
-    while (run.find()) {
-      int length = run.end() - run.start();
-      if (length % 2 == 1
-          && unescaped.isSyntax(run.start() - removed)
-          && !path.region(run.start(), run.end()).lookingAt()) {
-        escapes.set(run.end() - 1);
-      }
-      removed += length;
-    }
-    return escapes;
   }
 }

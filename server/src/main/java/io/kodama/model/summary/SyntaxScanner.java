@@ -6,18 +6,24 @@ import io.kodama.model.TextSpans;
 import io.kodama.model.TextSpans.Span;
 import io.kodama.model.text.TextLine;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Decides which characters of one text are Markdown syntax, and what each is shown as. */
-final class SyntaxScanner {
+/**
+ * Decides which characters of one text are Markdown syntax, and what each is shown as. Every
+ * renderer on the server uses it, so that all agree with the web app. Offsets are in UTF-16 code
+ * units.
+ */
+public final class SyntaxScanner {
 
   /** Stands for a character that is not shown. No message contains it. */
-  static final char HIDDEN = 0;
+  public static final char HIDDEN = 0;
 
   private static final int MAX_URL_PARENTHESES = 32;
 
@@ -36,7 +42,11 @@ final class SyntaxScanner {
   private final char[] outline;
 
   private final BitSet code = new BitSet();
+  private final BitSet codeBlocks = new BitSet();
   private final BitSet listMarkers = new BitSet();
+  private final BitSet escapes;
+  private final List<InlineElement> elements = new ArrayList<>();
+  private final List<BlockLine> blockLines = new ArrayList<>();
 
   /** The offsets that no link or emphasis can cross. */
   private final BitSet boundaries = new BitSet();
@@ -47,10 +57,11 @@ final class SyntaxScanner {
    */
   SyntaxScanner(String source, BitSet escapes) {
     this.source = source;
+    this.escapes = escapes;
     this.shown = source.toCharArray();
     this.outline = source.toCharArray();
     TextSpans.in(source).forEach(this::scanSpan);
-    escapes.stream().filter(at -> !code.get(at)).forEach(this::escape);
+    escapes.stream().filter(this::isEscape).forEach(this::escape);
     List<TextLine> lines = TextLine.split(source);
     scanQuotes(lines);
     scanLists(lines);
@@ -64,11 +75,36 @@ final class SyntaxScanner {
     }
   }
 
-  char shownAt(int at) {
+  /** Scans a text in linear time, without recursion. */
+  public static SyntaxScanner of(String markdown) {
+    String source = markdown.replace("\r\n", " \n").replace('\r', '\n'); // keeps the offsets
+    return new SyntaxScanner(source, EscapeScanner.scan(source));
+  }
+
+  /** Returns the inline elements in order, each before those that it contains. */
+  public List<InlineElement> elements() {
+    return elements.stream().sorted(Comparator.comparingInt(InlineElement::from)).toList();
+  }
+
+  public List<BlockLine> lines() {
+    return List.copyOf(blockLines);
+  }
+
+  /** Returns whether a character is a backslash that makes the next one literal. */
+  public boolean isEscape(int at) {
+    return escapes.get(at) && !code.get(at);
+  }
+
+  public boolean isCellSeparator(int at) {
+    return source.charAt(at) == '|' && shown[at] == ' ';
+  }
+
+  /** Returns the character as plain text shows it, or {@link #HIDDEN}. */
+  public char shownAt(int at) {
     return shown[at];
   }
 
-  boolean isSyntax(int at) {
+  public boolean isSyntax(int at) {
     return shown[at] != source.charAt(at) || listMarkers.get(at);
   }
 
@@ -77,6 +113,9 @@ final class SyntaxScanner {
       scanCode(span.from(), span.to());
     } else if (isSafeUrl(span.from())) {
       mask(span.from(), span.to());
+      addElement(
+          new InlineElement(
+              InlineElement.Kind.LINK, span.from(), span.from(), span.to(), span.to()));
     }
   }
 
@@ -94,15 +133,16 @@ final class SyntaxScanner {
     Matcher fence = OPENING_FENCE.matcher(source).region(from, to);
     String content = source.substring(start, end).replace('\n', ' ');
     if (fence.lookingAt() && startsLine(from) && startsLine(end)) {
-      start = fence.end();
+      codeBlocks.set(fence.end(), end);
       boundaries.set(from);
       boundaries.set(to);
-    } else if (content.startsWith(" ") && content.endsWith(" ") && !content.isBlank()) {
-      start++;
-      end--;
+      hide(from, fence.end());
+      hide(end, to);
+    } else {
+      int padding = content.startsWith(" ") && content.endsWith(" ") && !content.isBlank() ? 1 : 0;
+      addElement(
+          new InlineElement(InlineElement.Kind.CODE, from, start + padding, end - padding, to));
     }
-    hide(from, start);
-    hide(end, to);
   }
 
   private boolean startsLine(int at) {
@@ -129,6 +169,9 @@ final class SyntaxScanner {
       }
       hide(from, end);
       Arrays.fill(outline, from, end, ' ');
+      BlockLine.Kind kind = codeBlocks.get(line.to()) ? BlockLine.Kind.CODE : BlockLine.Kind.TEXT;
+      blockLines.add(
+          new BlockLine(kind, depth, depth == 0 ? from : Math.min(end + 1, line.to()), line.to()));
       previous = depth;
       from = line.to() + 1;
     }
@@ -148,6 +191,7 @@ final class SyntaxScanner {
       } else if (!isListItem(lines, i - 1) && !isListItem(lines, i + 1)) {
         continue;
       }
+      setKind(i, BlockLine.Kind.LIST_ITEM);
       listMarkers.set(item.start(1), item.end(1));
       boundaries.set(item.end());
       if (!source.startsWith("\n  ", line.to())) {
@@ -164,11 +208,14 @@ final class SyntaxScanner {
 
   private void scanTables(List<TextLine> lines) {
     int row = 0;
-    for (TextLine line : lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      TextLine line = lines.get(i);
       row = line.isTableRow() && !code.get(line.to()) ? row + 1 : 0;
-      if (row == 2) {
+      if (row == 2 && line.isDelimiterRow()) {
+        setKind(i, BlockLine.Kind.TABLE_DELIMITER);
         hide(line.start(), line.to());
       } else if (row > 0) {
+        setKind(i, row == 1 ? BlockLine.Kind.TABLE_HEADER : BlockLine.Kind.TABLE_ROW);
         scanCells(line);
       }
     }
@@ -197,8 +244,7 @@ final class SyntaxScanner {
         int end = destinationEnd(at + 1, to);
         if (end >= 0 && !source.substring(start + 1, at).isBlank()) {
           scanEmphasis(start + 1, at);
-          hide(start, start + 1);
-          hide(at, end);
+          addElement(new InlineElement(InlineElement.Kind.LINK, start, start + 1, at, end));
           mask(start, end);
           brackets.clear(); // Links do not nest.
         }
@@ -227,8 +273,18 @@ final class SyntaxScanner {
   }
 
   private void scanEmphasis(int from, int to) {
-    EmphasisScanner.scan(new String(outline, from, to - from)).stream()
-        .forEach(at -> shown[from + at] = HIDDEN);
+    EmphasisScanner.scan(new String(outline, from, to - from))
+        .forEach(element -> addElement(element.movedBy(from)));
+  }
+
+  private void addElement(InlineElement element) {
+    elements.add(element);
+    hide(element.from(), element.start());
+    hide(element.end(), element.to());
+  }
+
+  private void setKind(int line, BlockLine.Kind kind) {
+    blockLines.set(line, blockLines.get(line).as(kind));
   }
 
   private void escape(int backslash) {

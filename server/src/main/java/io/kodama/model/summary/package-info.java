@@ -1,4 +1,6 @@
-/** Messages as one line of plain text, for notifications and emails. */
+/**
+ * The Markdown dialect of messages, and their plain-text summaries for notifications and emails.
+ */
 @NullMarked
 package io.kodama.model.summary;
 

@@ -60,7 +60,8 @@ public record TextLine(int depth, String content, int to, boolean isTableRow) {
     return c == ' ' || c == '\t';
   }
 
-  private boolean isDelimiterRow() {
+  /** Returns whether the line can separate the header of a table from its rows. */
+  public boolean isDelimiterRow() {
     return content.contains("|")
         && content.contains("-")
         && DELIMITER_ROW.matcher(content).matches();

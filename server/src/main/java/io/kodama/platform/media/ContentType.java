@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.metadata.TikaCoreProperties;
+import org.apache.tika.mime.MediaType;
 import org.apache.tika.mime.MimeTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,21 @@ public final class ContentType {
    */
   public static boolean isSafeInline(String type) {
     return isImage(type) || isAudio(type) || isVideo(type) || DOCUMENTS.contains(type);
+  }
+
+  /** Returns whether a type is a text format, such as CSV, JSON or an email. SVG is an image. */
+  public static boolean isText(String type) {
+    return type.startsWith("text/")
+        || (!type.startsWith("image/") && isKindOf(type, MediaType.TEXT_PLAIN));
+  }
+
+  /** Returns whether a type is a ZIP-based format of Microsoft Office, such as .docx or .xlsx. */
+  public static boolean isOfficeOpenXml(String type) {
+    return isKindOf(type, MediaType.application("x-tika-ooxml"));
+  }
+
+  private static boolean isKindOf(String type, MediaType family) {
+    return MimeTypes.getDefaultMimeTypes().getMediaTypeRegistry().isInstanceOf(type, family);
   }
 
   public static boolean isImage(String type) {

@@ -2,9 +2,12 @@ package io.kodama.platform.slack;
 
 import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
+import io.kodama.model.summary.InlineElement;
+import io.kodama.model.summary.SyntaxScanner;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
@@ -25,16 +28,10 @@ public final class MarkdownConverter {
   private static final Pattern MARKS = Pattern.compile(String.valueOf(MARK));
   private static final Pattern LINK =
       Pattern.compile(
-          "(?<!\\\\)!?\\[([^\\[\\]\n]++)]\\(((?:https?://|mailto:)[^\\s()]*+(?:\\([^\\s()]*+\\)[^\\s()]*+)?)\\)"
+          "(?<!\\\\)\\[([^\\[\\]\n]++)]\\(((?:https?://|mailto:)[^\\s()]*+(?:\\([^\\s()]*+\\)[^\\s()]*+)?)\\)"
               + "|<(https?://[^\\s<>]++)>");
   private static final Pattern URL = Pattern.compile("(?i)https?://.+|mailto:.+");
   private static final Pattern EMAIL = Pattern.compile("[\\w.+-]++@[\\w.-]++");
-  private static final Pattern ITALIC =
-      Pattern.compile("(?<![\\w*\\\\])\\*(?!\\s)([^*\n]++)(?<![\\s\\\\])\\*(?![\\w*])");
-  private static final Pattern BOLD_ITALIC = emphasis("\\*", 3);
-  private static final Pattern BOLD = emphasis("\\*", 2);
-  private static final Pattern STRIKETHROUGH = emphasis("~", 2);
-  private static final Pattern ESCAPED_MARK = Pattern.compile("\\\\([*`~])");
   private static final Pattern EMOJI =
       Pattern.compile("(?=\\p{IsEmoji})(?:(?=\\P{ASCII})|(?=.\uFE0F))\\X");
 
@@ -42,11 +39,6 @@ public final class MarkdownConverter {
 
   /** Replaces a range of the text, in UTF-16 code units, with finished mrkdwn. */
   public record Token(int from, int to, String mrkdwn) {}
-
-  private static Pattern emphasis(String sign, int count) {
-    return Pattern.compile(
-        "(?<!\\\\)%1$s{%2$d}(?!\\s)([^%1$s\n]++)(?<!\\s)%1$s{%2$d}".formatted(sign, count));
-  }
 
   /** Converts a text. Of overlapping mentions, links and code, the one that starts first wins. */
   public static String toMrkdwn(String markdown, List<Token> mentions) {
@@ -58,19 +50,20 @@ public final class MarkdownConverter {
           new Token(span.from(), span.to(), literal(text.substring(span.from(), span.to()))));
     }
     tokens.sort(Comparator.comparingInt(Token::from));
+    String marked = convertEmphasis(text);
     StringBuilder prose = new StringBuilder();
     Queue<String> converted = new ArrayDeque<>();
     int end = 0;
     for (Token token : tokens) {
       if (token.from() >= end) {
-        prose.append(text, end, token.from()).append(MARK);
+        prose.append(withoutMarks(marked.substring(end, token.from()))).append(MARK);
         converted.add(token.mrkdwn());
         end = token.to();
       }
     }
-    prose.append(text, end, text.length());
+    prose.append(withoutMarks(marked.substring(end)));
     return MARKS
-        .matcher(escape(nameEmoji(convertEmphasis(prose.toString()))))
+        .matcher(escape(nameEmoji(prose.toString())))
         .replaceAll(_ -> Matcher.quoteReplacement(converted.remove()));
   }
 
@@ -98,12 +91,33 @@ public final class MarkdownConverter {
     return escape(url).replace("|", "%7C");
   }
 
-  private static String convertEmphasis(String prose) {
-    String text = ITALIC.matcher(prose).replaceAll("_$1_");
-    text = BOLD_ITALIC.matcher(text).replaceAll("**_$1_**");
-    text = BOLD.matcher(text).replaceAll("*$1*");
-    text = STRIKETHROUGH.matcher(text).replaceAll("~$1~");
-    return ESCAPED_MARK.matcher(text).replaceAll("$1");
+  /** Keeps the offsets, by replacing each character that mrkdwn omits with {@link #MARK}. */
+  private static String convertEmphasis(String text) {
+    if (text.chars().noneMatch(c -> c == '*' || c == '~' || c == '\\')) {
+      return text;
+    }
+    SyntaxScanner syntax = SyntaxScanner.of(text);
+    char[] converted = text.toCharArray();
+    for (InlineElement element : syntax.elements()) {
+      char typed = text.charAt(element.from());
+      if (typed == '*' || typed == '~') {
+        Arrays.fill(converted, element.from(), element.start(), MARK);
+        Arrays.fill(converted, element.end(), element.to(), MARK);
+        char sign = element.kind() == InlineElement.Kind.ITALIC ? '_' : typed;
+        converted[element.from()] = sign;
+        converted[element.end()] = sign;
+      }
+    }
+    for (int at = 0; at < converted.length; at++) {
+      if (syntax.isEscape(at)) {
+        converted[at] = MARK;
+      }
+    }
+    return new String(converted);
+  }
+
+  private static String withoutMarks(String text) {
+    return text.replace(String.valueOf(MARK), "");
   }
 
   /**

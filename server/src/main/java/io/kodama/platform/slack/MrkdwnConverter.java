@@ -3,7 +3,9 @@ package io.kodama.platform.slack;
 import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
 import io.kodama.model.TextSpans.Kind;
+import io.kodama.model.summary.SyntaxScanner;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -110,8 +112,7 @@ final class MrkdwnConverter {
               return String.valueOf(SPAN_MARK);
             },
             rest -> rest);
-    String marked =
-        STRIKETHROUGH.matcher(BOLD.matcher(prose).replaceAll("**$1**")).replaceAll("~~$1~~");
+    String marked = STRIKETHROUGH.matcher(convertBold(prose)).replaceAll("~~$1~~");
     StringBuilder result = new StringBuilder();
     int from = 0;
     for (String span : spans) {
@@ -120,6 +121,33 @@ final class MrkdwnConverter {
       from = at + 1;
     }
     return result.append(marked, from, marked.length()).toString();
+  }
+
+  /** Doubles the asterisks, except those that would stay visible, as in {@code *.jpg,*.png}. */
+  private static String convertBold(String prose) {
+    BitSet delimiters = new BitSet();
+    for (Matcher found = BOLD.matcher(prose); found.find(); ) {
+      delimiters.set(found.start());
+      delimiters.set(found.end() - 1);
+    }
+    if (delimiters.isEmpty()) {
+      return prose;
+    }
+    // The scanner takes an object replacement character for a link or code.
+    var syntax = SyntaxScanner.of(MARKS.matcher(doubleAt(prose, delimiters)).replaceAll("\uFFFC"));
+    int added = 0;
+    for (int at : delimiters.stream().toArray()) {
+      delimiters.set(at, syntax.isSyntax(at + added++));
+    }
+    return doubleAt(prose, delimiters);
+  }
+
+  private static String doubleAt(String text, BitSet offsets) {
+    StringBuilder result = new StringBuilder();
+    for (int at = 0; at < text.length(); at++) {
+      result.repeat(text.charAt(at), offsets.get(at) ? 2 : 1);
+    }
+    return result.toString();
   }
 
   /** Appends a code block with its fences on lines of their own. */

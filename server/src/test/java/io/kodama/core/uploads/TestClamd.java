@@ -38,6 +38,7 @@ public final class TestClamd implements AutoCloseable {
         TCPSocket %3$d
         MaxFileSize 1M
         StreamMaxLength 2M
+        AlertEncrypted yes
         AlertExceedsMax %4$s
         """
             .formatted(folder, socket(), port, reportsLimits));

@@ -44,6 +44,7 @@ class UploadPolicyIT {
 
   private static final String TYPE = "This file type is not allowed.";
   private static final String MALWARE = "The virus scanner found malware in this file.";
+  private static final String ENCRYPTED = "The virus scanner cannot check an encrypted file.";
   private static final String LIMIT = "This file exceeds the limits of the virus scanner.";
   private static final String OUTAGE = "The virus scanner is unavailable.";
   private static final byte[] CLEAN = "meeting notes".getBytes(UTF_8);
@@ -142,6 +143,23 @@ class UploadPolicyIT {
           .isEqualTo(200);
     }
     ann.delete("/emoji/scanned");
+  }
+
+  @Test
+  void shouldNotCallAnEncryptedFileMalware() {
+    // zip -X -P test a.zip a.txt
+    byte[] zip =
+        Base64.getDecoder()
+            .decode(
+                "UEsDBAoACQAAALMiI16+Q5DMGgAAAA4AAAAFAAAAYS50eHQa2WRd+kUenNRw6M++gU9riw"
+                    + "PoeK04+ClHRlBLBwi+Q5DMGgAAAA4AAABQSwECHgMKAAkAAACzIiNevkOQzBoAAAAOAAAA"
+                    + "BQAAAAAAAAABAAAApIEAAAAAYS50eHRQSwUGAAAAAAEAAQAzAAAATQAAAAAA");
+    String stored = upload("a.zip", zip).text("file_id");
+    api.configure("uploads.clamd", clamd.socket());
+
+    assertRejected(upload("a.zip", zip), 422, ENCRYPTED);
+    assertRejected(download(stored), 403, ENCRYPTED);
+    assertThat(detections()).isEmpty();
   }
 
   @Test
@@ -307,6 +325,8 @@ class UploadPolicyIT {
                     "file_type",
                     MALWARE,
                     "malware",
+                    ENCRYPTED,
+                    "encrypted_file",
                     LIMIT,
                     "scan_limit",
                     OUTAGE,

@@ -1,11 +1,16 @@
 package io.kodama.core.uploads;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.Fuzz;
 import io.kodama.platform.media.ContentType;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -13,8 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UploadSettingsTest {
 
@@ -28,6 +35,8 @@ class UploadSettingsTest {
           "text", "a,b\n".getBytes(UTF_8),
           "shift-jis", "花見の予定".getBytes(Charset.forName("Shift_JIS")),
           "empty", new byte[0]);
+
+  @TempDir Path folder;
 
   @ParameterizedTest
   @CsvSource(
@@ -50,7 +59,7 @@ class UploadSettingsTest {
       pdf             | a.pdf.exe | pdf       | false
       pdf             | pdf       | pdf       | false
       docx            | a.docx    | exe       | false
-      txt             | a.txt     | html      | false
+      txt             | a.txt     | html      | true
       txt             | a.txt     | exe       | false
       txt             | a.bat     | text      | false
       image/*         | a.exe     | png       | false
@@ -58,13 +67,62 @@ class UploadSettingsTest {
       ourown, png     | a.png     | empty     | false
       """)
   void shouldRequireAnAllowedNameAndContent(
-      String setting, String name, String content, boolean expected) {
-    AllowedTypes types = AllowedTypes.parse(setting);
-    String detected = ContentType.of(CONTENTS.get(content), name);
+      String setting, String name, String content, boolean expected) throws IOException {
+    assertThat(allows(setting, name, CONTENTS.get(content))).isEqualTo(expected);
+  }
 
-    assertThat(types.allowsName(name) && types.allowsContent(name, detected))
-        .as(detected)
-        .isEqualTo(expected);
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Date: 4 May 2026\r\nSubject: Budget\r\n",
+        "502: <html><head>",
+        "<?xml version=\"1.0\"?><a/>",
+        "BEGIN:VCARD\n",
+        "MZ,Mozambique\n",
+        "ID3;Name\n",
+        "P1\nP2\n",
+        "Expected %PDF-1.7"
+      })
+  void shouldAllowAnyTextUnderATextExtension(String start) throws IOException {
+    for (String charset : List.of("UTF-8", "Shift_JIS", "UTF-16", "x-UTF-16LE-BOM")) {
+      for (String extension : List.of("txt", "csv", "log", "md", "json", "ourown")) {
+        assertThat(
+                allows(
+                    extension, "a." + extension, (start + "予算").getBytes(Charset.forName(charset))))
+            .as("%s in %s", extension, charset)
+            .isTrue();
+      }
+    }
+    assertThat(allows("xlsx", "a.xlsx", start.getBytes(UTF_8))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"#!/bin/sh\nls\n", "@echo off\r\ndir\r\n", "\177ELF\2\1\1\0"})
+  void shouldRejectProgramsUnderATextExtension(String program) throws IOException {
+    assertThat(allows("txt", "a.txt", program.getBytes(UTF_8))).isFalse();
+  }
+
+  @Test
+  void shouldAllowOnlyEncryptedCompoundFilesUnderAnOfficeExtension() throws IOException {
+    int directory = 2 * ContentType.SNIFF_LENGTH;
+    ByteBuffer file =
+        ByteBuffer.allocate(directory + 512).put(HexFormat.of().parseHex("d0cf11e0a1b11ae1"));
+    assertThat(allows("xlsx", "a.xlsx", file.array())).isFalse();
+
+    file.put(directory + 128, "EncryptedPackage".getBytes(UTF_16LE));
+    for (String extension : List.of("docx", "xlsx", "xlsm", "pptx")) {
+      assertThat(allows(extension, "a." + extension, file.array())).as(extension).isTrue();
+    }
+    assertThat(allows("xlsx, txt", "a.txt", file.array())).isFalse();
+
+    file.put(directory + 80, HexFormat.of().parseHex("84100c0000000000c000000000000046"));
+    assertThat(allows("xlsx", "a.xlsx", file.array())).as("an installer").isFalse();
+  }
+
+  private boolean allows(String setting, String name, byte[] content) throws IOException {
+    AllowedTypes types = AllowedTypes.parse(setting);
+    Path file = Files.write(folder.resolve("upload"), content);
+    return types.allowsName(name) && types.allowsContent(name, ContentType.of(content, name), file);
   }
 
   @Test

@@ -20,8 +20,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.i18n.Languages;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.text.Bidi;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -110,8 +109,22 @@ class MessageSummaryTest {
 
   @Test
   void shouldKeepWhatTheWebAppShowsAsTyped() throws IOException {
-    assertThat(Files.readAllLines(Path.of("../web/app/src/markdown/as-typed.txt")))
+    assertThat(LiteralTexts.all())
         .allSatisfy(line -> assertThat(plain(line)).isEqualToIgnoringWhitespace(line));
+  }
+
+  @Test
+  void shouldTakeTheDirectionFromTheProse() {
+    assertThat(WireExamples.of("direction.json"))
+        .allSatisfy(
+            example -> {
+              String text = example.get("text").asText();
+              Bidi shown =
+                  new Bidi(
+                      TextDirection.mark(plain(text), text), Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT);
+              assertThat(shown.baseIsLeftToRight() ? "ltr" : "rtl")
+                  .isEqualTo(example.get("direction").asText());
+            });
   }
 
   @Test

@@ -2,6 +2,8 @@ package io.kodama.platform.slack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.model.summary.LiteralTexts;
+import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -26,6 +28,8 @@ class MarkdownConverterTest {
     https://x.example/a and <https://y.example> => <https://x.example/a> and <https://y.example>
     ann@x.example => <mailto:ann@x.example|ann@x.example>
     hi 👋 👍🏽🎉 © 1 $1 => hi :wave: :+1::skin-tone-4::tada: © 1 $1
+    これは**大事**です \\*a\\* 2\\*3 => これは*大事*です *a* 2\\*3
+    Done![log](https://x.example) => Done!<https://x.example|log>
     done🎉 => done🎉
     """)
   void shouldConvert(String markdown, String mrkdwn) {
@@ -47,6 +51,30 @@ class MarkdownConverterTest {
       })
   void shouldReturnSlackNameOfEmoji(String name) {
     assertThat(EmojiNames.toSlackName(EmojiNames.findEmoji(name).orElseThrow())).isEqualTo(name);
+  }
+
+  @Test
+  void shouldKeepLiteralText() throws IOException {
+    assertThat(LiteralTexts.all())
+        .allSatisfy(
+            text ->
+                assertThat(
+                        MrkdwnConverter.toPlainText(
+                            MarkdownConverter.toMrkdwn(text, List.of()), new TestSlackNames()))
+                    .isEqualTo(text));
+  }
+
+  /** Slack's own syntax applies to a bot's text, so some delimiters are hidden. */
+  @Test
+  void shouldAddNoVisibleDelimiterToTextFromSlack() throws IOException {
+    assertThat(LiteralTexts.all())
+        .allSatisfy(
+            text -> {
+              String markdown =
+                  MrkdwnConverter.toMarkdown(MarkdownConverter.escape(text), new TestSlackNames());
+              assertThat(LiteralTexts.summaryOf(markdown).replaceAll("[^*~]", ""))
+                  .hasSizeLessThanOrEqualTo(text.replaceAll("[^*~]", "").length());
+            });
   }
 
   @Test

@@ -54,7 +54,7 @@ record ExtrasBlock(String title, String body, List<String> items) {
       blocks.add(
           new ExtrasBlock(
               Objects.requireNonNullElse(link.title(), "Link"),
-              "<" + link.url() + ">",
+              link.url(),
               description == null ? List.of() : List.of(description)));
     }
     return blocks;
@@ -91,20 +91,19 @@ record ExtrasBlock(String title, String body, List<String> items) {
     return "> " + String.join("\n> ", lines);
   }
 
-  static String escapeMarkdown(String text) {
+  private static String escapeMarkdown(String text) {
     return MARKUP.matcher(text).replaceAll("\\\\$0").replace('\n', ' ').replace('\r', ' ');
   }
 
-  /**
-   * @param name identifies the message in the log
-   */
-  String toHtml(SafeMarkdown markdown, String name) {
+  String toHtml() {
     String list =
         items.stream()
             .map(item -> "<li>" + SafeMarkdown.escaped(item) + "</li>")
             .collect(Collectors.joining("", "<ul>", "</ul>"));
     return "<blockquote><p><b>%s</b></p>%s%s</blockquote>\n"
         .formatted(
-            SafeMarkdown.escaped(title), markdown.render(body, name), items.isEmpty() ? "" : list);
+            SafeMarkdown.escaped(title),
+            SafeMarkdown.render(body, List.of()),
+            items.isEmpty() ? "" : list);
   }
 }

@@ -38,7 +38,7 @@ final class HtmlExportWriter implements ExportWriter {
       <meta charset="utf-8">
       <meta name="viewport" content="width=device-width">
       <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; img-src 'self' file:; media-src 'self' file:">
-      <title>%s</title>
+      <title>%1$s</title>
       <style>
       :root { color-scheme: light dark; font: 1rem/1.6 system-ui, sans-serif }
       body { max-width: 46rem; margin: auto; padding: 1.5rem 1rem }
@@ -46,12 +46,11 @@ final class HtmlExportWriter implements ExportWriter {
       h1 { font-size: 1.4rem } h2 { font-size: 1rem; margin: 0 } time { font-weight: normal; opacity: .65; font-size: .85rem }
       p { margin: .2rem 0 } img, video { max-width: 100%%; max-height: 24rem; display: block }
       pre { white-space: pre-wrap; overflow-wrap: anywhere; padding: .6rem; border: 1px solid #8886 } nav a { margin-right: 1rem }
-      blockquote { margin: .4rem 0; padding-left: .8rem; border-left: 3px solid #8886 }
-      </style>
-      <h1>%s</h1>
+      blockquote { margin: .4rem 0; padding-inline-start: .8rem; border-inline-start: 3px solid #8886 }
+      %2$s</style>
+      <h1>%1$s</h1>
       """;
 
-  private final SafeMarkdown markdown = new SafeMarkdown();
   private final DateTimeFormatter time =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
@@ -105,18 +104,18 @@ final class HtmlExportWriter implements ExportWriter {
 
   private void appendArticle(ExportedMessage exported) throws IOException {
     Message message = exported.message();
-    String logName = "message " + message.seq() + " in room " + message.roomId();
     page.append("<article id=\"m").append(message.seq()).append("\">\n<h2><bdi>");
     page.append(escaped(exportedUsers.get(message.userId()).displayName())).append("</bdi> ");
     page.append(timeElement(message.timestamp())).append("</h2>\n");
     page.append(
         switch (message.messageType()) {
           case Message.FILE_TYPE -> "";
-          case MessageText.DEFAULT_TYPE -> markdown.render(withDisplayNames(message), logName);
+          case MessageText.DEFAULT_TYPE ->
+              SafeMarkdown.render(message.ownText(), mentionsOf(message));
           default -> SafeMarkdown.preformatted(message.content());
         });
     for (ExtrasBlock block : ExtrasBlock.of(exported, exportedUsers)) {
-      page.append(block.toHtml(markdown, logName));
+      page.append(block.toHtml());
     }
     for (Attachment file : message.allFiles()) {
       page.append(attachmentHtml(file));
@@ -144,19 +143,21 @@ final class HtmlExportWriter implements ExportWriter {
     page.append("</article>\n");
   }
 
-  /** Returns the author's Markdown with mentions as the room shows them. */
-  private String withDisplayNames(Message message) {
-    int[] text = message.ownText().codePoints().toArray();
-    StringBuilder shown = new StringBuilder();
-    int end = 0;
+  /** Returns the mentions as the room shows them. */
+  private List<InlineHtml.Name> mentionsOf(Message message) {
+    String text = message.ownText();
+    int length = text.codePointCount(0, text.length());
+    List<InlineHtml.Name> names = new ArrayList<>();
     for (Mention mention : message.mentions()) {
-      if (mention.userId() != null && end <= mention.from() && mention.to() <= text.length) {
-        shown.append(new String(text, end, mention.from() - end)).append('@');
-        shown.append(ExtrasBlock.escapeMarkdown(exportedUsers.get(mention.userId()).displayName()));
-        end = mention.to();
+      if (mention.userId() != null && mention.to() <= length) {
+        names.add(
+            new InlineHtml.Name(
+                text.offsetByCodePoints(0, mention.from()),
+                text.offsetByCodePoints(0, mention.to()),
+                "@" + exportedUsers.get(mention.userId()).displayName()));
       }
     }
-    return shown.append(new String(text, end, text.length - end)).toString();
+    return names;
   }
 
   private String displayNames(List<UserId> users) {
@@ -204,7 +205,7 @@ final class HtmlExportWriter implements ExportWriter {
     String navigation = "<nav><a href=\"../index.html\">↑</a>%s%s</nav>\n".formatted(before, after);
     archive.add(
         "rooms/" + pageFileName(pageNumber),
-        HEAD.formatted(escapedName, escapedName) + navigation + page + navigation);
+        HEAD.formatted(escapedName, SafeMarkdown.STYLE) + navigation + page + navigation);
     page = new StringBuilder();
     messagesOnPage = 0;
     pageNumber++;
@@ -228,6 +229,9 @@ final class HtmlExportWriter implements ExportWriter {
     String escapedName = escaped(team);
     archive.add(
         "index.html",
-        HEAD.formatted(escapedName, escapedName) + "<ul>\n" + String.join("", rooms) + "</ul>\n");
+        HEAD.formatted(escapedName, SafeMarkdown.STYLE)
+            + "<ul>\n"
+            + String.join("", rooms)
+            + "</ul>\n");
   }
 }

@@ -1,118 +1,180 @@
 package io.kodama.feature.importexport.exports;
 
+import io.kodama.model.summary.BlockLine;
+import io.kodama.model.summary.SyntaxScanner;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.strikethrough.StrikethroughExtension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.node.Image;
-import org.commonmark.node.Link;
-import org.commonmark.node.Node;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /**
- * Renders untrusted Markdown as HTML with a bounded stack and linear output. A message that exceeds
- * a limit is rendered in full as preformatted text. Thread-safe.
+ * Renders untrusted message text as HTML. It formats only what {@link SyntaxScanner} recognizes,
+ * and escapes everything else. The output is linear in the input, and nothing recurses.
  */
 final class SafeMarkdown {
 
-  /** The maximum depth of the syntax tree. */
-  static final int MAX_DEPTH = 64;
+  /** The maximum nesting of lists. Deeper items are siblings. */
+  static final int MAX_DEPTH = 16;
 
-  /**
-   * The maximum number of characters that can open an inline element. The parser recurses once for
-   * each nested inline element, so this bounds its stack.
-   */
-  static final int MAX_DELIMITERS = 1_000;
+  /** The rules that the output needs. Numbered items contain their typed numbers. */
+  static final String STYLE =
+      """
+      .text :is(p, li, th, td) { white-space: pre-wrap; overflow-wrap: anywhere; unicode-bidi: plaintext }
+      .text :is(a, code) { unicode-bidi: plaintext } .text pre { direction: ltr }
+      .text :is(ul, ol) { margin: .2rem 0; padding-inline-start: 1.2rem; list-style: none } .text ul { list-style: "- " }
+      table { border-collapse: collapse } th, td { padding: .1rem .6rem; border: 1px solid #8886 }
+      """;
 
-  /** The maximum number of table cells. The parser pads short rows to the width of the header. */
-  static final int MAX_CELLS = 10_000;
+  private record OpenList(int indent, String tag) {}
 
-  /** The maximum total length of link targets. Reference links repeat their definition. */
-  static final int MAX_LINK_LENGTH = 32_000;
+  private final String source;
+  private final SyntaxScanner syntax;
+  private final StringBuilder html = new StringBuilder();
+  private final InlineHtml inline;
+  private final List<OpenList> lists = new ArrayList<>();
 
-  private static final Logger LOG = LoggerFactory.getLogger(SafeMarkdown.class);
+  /** The tags of the open blocks, outermost first. */
+  private final List<String> open = new ArrayList<>();
 
-  private static final List<Extension> EXTENSIONS =
-      List.of(StrikethroughExtension.create(), TablesExtension.create());
+  private List<String> alignments = List.of();
+  private int quoteDepth;
+  private int blankLines;
 
-  private final Parser parser =
-      Parser.builder().extensions(EXTENSIONS).maxOpenBlockParsers(MAX_DEPTH).build();
-  private final HtmlRenderer renderer =
-      HtmlRenderer.builder()
-          .extensions(EXTENSIONS)
-          .escapeHtml(true)
-          .sanitizeUrls(true)
-          .softbreak("<br>\n")
-          .build();
-
-  /**
-   * @param name identifies the message in the log
-   */
-  String render(String text, String name) {
-    try {
-      Node document = isCheapToParse(text) ? parser.parse(text) : null;
-      return document != null && isCheapToRender(document)
-          ? renderer.render(document)
-          : preformatted(text);
-    } catch (RuntimeException e) {
-      LOG.warn("Cannot render the Markdown of {}; exporting it as plain text", name, e);
-      return preformatted(text);
-    }
+  private SafeMarkdown(String source, List<InlineHtml.Name> mentions) {
+    this.source = source;
+    this.syntax = SyntaxScanner.of(source);
+    this.inline = new InlineHtml(source, syntax, mentions, html);
   }
 
-  private static boolean isCheapToParse(String text) {
-    int delimiters = 0;
-    long lines = 1;
-    int pipes = 0;
-    int columns = 0;
-    for (int i = 0; i < text.length(); i++) {
-      switch (text.charAt(i)) {
-        case '*', '_', '~', '[' -> delimiters++;
-        case '|' -> columns = Math.max(columns, ++pipes);
-        case '\n', '\r' -> {
-          lines++;
-          pipes = 0;
+  static String render(String text, List<InlineHtml.Name> mentions) {
+    return "<div class=\"text\" dir=\"auto\">"
+        + new SafeMarkdown(text, mentions).writeLines()
+        + "</div>\n";
+  }
+
+  private String writeLines() {
+    for (BlockLine line : syntax.lines()) {
+      if (line.depth() != quoteDepth || !continuesList(line)) {
+        lists.clear();
+      }
+      quoteDepth = line.depth();
+      switch (line.kind()) {
+        case TEXT -> writeText(line);
+        case CODE -> {
+          enter(path("pre", "code"));
+          html.append(escaped(inline.shown(line.start(), line.to()))).append('\n');
         }
-        default -> {}
+        case LIST_ITEM -> writeItem(line);
+        case TABLE_HEADER -> {
+          alignments = List.of();
+          writeRow(line, "th");
+        }
+        case TABLE_DELIMITER -> alignments = alignmentsOf(line);
+        case TABLE_ROW -> writeRow(line, "td");
       }
     }
-    return delimiters <= MAX_DELIMITERS && lines * columns <= MAX_CELLS;
+    enter(List.of());
+    return html.toString();
   }
 
-  /** Walks the tree without recursion. */
-  private static boolean isCheapToRender(Node document) {
-    int depth = 0;
-    long links = 0;
-    Node node = document;
-    while (depth <= MAX_DEPTH && links <= MAX_LINK_LENGTH) {
-      if (node.getFirstChild() != null) {
-        node = node.getFirstChild();
-        depth++;
-      } else {
-        for (; depth > 0 && node.getNext() == null; depth--) {
-          node = node.getParent();
-        }
-        if (depth == 0) {
-          return true;
-        }
-        node = node.getNext();
-      }
-      links +=
-          switch (node) {
-            case Link link -> length(link.getDestination()) + length(link.getTitle());
-            case Image image -> length(image.getDestination()) + length(image.getTitle());
-            default -> 0;
-          };
+  private boolean continuesList(BlockLine line) {
+    return line.kind() == BlockLine.Kind.LIST_ITEM
+        || (line.kind() == BlockLine.Kind.TEXT && source.startsWith("  ", line.start()));
+  }
+
+  private void writeText(BlockLine line) {
+    List<String> path = lists.isEmpty() ? path("p") : path();
+    if (inline.shown(line.start(), line.to()).isBlank()) {
+      blankLines++;
+      enter(open.equals(path) ? path : path());
+      return;
     }
-    return false;
+    if (open.equals(path)) {
+      html.repeat("<br>", 1 + blankLines);
+    }
+    blankLines = 0;
+    enter(path);
+    inline.write(lists.isEmpty() ? line.start() : skipBlanks(line.start()), line.to());
   }
 
-  private static int length(@Nullable String text) {
-    return text == null ? 0 : text.length();
+  private void writeItem(BlockLine line) {
+    int marker = skipBlanks(line.start());
+    int indent = marker - line.start();
+    while (!lists.isEmpty() && (lists.getLast().indent() >= indent || lists.size() == MAX_DEPTH)) {
+      lists.removeLast();
+    }
+    boolean isBullet = "-*".indexOf(syntax.shownAt(marker)) >= 0;
+    lists.add(new OpenList(indent, isBullet ? "ul" : "ol"));
+    List<String> path = path();
+    enter(path.subList(0, path.size() - 1));
+    enter(path);
+    blankLines = 0;
+    inline.write(isBullet ? skipBlanks(marker + 1) : marker, line.to());
+  }
+
+  private void writeRow(BlockLine line, String tag) {
+    enter(path("table", "tr"));
+    int from = skipBlanks(line.start());
+    from += syntax.isCellSeparator(from) ? 1 : 0;
+    for (int column = 0; from < line.to() && skipBlanks(from) < line.to(); column++) {
+      int start = skipBlanks(from);
+      int end = start;
+      while (end < line.to() && !syntax.isCellSeparator(end)) {
+        end++;
+      }
+      html.append('<').append(tag);
+      html.append(column < alignments.size() ? alignments.get(column) : "").append('>');
+      inline.write(start, start + source.substring(start, end).stripTrailing().length());
+      inline.closeAll();
+      html.append("</").append(tag).append('>');
+      from = end + 1;
+    }
+    enter(path("table"));
+  }
+
+  /** Returns the attribute of each column. */
+  private List<String> alignmentsOf(BlockLine delimiter) {
+    return Stream.of(source.substring(delimiter.start(), delimiter.to()).split("\\|"))
+        .map(String::strip)
+        .filter(cell -> !cell.isEmpty())
+        .map(
+            cell ->
+                cell.endsWith(":")
+                    ? " align=\"%s\"".formatted(cell.startsWith(":") ? "center" : "right")
+                    : "")
+        .toList();
+  }
+
+  private int skipBlanks(int from) {
+    int at = from;
+    while (at < source.length()
+        && (" \t".indexOf(source.charAt(at)) >= 0 || source.startsWith("\r\n", at))) {
+      at++;
+    }
+    return at;
+  }
+
+  /** Returns the tags of the current quotes and lists, followed by these. */
+  private List<String> path(String... inner) {
+    List<String> path = new ArrayList<>(Collections.nCopies(quoteDepth, "blockquote"));
+    lists.forEach(list -> Collections.addAll(path, list.tag(), "li"));
+    Collections.addAll(path, inner);
+    return path;
+  }
+
+  /** Closes and opens blocks until exactly these are open. */
+  private void enter(List<String> path) {
+    if (open.equals(path)) {
+      return;
+    }
+    inline.closeAll();
+    while (open.size() > path.size() || !open.equals(path.subList(0, open.size()))) {
+      html.append("</").append(open.removeLast()).append('>');
+    }
+    for (String tag : path.subList(open.size(), path.size())) {
+      open.add(tag);
+      html.append('<').append(tag).append('>');
+    }
   }
 
   static String preformatted(String text) {

@@ -1,0 +1,38 @@
+import { useLayoutEffect, useState } from "react";
+import { guardPage } from "../browser/history";
+import { useT } from "../i18n/i18n";
+import { Button } from "./Button";
+import { Dialog, DialogActions } from "./Dialog";
+
+/** While mounted, asks before the user leaves the page, reloads it or closes the tab. */
+export function LeavePrompt() {
+  const t = useT();
+  const [asked, setAsked] = useState<{ readonly leave: () => void }>();
+  useLayoutEffect(() => {
+    const warn = (event: Event) => {
+      event.preventDefault();
+      event.returnValue = true; // for older versions of Chrome
+    };
+    const unguard = guardPage((leave) => setAsked({ leave }));
+    addEventListener("beforeunload", warn);
+    return () => {
+      unguard();
+      removeEventListener("beforeunload", warn);
+    };
+  }, []);
+  const stay = () => setAsked(undefined);
+  return (
+    asked && (
+      <Dialog open onClose={stay} title={t("config.leave")}>
+        <DialogActions>
+          <Button data-autofocus onClick={stay}>
+            {t("dialog.keep")}
+          </Button>
+          <Button kind="danger" onClick={asked.leave}>
+            {t("dialog.discard")}
+          </Button>
+        </DialogActions>
+      </Dialog>
+    )
+  );
+}
