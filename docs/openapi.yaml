@@ -1256,6 +1256,14 @@ paths:
       description: |
         Returns the identity provider's authorization URL and a `ticket`. The browser must keep the ticket, because it is required to
         complete the sign-in. The provider redirects the browser to `/sign-in/{provider_id}` on this server with `code` and `state`.
+        With `sign-in.max-session-age`, the URL has `max_age`.
+      parameters:
+        - name: prompt
+          in: query
+          description: |
+            `login` makes the provider authenticate the user again. Use it after a sign-out. If the provider confirms the authentication in
+            `auth_time`, the resulting `identity` can reauthenticate its user once, as `ticket` with an empty `password`. Other values are ignored.
+          schema: {type: string, example: login}
       security: [{}]
       responses:
         "200":
@@ -1286,7 +1294,9 @@ paths:
         signed-in user (`POST /auth/identities`).
 
         `known` indicates whether the identity is linked to an account. If it is not, the returned names are suggestions for a new
-        account and can be empty. A matching name or email address never links an account automatically.
+        account and can be empty. An email address links an account only with `openid.ID.link-by` or SCIM.
+
+        A back-channel logout and `sign-in.max-session-age` also end the validity of `identity`.
 
         Returns 403 `identity_refused` if the provider does not confirm that the user belongs to the organization.
       security: [{}]
@@ -1353,7 +1363,10 @@ paths:
       x-permission: public
       tags: [accounts]
       summary: Register with an external identity
-      description: Works like `POST /auth/register`, without a password. The same registration policy and invitations apply.
+      description: |
+        Works like `POST /auth/register`, without a password. The same registration policy and invitations apply.
+        With `sign-in.sso-only`, `sign-in.sso-registration` or `openid.ID.link-by`, it
+        returns 409 `identity_taken` with the reason `account_exists` if an account has the verified email address.
       security: [{}]
       requestBody:
         required: true
@@ -6634,7 +6647,7 @@ paths:
                       type: object
                       required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
                       properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `email`, `directory`, `search` or `scanner`. Later releases may add checks."}
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `email`, `directory`, `sso_logout`, `search` or `scanner`. Later releases may add checks."}
                         code: {type: string, description: "Identifies the problem, such as `disk_low`."}
                         severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting or loses their messages.}
                         process_id: {type: string, description: The `server.name` of the process that found it.}
@@ -7419,7 +7432,7 @@ paths:
         An email address matches only if the provider has verified it, and only for the first sign-in. After that, the identity is
         recognized by its subject.
 
-        The operation is idempotent. Returns 409 if the identity is assigned to another user.
+        The operation is idempotent. Returns 409 if the identity is linked or assigned to another account, which `detail` names.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -7912,6 +7925,53 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ConnectionReport"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/sign-in/preview:
+    post:
+      operationId: previewSignIn
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Preview a change of the sign-in settings
+      description: |
+        Returns the users who would lose their last sign-in method, for example through `sign-in.sso-only` or the removal of a provider.
+        `values` are validated as in `PATCH /admin/config`, including its lockout protection, but not stored.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfigChange"}
+            examples:
+              guests:
+                value: {values: {sign-in.exempt-guests: "false"}}
+      responses:
+        "200":
+          description: The affected users.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [locked_out, awaiting_link, users]
+                properties:
+                  locked_out: {type: integer, description: The number of users who cannot sign in until an administrator links them.}
+                  awaiting_link: {type: integer, description: "The number of users whom their first single sign-on links, if the provider sends a matching address or ID."}
+                  users:
+                    type: array
+                    description: Up to 1,000 of the users who are locked out, oldest first.
+                    items:
+                      type: object
+                      required: [user_id, username, display_name]
+                      properties:
+                        user_id: {$ref: "#/components/schemas/Id"}
+                        username: {type: string}
+                        display_name: {type: string}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -9771,6 +9831,7 @@ components:
         | `upgrading` | The feature is unavailable until all servers are upgraded. |
         | `disk_full` | The server's disk is full. |
         | `network_refused` | The client is outside the allowed networks. |
+        | `account_exists` | An account already has the verified or invited email address. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
@@ -10021,6 +10082,7 @@ components:
       properties:
         identity: {type: string, description: "A proof of the external identity, valid for ten minutes."}
         known: {type: boolean, description: Whether the identity is linked to an account.}
+        account_exists: {type: boolean, description: "True if the identity is not linked, but an account has its verified email address. Offer to link that account."}
         username: {type: string}
         display_name: {type: string}
     IdentitySignIn:
@@ -10047,7 +10109,7 @@ components:
       properties:
         identity: {type: string}
         password: {type: string, description: The caller's password. Empty if the caller has none.}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     ExpectedIdentity:
       type: object
@@ -10085,7 +10147,7 @@ components:
       required: [password]
       properties:
         password: {type: string, description: The caller's password. Empty if the caller has none.}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     SecondStep:
       type: object
@@ -10218,7 +10280,7 @@ components:
       properties:
         password: {type: string, description: The current password. Empty if the caller has none.}
         new_password: {$ref: "#/components/schemas/Password"}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     PasswordReset:
       type: object
@@ -10355,7 +10417,7 @@ components:
         email: {type: string}
         language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
         password: {type: string, description: The current password. Empty if the caller has none.}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password."}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     SelfChange:
       type: object

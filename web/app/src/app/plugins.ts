@@ -10,6 +10,7 @@ import { offlinePlugin } from "../features/offline/plugin";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
 import { scheduledPlugin } from "../features/scheduled/scheduledList";
 import { searchPlugin } from "../features/search/plugin";
+import { earlierSessionPlugin } from "../features/signin/earlierSession";
 
 /** The features whose state starts and ends with the chat, in the order in which they start. */
 export const PLUGINS: readonly ChatPlugin[] = [
@@ -23,5 +24,6 @@ export const PLUGINS: readonly ChatPlugin[] = [
   offlinePlugin,
   searchPlugin,
   sidebarPlugin,
+  earlierSessionPlugin,
   uploadsPlugin,
 ];

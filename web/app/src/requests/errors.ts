@@ -11,6 +11,7 @@ import type { Translate } from "../i18n/i18n";
 import { isProxySessionExpired } from "./proxySession";
 
 const REASONS = {
+  account_exists: "error.account_exists",
   announcement: "message.refused.announcement",
   archived: "room.archived.hint",
   blocked: "message.refused.blocked",

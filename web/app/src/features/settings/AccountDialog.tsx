@@ -10,6 +10,7 @@ import { Button } from "../../ui/Button";
 import { Dialog, DialogBody } from "../../ui/Dialog";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
+import { loadReauthentication } from "../signin/reauthentication";
 import { EmailForm } from "./EmailForm";
 
 /** Changes the user's username and email address. */
@@ -18,11 +19,11 @@ export function AccountDialog({ onClose }: { readonly onClose: () => void }) {
   const { access } = useChat().client.api;
   const loaded = useLoad(
     async (signal) => {
-      const [address, { password }] = await Promise.all([
+      const [address, method] = await Promise.all([
         access.email({ signal }),
-        access.twoFactor({ signal }),
+        loadReauthentication(access, signal),
       ]);
-      return { address, hasPassword: password };
+      return { address, ...method };
     },
     [access],
   );

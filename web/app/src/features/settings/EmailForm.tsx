@@ -8,20 +8,23 @@ import { Button } from "../../ui/Button";
 import { Field } from "../../ui/Field";
 import { ErrorNotice } from "../../ui/Notice";
 import { proofWithoutPassword } from "../signin/passkeys";
+import type { Reauthentication } from "../signin/reauthentication";
+import { redirectToProvider } from "../signin/singleSignOn";
 
 /** Requests a verification link for a new address, or removes the address. */
 export function EmailForm({
   address,
   hasPassword,
+  providerId,
   onChange,
-}: {
+}: Reauthentication & {
   readonly address: EmailAddress;
-  readonly hasPassword: boolean;
   readonly onChange: () => void;
 }) {
   const t = useT();
   const language = useCurrentLanguage();
-  const { access } = useChat().client.api;
+  const { api } = useChat().client;
+  const { access } = api;
   const [typed, setTyped] = useState<string>();
   const [password, setPassword] = useState("");
   const { run, busy, error } = useAction(describeCodes({ invalid: t("account.email.invalid") }));
@@ -33,6 +36,13 @@ export function EmailForm({
       return;
     }
     void run(async () => {
+      if (providerId !== undefined) {
+        await redirectToProvider(api, providerId, {
+          purpose: { email, language },
+          path: "/settings",
+        });
+        return;
+      }
       const proof = hasPassword ? password : await proofWithoutPassword(access);
       if (proof !== undefined) {
         await access.changeEmail({ email, language }, proof);
@@ -57,6 +67,9 @@ export function EmailForm({
       />
       {email !== current && (
         <>
+          {providerId !== undefined && (
+            <p className="phrases text-sm text-ink-soft">{t("sso.reauthenticate")}</p>
+          )}
           {hasPassword && (
             <Field
               label={t("security.password.current")}

@@ -1,3 +1,4 @@
+import type { KodamaApi } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { useT } from "../../i18n/i18n";
 import { useAction } from "../../requests/useAction";
@@ -6,33 +7,52 @@ import { Button } from "../../ui/Button";
 import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 import { PasswordField } from "./PasswordField";
+import { proofWithoutPassword } from "./passkeys";
+import { loadReauthentication } from "./reauthentication";
+import { redirectToProvider } from "./singleSignOn";
 
 /** Reauthenticates the signed-in user before an external identity is linked to their account. */
 export function Reauthenticate({
-  hasPassword,
-  onConfirm,
-  onCancel,
+  api,
+  identity,
+  onClose,
 }: {
-  readonly hasPassword: () => Promise<boolean>;
-  /** Called with the password, if the user has one. */
-  readonly onConfirm: (password: string | undefined) => Promise<unknown>;
-  readonly onCancel: () => void;
+  readonly api: KodamaApi;
+  readonly identity: string;
+  readonly onClose: () => void;
 }) {
   const t = useT();
   // If this fails, the server reports the problem on submit.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it is requested once
-  const { value: isPrompting = true } = useLoad(() => hasPassword(), []);
+  const { value: method } = useLoad((signal) => loadReauthentication(api.access, signal), [api]);
+  const isPrompting = method?.hasPassword ?? true;
   const [password, setPassword] = useState("");
   const confirming = useAction();
+  const link = async () => {
+    if (method?.providerId !== undefined) {
+      await redirectToProvider(api, method.providerId, {
+        purpose: { identity },
+        path: "/settings",
+      });
+      return;
+    }
+    const proof = isPrompting ? password : await proofWithoutPassword(api.access);
+    if (proof !== undefined) {
+      await api.access.link(identity, proof);
+      onClose();
+    }
+  };
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    void confirming.run(() => onConfirm(isPrompting ? password : undefined));
+    void confirming.run(link);
   };
   return (
     <AuthLayout>
       <form onSubmit={submit} noValidate className="space-y-4">
         <h1 className="text-lg font-bold">{t("sso.confirm")}</h1>
         <p className="phrases text-ink-soft">{t("sso.confirm.hint")}</p>
+        {method?.providerId !== undefined && (
+          <p className="phrases text-ink-soft">{t("sso.reauthenticate")}</p>
+        )}
         {isPrompting && (
           <PasswordField
             label={t("security.password.current")}
@@ -51,7 +71,7 @@ export function Reauthenticate({
         >
           {t("sso.confirm.do")}
         </Button>
-        <Button kind="quiet" onClick={onCancel} className="w-full">
+        <Button kind="quiet" onClick={onClose} className="w-full">
           {t("app.cancel")}
         </Button>
       </form>

@@ -12,7 +12,7 @@ const ENTER: SsoIntent = { purpose: "enter", path: "/r/7" };
 /** A fake server with this response to the callback, and a signed-out session. */
 function server(confirmed: object, status = 200) {
   const calls = vi.fn(async (url: string, init?: RequestInit) => {
-    const path = url.replace(/.*\/api\/v1/, "");
+    const path = new URL(url).pathname.replace("/api/v1", "");
     if (path === "/auth/providers/company") {
       return Response.json({ url: "https://company.example/?state=abc", ticket: "mine" });
     }
@@ -95,6 +95,21 @@ it("asks for the password before linking", async () => {
   await userEvent.click(screen.getByRole("button", { name: "Link" }));
   expect(access.link).toHaveBeenCalledExactlyOnceWith("who", "correct horse");
   await waitFor(() => expect(location.pathname).toBe("/settings"));
+});
+
+it("offers only the link if an account has the address", async () => {
+  const { session } = server({ ...CONFIRMED, known: false, account_exists: true });
+  await comeBack(session, ENTER);
+  await screen.findByText(/An account already has your email address/);
+  expect(screen.getByLabelText("Password")).toBeVisible();
+  expect(screen.queryByRole("button", { name: /Create/ })).toBeNull();
+});
+
+it("links a second identity after a reauthentication at the first provider", async () => {
+  const { session, access } = server(CONFIRMED);
+  await comeBack(session, { purpose: { identity: "second" }, path: "/settings" });
+  await waitFor(() => expect(location.pathname).toBe("/settings"));
+  expect(access.link).toHaveBeenCalledExactlyOnceWith("second", { ticket: "who" });
 });
 
 it("rejects a callback that this browser did not start", async () => {

@@ -1,14 +1,14 @@
 import { type ConfirmedIdentity, KodamaApi, type Registration, type Session } from "@kodama/client";
 import { useEffect, useRef, useState } from "react";
 import { navigate, parseRoute } from "../../browser/router";
-import { useT } from "../../i18n/i18n";
-import { describeError } from "../../requests/errors";
+import { type Translate, useT } from "../../i18n/i18n";
+import { describeCodes } from "../../requests/describeCodes";
 import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
+import { rememberSession } from "./earlierSession";
 import { InvalidLink } from "./InvalidLink";
 import { NewAccountForm } from "./NewAccountForm";
-import { proofWithoutPassword } from "./passkeys";
 import { useSignInOptions } from "./policy";
 import { Reauthenticate } from "./Reauthenticate";
 import { readCallback, type SsoIntent } from "./singleSignOn";
@@ -16,7 +16,7 @@ import { useTwoFactor } from "./useTwoFactor";
 
 type CallbackResult =
   | { readonly status: "looking" }
-  | { readonly status: "failed"; readonly why: string | undefined }
+  | { readonly status: "notice"; readonly title: string; readonly hint: string }
   | {
       /** The identity has no account yet, or the user must confirm linking it to their account. */
       readonly status: "new" | "link";
@@ -43,17 +43,22 @@ export default function SsoCallbackPage({
     const back = readCallback(location.search);
     history.replaceState(history.state, "", location.pathname);
     if (back === undefined) {
-      setFound({ status: "failed", why: undefined });
+      setFound({ status: "notice", title: t("sso.failed"), hint: t("sso.failed.hint") });
       return;
     }
-    completeSignIn(session, provider, back).then(
-      (identity) => {
-        if (identity !== undefined) {
-          const { errand: intent } = back;
-          setFound({ status: intent.purpose === "link" ? "link" : "new", identity, intent });
-        }
-      },
-      (cause: unknown) => setFound({ status: "failed", why: describeError(cause, t) }),
+    const { purpose } = back.errand;
+    const isChange = typeof purpose === "object";
+    const describe = describeCodes({
+      wrong_password: t("sso.unconfirmed"),
+      passkey_refused: t("sso.unconfirmed"),
+      ...(isChange && "email" in purpose && { invalid: t("account.email.invalid") }),
+    });
+    handleCallback(session, provider, back, t).then(setFound, (cause: unknown) =>
+      setFound({
+        status: "notice",
+        title: t(isChange ? "sso.unchanged" : "sso.failed"),
+        hint: describe(cause, t),
+      }),
     );
   }, [session, provider, t]);
   switch (found.status) {
@@ -65,21 +70,14 @@ export default function SsoCallbackPage({
           </div>
         </AuthLayout>
       );
-    case "failed":
-      return <InvalidLink title={t("sso.failed")} hint={found.why ?? t("sso.failed.hint")} />;
+    case "notice":
+      return <InvalidLink title={found.title} hint={found.hint} />;
     case "link":
       return (
         <Reauthenticate
-          onConfirm={async (password) => {
-            const { access } = session.api;
-            const proof = password ?? (await proofWithoutPassword(access));
-            if (proof !== undefined) {
-              await access.link(found.identity.identity, proof);
-              leave(found.intent);
-            }
-          }}
-          hasPassword={async () => (await session.api.access.twoFactor()).password}
-          onCancel={() => leave(found.intent)}
+          api={session.api}
+          identity={found.identity.identity}
+          onClose={() => leave(found.intent)}
         />
       );
     case "new":
@@ -87,29 +85,44 @@ export default function SsoCallbackPage({
   }
 }
 
-/**
- * Completes the sign-in. Returns the identity instead if it has no account yet or is to be linked.
- */
-async function completeSignIn(
+/** Carries out the intent, and returns what the page shows next. */
+async function handleCallback(
   session: Session,
   provider: string,
   { answer, errand: intent }: NonNullable<ReturnType<typeof readCallback>>,
-): Promise<ConfirmedIdentity | undefined> {
+  t: Translate,
+): Promise<CallbackResult> {
   const open = new KodamaApi({ baseUrl: session.api.baseUrl });
-  const confirmed = await open.access.returnFrom(provider, answer);
-  if (intent.purpose === "link") {
-    return confirmed;
+  const identity = await open.access.returnFrom(provider, answer);
+  rememberSession();
+  const { purpose } = intent;
+  if (purpose === "link") {
+    return { status: "link", identity, intent };
   }
-  if (confirmed.known) {
-    await session.enter((api) => api.access.signIn(confirmed.identity));
+  if (purpose === "enter") {
+    if (!identity.known) {
+      return { status: "new", identity, intent };
+    }
+    await session.enter((api) => api.access.signIn(identity.identity));
     if (intent.invite !== undefined) {
       await session.api.acceptInvite(intent.invite).catch(() => undefined); // The invitation may have expired.
     }
+  } else if ("identity" in purpose) {
+    await session.api.access.link(purpose.identity, { ticket: identity.identity });
   } else {
-    return confirmed;
+    const { pendingEmail: email } = await session.api.access.changeEmail(purpose, {
+      ticket: identity.identity,
+    });
+    if (email !== undefined) {
+      return {
+        status: "notice",
+        title: t("account.verify.title"),
+        hint: t("account.email.pending", { email }),
+      };
+    }
   }
   leave(intent);
-  return undefined;
+  return { status: "looking" };
 }
 
 function leave(intent: SsoIntent): void {
@@ -129,7 +142,7 @@ function NewAccountStep({
   readonly intent: SsoIntent;
 }) {
   const t = useT();
-  const [hasAccount, setHasAccount] = useState(false);
+  const [hasAccount, setHasAccount] = useState(identity.accountExists === true);
   const options = useSignInOptions(session.api.baseUrl);
   const second = useTwoFactor(session);
   const connect = async (account: Registration) => {
@@ -140,10 +153,13 @@ function NewAccountStep({
     }
     leave(intent);
   };
+  if (identity.accountExists && options?.ssoOnly !== false) {
+    return options && <InvalidLink title={t("sso.exists")} hint={t("sso.exists.hint")} />;
+  }
   return (
     <AuthLayout
       belowSlot={
-        options?.ssoOnly ? (
+        identity.accountExists ? undefined : options?.ssoOnly ? (
           <p className="phrases mt-5 text-center text-sm text-ink-soft">{t("policy.link")}</p>
         ) : (
           <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
@@ -163,7 +179,9 @@ function NewAccountStep({
         <>
           {second.form !== null && <div>{second.form}</div>}
           <div hidden={second.form !== null}>
-            <p className="phrases mb-4 text-ink-soft">{t("sso.connect.hint")}</p>
+            <p className="phrases mb-4 text-ink-soft">
+              {t(identity.accountExists ? "error.account_exists" : "sso.connect.hint")}
+            </p>
             <AccountForm register={false} title={t("sso.connect")} onEnter={connect} />
           </div>
         </>

@@ -1,10 +1,14 @@
-import type { KodamaApi, ProviderCallback } from "@kodama/client";
+import type { EmailAddressChange, KodamaApi, ProviderCallback } from "@kodama/client";
 import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
+import { hadSession } from "./earlierSession";
+
+/** A change of the account that waits for a reauthentication at the provider. */
+export type AccountChange = EmailAddressChange | { readonly identity: string };
 
 /** The state saved while the user signs in at an identity provider. */
 export interface SsoIntent {
-  /** Whether to sign in, or to link the external identity to the current account. */
-  readonly purpose: "enter" | "link";
+  /** Whether to sign in, to link the external identity to the current account, or to confirm a change. */
+  readonly purpose: "enter" | "link" | AccountChange;
   /** The page to return to. */
   readonly path: string;
   /** An invitation code. */
@@ -23,7 +27,8 @@ export async function redirectToProvider(
   intent: SsoIntent,
   go: (url: string) => void = (url) => location.assign(url),
 ): Promise<void> {
-  const { url, ticket } = await api.access.leaveFor(providerId);
+  const prompt = intent.purpose !== "enter" || hadSession() ? "login" : undefined;
+  const { url, ticket } = await api.access.leaveFor(providerId, { prompt });
   const state = new URL(url).searchParams.get("state") ?? "";
   clearStorage(PREFIX); // Removes the state of abandoned attempts.
   writeStorage(PREFIX + state, JSON.stringify({ ticket, errand: intent }));

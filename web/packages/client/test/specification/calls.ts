@@ -254,6 +254,8 @@ export const CALLS = {
   getLdapStatus: (api) => api.admin.ldap.status(),
   testEmail: (api, { values, to }: { values: Record<string, string>; to: string }) =>
     api.admin.config.testEmail(values, to),
+  previewSignIn: (api, { values }: { values: Record<string, string> }) =>
+    api.admin.config.previewSignIn(values),
   testSso: (api, { values, provider }: { values: Record<string, string>; provider: string }) =>
     api.admin.config.testSso(provider, values),
   testLdapConnection: (api, { values }: { values: Record<string, string> }) =>

@@ -112,9 +112,10 @@ export function ConfigSelect({
   name,
   label,
   hint,
+  fallback,
   options,
-}: Props & { readonly options: Readonly<Record<string, string>> }) {
-  const { value, locked, error, set } = useConfigValue(name);
+}: Props & { readonly fallback?: string; readonly options: Readonly<Record<string, string>> }) {
+  const { value, locked, error, set } = useConfigValue(name, fallback);
   return (
     <div>
       <Setting label={label} hint={hint}>

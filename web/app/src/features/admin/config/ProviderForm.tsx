@@ -2,7 +2,7 @@ import type { ServerConfig } from "@kodama/client";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { CopyField } from "../../../ui/CopyField";
-import { ConfigSecret, ConfigText, MoreFields } from "./ConfigFields";
+import { ConfigSecret, ConfigSelect, ConfigText, MoreFields } from "./ConfigFields";
 import { ConfigForm, useConfigForm } from "./ConfigForm";
 import { RemoveButton, TestButton } from "./ConnectionActions";
 
@@ -50,6 +50,13 @@ export function ProviderForm({
         label={t("config.openid.domains")}
         hint={t("config.openid.domains.hint")}
         placeholder="example.com"
+      />
+      <ConfigSelect
+        name={`openid.${id}.link-by`}
+        label={t("config.openid.link-by")}
+        hint={t("config.openid.link-by.hint")}
+        fallback="none"
+        options={{ none: t("config.openid.link-by.none"), email: t("config.openid.link-by.email") }}
       />
       <MoreFields title={t("config.advanced")}>
         <ConfigText

@@ -3,6 +3,7 @@ import { AllowedNetworks } from "../access/AllowedNetworks";
 import { ConfigSelect, ConfigSwitch, ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 import { EmergencyAdmins } from "./EmergencyAdmins";
+import { LockoutConfirmation } from "./LockoutConfirmation";
 
 /** The sign-in policy and the allowed networks. */
 export default function SignInPolicySection() {
@@ -30,6 +31,7 @@ function PolicyForm() {
         hint={t("signInPolicy.guests.hint")}
       />
       <EmergencyAdmins />
+      <LockoutConfirmation />
       <ConfigSwitch
         name="sign-in.sso-registration"
         label={t("signInPolicy.registration")}

@@ -1,7 +1,8 @@
-import type { IdentityProvider, UserAccount } from "@kodama/client";
+import { type IdentityProvider, ProblemError, type UserAccount } from "@kodama/client";
 import { type FormEvent, useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
+import { describeError } from "../../../requests/errors";
 import { LoadStatus } from "../../../requests/LoadStatus";
 import { useAction } from "../../../requests/useAction";
 import { useLoad } from "../../../requests/useLoad";
@@ -9,6 +10,12 @@ import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { Field } from "../../../ui/Field";
 import { Empty, ErrorNotice } from "../../../ui/Notice";
+
+/** Only the server's text names the account that has the identity. */
+const describeLinkError: typeof describeError = (error, t) =>
+  error instanceof ProblemError && error.code === "identity_taken"
+    ? error.detail
+    : describeError(error, t);
 
 /** Manages a user's external identities for single sign-on: both linked and pending ones. */
 export function ExternalIdentitiesDialog({
@@ -29,7 +36,7 @@ export function ExternalIdentitiesDialog({
   const identities = loaded.value;
   const [typed, setTyped] = useState("");
   const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
-  const { run, busy, error } = useAction();
+  const { run, busy, error } = useAction(describeLinkError);
 
   const end = (identityId: string) =>
     void run(async () => {

@@ -22,10 +22,13 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const { run, busy, error } = useAction();
   const loaded = useLoad(
     async (signal) => {
-      const [{ password }, passkeys] = await Promise.all([
+      const [{ password, ssoOnly }, passkeys] = await Promise.all([
         access.twoFactor({ signal }),
         access.passkeys({ signal }),
       ]);
+      if (ssoOnly) {
+        return "sso";
+      }
       const passwordless = passkeys.length > 0 ? "passkey" : "sso";
       return password ? "password" : passwordless;
     },

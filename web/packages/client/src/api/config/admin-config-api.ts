@@ -2,7 +2,7 @@ import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { ScannerTestResult } from "../attachments/types.js";
 import type { LdapTestResult } from "../ldap/types.js";
-import type { ConfigValues, ConnectionReport, ServerConfig } from "./types.js";
+import type { ConfigValues, ConnectionReport, ServerConfig, SignInPreview } from "./types.js";
 
 /** Runtime settings: policies, email, single sign-on and LDAP. */
 export class AdminConfigApi extends ApiBase {
@@ -32,6 +32,11 @@ export class AdminConfigApi extends ApiBase {
     options?: CallOptions,
   ): Promise<ConnectionReport> {
     return this.http.post("/admin/sso/test", { provider, values }, options);
+  }
+
+  /** Returns the users whom unsaved values would lock out. */
+  previewSignIn(values: ConfigValues, options?: CallOptions): Promise<SignInPreview> {
+    return this.http.post("/admin/sign-in/preview", { values }, options);
   }
 
   /** Tests LDAP with unsaved values. */

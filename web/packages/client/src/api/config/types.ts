@@ -32,5 +32,19 @@ export interface ConnectionReport {
   }[];
 }
 
+/** The users who would lose their last sign-in method. */
+export interface SignInPreview {
+  /** The number of users who cannot sign in until an administrator links them. */
+  readonly lockedOut: number;
+  /** The number of users who depend on a link at their first single sign-on. */
+  readonly awaitingLink: number;
+  /** Up to 1,000 of the users who are locked out. */
+  readonly users: readonly {
+    readonly userId: string;
+    readonly username: string;
+    readonly displayName: string;
+  }[];
+}
+
 /** New values by key. `null` removes a stored value. */
 export type ConfigValues = Readonly<Record<string, string | null>>;

@@ -1,3 +1,4 @@
+import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
@@ -15,6 +16,7 @@ import type {
   PasskeyUser,
   Proof,
   ProviderCallback,
+  ProviderProof,
   ProviderRedirect,
   SignInCode,
   SignInCodeAccount,
@@ -35,10 +37,15 @@ export class AccessApi extends ApiBase {
 
   /**
    * Starts single sign-on. Returns the provider's authorization URL, and a ticket that the browser
-   * must store until the provider redirects back.
+   * must store until the provider redirects back. With `prompt: "login"`, the user must
+   * authenticate even with a session at the provider.
    */
-  leaveFor(providerId: string, options?: CallOptions): Promise<ProviderRedirect> {
-    return this.http.post(providerPath(providerId), undefined, options);
+  leaveFor(
+    providerId: string,
+    options?: CallOptions & { readonly prompt?: "login" | undefined },
+  ): Promise<ProviderRedirect> {
+    const path = withQuery(providerPath(providerId), { prompt: options?.prompt });
+    return this.http.post(path, undefined, options);
   }
 
   /**
@@ -69,7 +76,7 @@ export class AccessApi extends ApiBase {
   }
 
   /** Links an external identity to the caller's account. */
-  link(identity: string, proof: Proof, options?: CallOptions): Promise<void> {
+  link(identity: string, proof: Proof | ProviderProof, options?: CallOptions): Promise<void> {
     const body = { identity, ...proofBody(proof) };
     return this.http.post("/auth/identities", body, options);
   }
@@ -161,7 +168,7 @@ export class AccessApi extends ApiBase {
   /** Emails a verification link. The account keeps its address until {@link verifyEmail}. */
   changeEmail(
     change: EmailAddressChange,
-    proof: Proof,
+    proof: Proof | ProviderProof,
     options?: CallOptions,
   ): Promise<EmailAddress> {
     return this.http.put("/users/me/email", { ...change, ...proofBody(proof) }, options);
@@ -221,8 +228,8 @@ export class AccessApi extends ApiBase {
   }
 }
 
-/** Returns the request fields for reauthentication. The password is empty if a passkey is used. */
-export function proofBody(proof: Proof): object {
+/** Returns the request fields for reauthentication. The password is empty for another proof. */
+export function proofBody(proof: Proof | ProviderProof): object {
   return typeof proof === "string" ? { password: proof } : { password: "", ...toWire(proof) };
 }
 

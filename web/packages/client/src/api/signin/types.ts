@@ -107,6 +107,11 @@ export interface PasskeyResponse {
  */
 export type Proof = string | PasskeyResponse;
 
+/** Reauthenticates the caller once, with the `identity` from single sign-on with `prompt: "login"`. */
+export interface ProviderProof {
+  readonly ticket: string;
+}
+
 /** The user of a new account that signs in with a passkey. */
 export interface PasskeyUser {
   readonly username: string;
@@ -176,6 +181,8 @@ export interface ConfirmedIdentity {
   readonly identity: string;
   /** Whether the identity is linked to an account. If not, the names are suggestions or empty. */
   readonly known: boolean;
+  /** Whether an unlinked account has the verified email address. Offer to link it. */
+  readonly accountExists?: boolean;
   readonly username: string;
   readonly displayName: string;
 }

@@ -12,6 +12,9 @@ import io.kodama.feature.health.Symptom;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.ldap.SyncReport;
 import io.kodama.feature.search.SearchFeature;
+import io.kodama.feature.signin.SignInFeature;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Backlog;
@@ -50,6 +53,9 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
       }
       probes.put(HealthCheck.SEARCH, (_, _) -> search());
       probes.put(HealthCheck.DIRECTORY, (_, _) -> directory());
+      probes.put(
+          HealthCheck.SSO_LOGOUT,
+          new LogoutProbe(this::providerIds, features.get(SignInFeature.class).logoutResults()));
       Supplier<Optional<HealthProbe>> email =
           core.settings()
               .derive(
@@ -79,6 +85,12 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
     return core.jobs().all().stream()
         .map(ScheduledJob::status)
         .filter(status -> !status.job().name().matches(reported))
+        .toList();
+  }
+
+  private List<String> providerIds() {
+    return core.settings().get(OpenIdProviderSettings.GROUP).stream()
+        .map(OpenIdProviderConfig::id)
         .toList();
   }
 

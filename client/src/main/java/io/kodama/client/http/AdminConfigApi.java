@@ -43,6 +43,17 @@ public final class AdminConfigApi {
   /** One step of a test. The detail has its result, or what failed and how to fix it. */
   public record Step(String name, boolean ok, boolean warning, String detail) {}
 
+  /**
+   * The users who would lose their last sign-in method.
+   *
+   * @param awaitingLink the number of users who depend on a link at their first single sign-on
+   * @param users up to 1,000 of the users who are locked out
+   */
+  public record SignInPreview(int lockedOut, int awaitingLink, List<AffectedUser> users) {}
+
+  /** A user who cannot sign in until an administrator links the account. */
+  public record AffectedUser(String userId, String username, String displayName) {}
+
   private final HttpTransport transport;
 
   AdminConfigApi(HttpTransport transport) {
@@ -67,6 +78,11 @@ public final class AdminConfigApi {
   public Report testSso(String provider, Map<String, ? extends @Nullable String> values) {
     return transport.call(
         "POST", "/admin/sso/test", body(values).put("provider", provider), Report.class);
+  }
+
+  /** Returns the users whom unsaved values would lock out. */
+  public SignInPreview previewSignIn(Map<String, ? extends @Nullable String> values) {
+    return transport.call("POST", "/admin/sign-in/preview", body(values), SignInPreview.class);
   }
 
   /** Tests LDAP with unsaved values. */

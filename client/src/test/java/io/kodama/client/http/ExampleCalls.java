@@ -283,6 +283,7 @@ final class ExampleCalls {
                                   List.of(WireJson.read(b.get("rooms"), ReadPositions[].class))))),
           entry("getLdapStatus", (api, b) -> api.admin().ldap().status()),
           entry("testLdapConnection", (api, b) -> api.admin().config().testLdap(configValues(b))),
+          entry("previewSignIn", (api, b) -> api.admin().config().previewSignIn(configValues(b))),
           entry("getConfig", (api, b) -> api.admin().config().get()),
           entry("updateConfig", (api, b) -> api.admin().config().update(configValues(b))),
           entry(

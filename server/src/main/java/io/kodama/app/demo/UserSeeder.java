@@ -74,7 +74,7 @@ record UserSeeder(UserStore users, AccountService accounts, RegistrationService 
         case RegistrationResult.UsernameTaken() -> {
           return users.findCredentials(demoUser.username()).orElseThrow().user();
         }
-        case RegistrationResult.NotAdmitted() ->
+        case RegistrationResult.AccountExists(), RegistrationResult.NotAdmitted() ->
             throw new IllegalStateException(
                 "Registering a demo user must not require an invitation");
         case RegistrationResult.CommonPassword() ->

@@ -22,6 +22,7 @@ import io.kodama.feature.health.HealthProblem;
 import io.kodama.feature.health.HealthTexts;
 import io.kodama.feature.health.Symptom;
 import io.kodama.feature.ldap.LdapSettings;
+import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
@@ -272,6 +273,8 @@ public final class Doctor {
               ? Optional.empty()
               : Optional.of("Not checked.");
       case DIRECTORY -> config.get(LdapSettings.GROUP).isEmpty() ? notConfigured : needsServer;
+      case SSO_LOGOUT ->
+          config.get(OpenIdProviderSettings.GROUP).isEmpty() ? notConfigured : needsServer;
       case API_KEYS, CLOCK, CONFIG, DISK, JOBS, SEARCH -> needsServer;
       case SCANNER ->
           config.get(UploadSettings.GROUP).scanner().isEmpty() ? notConfigured : needsServer;

@@ -39,9 +39,19 @@ public record TokenStore(ChatDatabase database) {
    * deactivated, a bot or unknown, or if the user's credentials were revoked concurrently.
    */
   public boolean createSession(NewSession session, Instant now) {
+    return createSession(session, session.authentication().at(), now);
+  }
+
+  /**
+   * Also returns false if the identity provider has ended its session since the sign-in started.
+   */
+  public boolean createSession(NewSession session, Instant startedAt, Instant now) {
     return database.transact(
         "start token family",
         connection -> {
+          if (!ProviderLogoutStore.admits(connection, session, startedAt)) {
+            return false;
+          }
           boolean inserted =
               INSERT_SESSION
                   .on(connection)

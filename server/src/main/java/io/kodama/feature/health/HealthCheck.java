@@ -17,6 +17,7 @@ public enum HealthCheck {
   JOBS,
   EMAIL,
   DIRECTORY,
+  SSO_LOGOUT,
   SEARCH,
   SCANNER;
 

@@ -127,6 +127,9 @@ public record HealthTexts(HealthProblem problem, Translator language) {
               TextKey.HEALTH_DIRECTORY_SYNC_STOPPED_SUMMARY,
               null,
               TextKey.HEALTH_DIRECTORY_SYNC_STOPPED_REMEDY);
+      case LOGOUT_REJECTED ->
+          new Keys(
+              TextKey.HEALTH_LOGOUT_REJECTED_SUMMARY, null, TextKey.HEALTH_LOGOUT_REJECTED_REMEDY);
       case SCANNER_UNAVAILABLE ->
           new Keys(
               TextKey.HEALTH_SCANNER_UNAVAILABLE_SUMMARY,

@@ -15,6 +15,7 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.signin.oidc.AccountMatchStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
 import io.kodama.feature.signin.oidc.OpenIdProvider;
@@ -23,12 +24,14 @@ import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lets administrators list, link and unlink a user's external identities. */
 public record AdminExternalIdentityRoutes(
     ExternalIdentityService identities,
+    AccountMatchStore matches,
     GroupSynchronizer groups,
     OpenIdProviders providers,
     UserStore users)
@@ -122,6 +125,13 @@ public record AdminExternalIdentityRoutes(
     String subject = body.subject() == null ? null : parseSubject(body.subject());
     String email = body.email() == null ? null : parseEmail(body.email());
     UserId user = requireUser(request);
+    Optional<String> holder = matches.findOtherHolder(user, provider, subject, email);
+    if (holder.isPresent()) {
+      throw ApiException.of(
+          Code.IDENTITY_TAKEN,
+          "This external identity belongs to the account %s. Unlink it there first. If that account is a duplicate, deactivate it before you unlink it."
+              .formatted(holder.get()));
+    }
     return switch (identities.createPendingLink(user, provider, subject, email, request.actor())) {
       case DONE -> ApiResponse.created(identitiesOf(user));
       case TAKEN ->

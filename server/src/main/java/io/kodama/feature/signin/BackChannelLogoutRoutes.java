@@ -10,6 +10,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProviderLogoutStore;
+import io.kodama.feature.signin.oidc.InvalidLogoutTokenException;
 import io.kodama.feature.signin.oidc.OpenIdProvider;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
 import io.kodama.platform.config.Rate;
@@ -28,6 +29,7 @@ import org.slf4j.LoggerFactory;
 record BackChannelLogoutRoutes(
     OpenIdProviders providers,
     ProviderLogoutStore store,
+    LogoutResults results,
     AccessTokens tokens,
     ApiRateLimits limits,
     InstantSource clock)
@@ -66,11 +68,15 @@ record BackChannelLogoutRoutes(
               Forms.parseUrlEncoded(request.body().toString(StandardCharsets.UTF_8))
                   .getOrDefault("logout_token", ""));
     } catch (IOException | IllegalArgumentException e) {
+      if (e instanceof InvalidLogoutTokenException invalid && invalid.isAuthentic()) {
+        results.record(provider.id(), clock.instant(), e.getMessage());
+      }
       return reject(request, provider, String.valueOf(e.getMessage()));
     }
     if (!store.apply(logout, clock.instant())) {
       return reject(request, provider, "the token was already used");
     }
+    results.record(provider.id(), clock.instant(), null);
     tokens.refreshRevocations();
     return ApiResponse.ok(Map.of());
   }

@@ -5,15 +5,15 @@ import io.kodama.core.auth.AccountName;
 import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.SignInTickets.Purpose;
-import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.Authentication;
+import io.kodama.core.user.ProviderLogoutStore;
 import io.kodama.core.user.TokenStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.signin.RegistrationGrant.Outcome;
+import io.kodama.feature.signin.oidc.AccountMatchStore;
 import io.kodama.feature.signin.oidc.ExternalIdentity;
-import io.kodama.feature.signin.oidc.ExternalIdentity.Groups;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Link;
@@ -21,45 +21,38 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.LinkResult;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.PendingLink;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.UnlinkResult;
+import io.kodama.feature.signin.oidc.OpenIdProvider;
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig.LinkBy;
 import io.kodama.feature.signin.oidc.OpenIdProviders;
+import io.kodama.feature.signin.oidc.ProviderSession;
 import io.kodama.feature.signin.oidc.ScimLinkStore;
 import io.kodama.feature.signin.policy.SignInRules;
 import io.kodama.feature.signin.session.SessionService;
 import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signs users in with external identities. An identity is linked to an account only by a user who
- * is signed in to both, by an administrator, or by registering a new account. A matching name or
- * email address is never sufficient, except for accounts that SCIM manages. Thread-safe and
+ * is signed in to both, by an administrator, or by registering a new account. A matching email
+ * address suffices only with {@code link-by}, or for an account that SCIM manages. Thread-safe and
  * blocking; call only on virtual threads.
  */
 final class ExternalIdentityService {
 
-  private static final String PROVIDER = "provider";
-  private static final String ISSUER = "issuer";
-  private static final String SUBJECT = "subject";
-  private static final String SESSION = "provider_sid";
-  private static final String LABEL = "label";
-  private static final String EMAIL = "email";
-  private static final String ROOMS = "rooms";
-  private static final String ADMIN = "admin";
-  private static final String GROUPS = "groups";
-
-  /** Keeps a ticket below its size limit. A longer list is applied at the next sign-in. */
-  private static final int MAX_GROUPS_BYTES = 8_000;
-
   private final ExternalIdentityStore store;
   private final ScimLinkStore scimLinks;
+  private final AccountMatchStore matches;
+  private final ProviderLogoutStore logouts;
   private final SignInRules rules;
   private final OpenIdProviders providers;
   private final RegistrationStore registrations;
@@ -78,6 +71,8 @@ final class ExternalIdentityService {
       InstantSource clock) {
     this.store = new ExternalIdentityStore(database);
     this.scimLinks = new ScimLinkStore(database);
+    this.matches = new AccountMatchStore(database);
+    this.logouts = new ProviderLogoutStore(database);
     this.registrations = new RegistrationStore(database);
     TokenStore tokens = new TokenStore(database);
     this.rules = rules;
@@ -88,31 +83,19 @@ final class ExternalIdentityService {
     this.clock = clock;
   }
 
+  /** Starts single sign-on, with the sign-in policy's limit on the age of an authentication. */
+  OpenIdProvider.AuthorizationRedirect startAuthorization(
+      OpenIdProvider provider, String redirectUri, boolean fresh) throws IOException {
+    return provider.startAuthorization(redirectUri, fresh, rules.policy().maxSessionAge());
+  }
+
   /**
    * Issues a ticket that proves an external identity for a few minutes.
    *
    * @param owner the user that the identity is linked to; null if there is none yet
    */
   String issueTicket(ExternalIdentity external, @Nullable UserId owner) {
-    Map<String, Object> claims = new HashMap<>();
-    claims.put(PROVIDER, external.provider());
-    claims.put(ISSUER, external.issuer());
-    claims.put(SUBJECT, external.subject());
-    claims.put(LABEL, external.label());
-    claims.put(EMAIL, external.email());
-    Groups groups = external.groups();
-    if (groups != null) {
-      claims.put(ROOMS, groups.rooms().stream().map(RoomId::toString).toList());
-      claims.put(ADMIN, groups.admin());
-      // The groups of a linked user are stored before the ticket is issued.
-      List<String> names = groups.names();
-      if (owner == null && names != null && ApiJson.write(names).length <= MAX_GROUPS_BYTES) {
-        claims.put(GROUPS, names);
-      }
-    }
-    if (external.sessionId() != null) {
-      claims.put(SESSION, external.sessionId());
-    }
+    Map<String, Object> claims = IdentityClaims.write(external, owner != null);
     return owner == null
         ? tickets.issue(Purpose.IDENTITY, claims)
         : tickets.issue(Purpose.IDENTITY, claims, owner);
@@ -122,28 +105,38 @@ final class ExternalIdentityService {
   Optional<ExternalIdentity> readTicket(String ticket) {
     return tickets
         .read(Purpose.IDENTITY, ticket)
-        .map(
-            claims ->
-                new ExternalIdentity(
-                    String.valueOf(claims.get(PROVIDER)),
-                    String.valueOf(claims.get(ISSUER)),
-                    String.valueOf(claims.get(SUBJECT)),
-                    String.valueOf(claims.get(LABEL)),
-                    "",
-                    "",
-                    claims.get(EMAIL) instanceof String email ? email : null,
-                    claims.get(ROOMS) instanceof List<?> rooms
-                        ? new Groups(
-                            rooms.stream()
-                                .flatMap(room -> RoomId.parse(String.valueOf(room)).stream())
-                                .toList(),
-                            Boolean.TRUE.equals(claims.get(ADMIN)),
-                            claims.get(GROUPS) instanceof List<?> names
-                                ? names.stream().map(String::valueOf).toList()
-                                : null)
-                        : null,
-                    null,
-                    claims.get(SESSION) instanceof String sid ? sid : null));
+        .map(claims -> IdentityClaims.read(claims, clock.instant()))
+        .filter(this::isCurrent);
+  }
+
+  /**
+   * Returns false after a back-channel logout, the maximum session age or the removal of the
+   * provider.
+   */
+  boolean isCurrent(ExternalIdentity external) {
+    ProviderSession session = external.session();
+    return providers.find(external.provider()).isPresent()
+        && !rules.policy().isExpired(external.authentication(), clock.instant())
+        && !logouts.hasEnded(
+            external.provider(), external.subject(), session.id(), session.requestedAt());
+  }
+
+  /** Consumes a ticket if it proves that the user has just authenticated at a provider. */
+  boolean consumeFreshTicket(UserId user, String ticket) {
+    return readTicket(ticket)
+            .filter(external -> external.session().fresh())
+            .flatMap(external -> store.find(external.issuer(), external.subject()))
+            .filter(link -> link.user().userId().equals(user))
+            .isPresent()
+        && tickets.consume(ticket);
+  }
+
+  Set<Authentication.Method> usableMethods(UserId user) {
+    List<String> configured = providers.all().stream().map(OpenIdProvider::id).toList();
+    return rules
+        .findAccount(user)
+        .map(account -> account.usableMethods(rules.policy(), configured))
+        .orElse(Set.of());
   }
 
   /** Consumes a ticket. Returns false if it was already used. */
@@ -153,7 +146,8 @@ final class ExternalIdentityService {
 
   /**
    * Finds the linked account. A pending link that an administrator created for the subject or email
-   * address is completed now. An address matches only if the identity provider has verified it.
+   * address is completed now, or else an automatic link is created. An address matches only if the
+   * identity provider has verified it.
    */
   Optional<Link> find(ExternalIdentity external) {
     Optional<Link> link =
@@ -168,7 +162,20 @@ final class ExternalIdentityService {
     ExternalIdentity.ScimKey key = external.scimKey();
     return key != null && scimLinks.link(toNewIdentity(external), key, clock.instant())
         ? store.find(external.issuer(), external.subject())
-        : link;
+        : link.or(() -> linkByEmail(external));
+  }
+
+  private Optional<Link> linkByEmail(ExternalIdentity external) {
+    return providers
+        .find(external.provider())
+        .flatMap(
+            provider ->
+                matches.linkByEmail(toNewIdentity(external), provider.config(), clock.instant()));
+  }
+
+  /** Returns whether an account has the identity's verified address. */
+  boolean hasAccount(ExternalIdentity external) {
+    return matches.hasAccount(external.email());
   }
 
   /**
@@ -185,12 +192,13 @@ final class ExternalIdentityService {
     return store.listPendingLinks(user);
   }
 
-  /** Starts a session. Returns empty if the user is deactivated. */
+  /**
+   * Starts a session. Returns empty if the user is deactivated or the identity is no longer
+   * current.
+   */
   Optional<SessionTokens> signIn(UserId user, ExternalIdentity external, SignInOrigin origin) {
     return sessions.start(
-        user,
-        origin,
-        Authentication.singleSignOn(external.provider(), external.sessionId(), clock.instant()));
+        user, origin, external.authentication(), external.session().requestedAt());
   }
 
   /**
@@ -211,6 +219,11 @@ final class ExternalIdentityService {
       ExternalIdentity external,
       SignInOrigin origin,
       RegistrationGrant registrationGrant) {
+    if (forbidsSecondAccount(external.provider())
+        && hasAccount(external)
+        && store.find(external.issuer(), external.subject()).isEmpty()) {
+      return new RegistrationResult.AccountExists();
+    }
     Instant now = clock.instant();
     UserId id = new UserId(ids.getAsLong());
     NewUser user = new NewUser(id, profile.username(), profile.displayName(), null, now);
@@ -224,10 +237,24 @@ final class ExternalIdentityService {
         admitted ? new RegistrationGrant.Open() : registrationGrant,
         new Actor(id, null, origin.network()))) {
       case Outcome.Created(_, List<RoomId> rooms) -> new RegistrationResult.Created(id, rooms);
+      case Outcome.AccountExists() -> new RegistrationResult.AccountExists();
       case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
       case Outcome.IdentityTaken() -> new RegistrationResult.IdentityTaken();
       case Outcome.NotAllowed() -> new RegistrationResult.NotAdmitted();
     };
+  }
+
+  /**
+   * With the default settings, programs of 0.4.0 can still register several accounts for an
+   * address.
+   */
+  private boolean forbidsSecondAccount(String provider) {
+    return rules.policy().ssoOnly()
+        || rules.policy().ssoRegistration()
+        || providers
+            .find(provider)
+            .filter(found -> found.config().linkBy() == LinkBy.EMAIL)
+            .isPresent();
   }
 
   /** Links the identity to a user. */
@@ -276,6 +303,9 @@ final class ExternalIdentityService {
 
     /** The identity is linked to another account. */
     record IdentityTaken() implements RegistrationResult {}
+
+    /** The verified address belongs to an account. */
+    record AccountExists() implements RegistrationResult {}
 
     /** The registration grant is invalid or has expired. */
     record NotAdmitted() implements RegistrationResult {}

@@ -56,7 +56,7 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
     } else if (policy.ssoOnly()
         && store.listActiveAdmins().stream()
             .flatMap(admin -> store.findAccount(admin, policy).stream())
-            .noneMatch(admin -> canSignIn(admin, policy, proven))) {
+            .noneMatch(admin -> admin.canSignIn(policy, proven))) {
       throw ApiException.invalid(
           "No administrator could sign in after this change. Link an administrator to the identity provider, or set sign-in.emergency-admins.");
     }
@@ -109,7 +109,7 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
                       ? "Set up two-factor authentication or a passkey for your account first."
                       : "Sign in again with your authenticator app or passkey first."));
       case ALLOWED -> {
-        if (!canSignIn(author, policy, providers)) {
+        if (!author.canSignIn(policy, providers)) {
           throw ApiException.invalid(
               "This change could lock you out, because it leaves you no identity provider that is known to work. "
                   + (policy.requiresSso(author.kind())
@@ -118,11 +118,5 @@ record LockoutGuard(SignInPolicyStore store) implements RuntimeSettings.Guard<Co
         }
       }
     }
-  }
-
-  private static boolean canSignIn(
-      SignInAccount admin, SignInPolicy policy, List<String> providers) {
-    return (!policy.requiresSso(admin.kind()) && admin.hasPasswordOrPasskey())
-        || admin.providers().stream().anyMatch(providers::contains);
   }
 }

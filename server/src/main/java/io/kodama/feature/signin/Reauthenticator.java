@@ -6,14 +6,17 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.user.Authentication.Method;
 import io.kodama.feature.signin.passkey.PasskeyService;
+import io.kodama.feature.signin.policy.PolicyViolation;
 import io.kodama.model.UserId;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reauthenticates a signed-in user before a change of sign-in methods, so that a hijacked session
  * cannot lock out the owner or gain permanent access. A user without a password reauthenticates
- * with a passkey.
+ * with a passkey, and a linked user can always do so at the identity provider.
  */
 public record Reauthenticator(
     AccountService accounts,
@@ -24,28 +27,35 @@ public record Reauthenticator(
 
   /**
    * @param password empty if the user has none
-   * @param ticket from {@code POST /auth/passkeys/options}
+   * @param ticket from {@code POST /auth/passkeys/options}; without a credential, the identity
+   *     ticket of a fresh authentication
    * @param credential the passkey assertion for that ticket, or null
    */
   public record ProofFields(
       @Nullable String password, @Nullable String ticket, @Nullable String credential) {}
 
   /**
-   * Returns whether the caller has no password and is verified by other means: a passkey, or a
-   * session of a user whose only sign-in method is an identity provider. Users provisioned by an
-   * application also have no password, but may not change how they sign in.
+   * Returns whether the caller is verified by other means than a password: a fresh authentication
+   * at a provider, the passkey of a user without a password, or a session of a user whose only
+   * sign-in method is an identity provider. Users provisioned by an application also have no
+   * password, but may not change how they sign in.
    *
    * @throws ApiException if a passkey is required and missing or invalid
    */
   boolean isVerifiedWithoutPassword(ApiRequest request) {
     UserId user = request.userId();
+    ProofFields proof = request.body(ProofFields.class);
+    if (proof.ticket() != null
+        && proof.credential() == null
+        && identities.consumeFreshTicket(user, proof.ticket())) {
+      return true;
+    }
     if (accounts.hasPassword(user)) {
       return false;
     }
     if (passkeys.list(user).isEmpty()) {
       return request.requireUser().sessionId() != 0 && !identities.list(user).isEmpty();
     }
-    ProofFields proof = request.body(ProofFields.class);
     boolean verified =
         proof.ticket() != null
             && proof.credential() != null
@@ -65,7 +75,7 @@ public record Reauthenticator(
   }
 
   /**
-   * Requires the correct password, or an empty one from a verified user who has none.
+   * Requires the correct password, or an empty one from a user who is verified by other means.
    *
    * @throws ApiException otherwise
    */
@@ -80,7 +90,12 @@ public record Reauthenticator(
       case MATCHES -> {}
       case DIFFERS -> {
         SecurityLog.failedPasswordChange(request);
-        throw ApiException.of(Code.WRONG_PASSWORD, "The current password is incorrect.");
+        boolean passwordIsOff =
+            accounts.hasPassword(request.userId())
+                && identities.usableMethods(request.userId()).equals(Set.of(Method.SSO));
+        throw passwordIsOff
+            ? PolicyViolation.REAUTHENTICATE_AT_PROVIDER.toException()
+            : ApiException.of(Code.WRONG_PASSWORD, "The current password is incorrect.");
       }
       case BUSY -> throw AuthRoutes.busy();
     }

@@ -38,6 +38,9 @@ public sealed interface RegistrationGrant {
     /** The external identity is already linked to another account. */
     record IdentityTaken() implements Outcome {}
 
+    /** The invited address belongs to an active account. */
+    record AccountExists() implements Outcome {}
+
     /** The grant is invalid or no longer valid. */
     record NotAllowed() implements Outcome {}
   }

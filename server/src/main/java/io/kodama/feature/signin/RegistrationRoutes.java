@@ -23,6 +23,7 @@ import io.kodama.model.DeviceId;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.http.ErrorReason;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +203,11 @@ public record RegistrationRoutes(
   static ApiException toProblem(RegistrationResult.Rejected rejected) {
     return switch (rejected) {
       case RegistrationResult.UsernameTaken() -> usernameTaken();
+      case RegistrationResult.AccountExists() ->
+          ApiException.of(
+                  Code.INVITE_INVALID,
+                  "An account already has the invited email address. Sign in to it, and open the invitation again.")
+              .withReason(ErrorReason.ACCOUNT_EXISTS);
       case RegistrationResult.CommonPassword() -> AuthRoutes.commonPassword();
       case RegistrationResult.Busy() -> AuthRoutes.busy();
     };

@@ -98,6 +98,7 @@ public record RegistrationService(
         user, null, passkey, grant, new Actor(user.userId(), null, origin.network()))) {
       case Outcome.Created(User created, List<RoomId> rooms) ->
           new RegistrationResult.Created(created, rooms, origin, method);
+      case Outcome.AccountExists() -> new RegistrationResult.AccountExists();
       case Outcome.NameTaken() -> new RegistrationResult.UsernameTaken();
       case Outcome.NotAllowed(), Outcome.IdentityTaken() -> new RegistrationResult.NotAdmitted();
     };
@@ -133,6 +134,9 @@ public record RegistrationService(
     sealed interface Rejected extends RegistrationResult {}
 
     record UsernameTaken() implements Rejected {}
+
+    /** The invited address belongs to an account. */
+    record AccountExists() implements Rejected {}
 
     /** The password is too common. */
     record CommonPassword() implements Rejected {}

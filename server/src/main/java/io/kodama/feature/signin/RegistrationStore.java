@@ -12,6 +12,7 @@ import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.invitations.InvitationPolicy;
 import io.kodama.feature.invitations.InviteRedemption;
+import io.kodama.feature.signin.oidc.AccountMatchStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.passkey.PasskeyStore;
@@ -91,6 +92,9 @@ public record RegistrationStore(ChatDatabase database) {
       Actor by,
       @Nullable InviteRedemption invite)
       throws SQLException {
+    if (invite != null && AccountMatchStore.hasActiveAccount(connection, invite.email())) {
+      return new RegistrationGrant.Outcome.AccountExists();
+    }
     boolean canSignIn = user.passwordHash() != null || identity != null || passkey != null;
     boolean guest = invite != null && invite.guestTerms().guest();
     Optional<User> created = UserStore.insert(connection, user, canSignIn && !guest);

@@ -14,6 +14,7 @@ import io.kodama.feature.groups.GroupSource;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
+import io.kodama.feature.signin.oidc.AccountMatchStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore;
 import io.kodama.feature.signin.oidc.ExternalIdentityStore.Identity;
 import io.kodama.feature.signin.oidc.IssuerChangeGuard;
@@ -72,6 +73,7 @@ public final class SignInFeature implements Feature {
   private final Supplier<List<OpenIdProviderConfig>> providerConfigs;
   private final PasswordHasher hasher;
   private final InstantSource twoFactorClock;
+  private final LogoutResults logoutResults = new LogoutResults();
   private volatile Supplier<Optional<PasswordDirectory>> directory = Optional::empty;
 
   /**
@@ -154,6 +156,10 @@ public final class SignInFeature implements Feature {
   /** Returns the hasher that all sign-ins share, which bounds their CPU and memory use. */
   public PasswordHasher hasher() {
     return hasher;
+  }
+
+  public LogoutResults logoutResults() {
+    return logoutResults;
   }
 
   public SignInRateLimits limits(ApiContext api) {
@@ -309,10 +315,13 @@ public final class SignInFeature implements Feature {
             new BackChannelLogoutRoutes(
                 providers,
                 new ProviderLogoutStore(core.database()),
+                logoutResults,
                 core.accessTokens(),
                 api.limits(),
                 clock));
-    api.add(new AdminExternalIdentityRoutes(identities, groups, providers, users));
+    AccountMatchStore matches = new AccountMatchStore(core.database());
+    api.add(new SignInPreviewRoutes(core.settings(), rules.store(), matches));
+    api.add(new AdminExternalIdentityRoutes(identities, matches, groups, providers, users));
   }
 
   private static GroupStore groupStore(ApiContext api) {

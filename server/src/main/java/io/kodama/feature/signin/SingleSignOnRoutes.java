@@ -3,6 +3,7 @@ package io.kodama.feature.signin;
 import static io.kodama.core.rest.Permission.USER_READ;
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
@@ -30,6 +31,7 @@ import io.kodama.feature.signin.session.SessionTokens;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -124,8 +126,14 @@ public record SingleSignOnRoutes(
   /**
    * @param known whether the identity is linked to an account; if not, the names are suggestions
    *     for a new one
+   * @param accountExists whether an unlinked account has the verified address
    */
-  record CallbackResponse(String identity, boolean known, String username, String displayName) {}
+  record CallbackResponse(
+      String identity,
+      boolean known,
+      String username,
+      String displayName,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean accountExists) {}
 
   public record SignInRequest(@Nullable String identity, @Nullable String deviceId) {}
 
@@ -171,7 +179,10 @@ public record SingleSignOnRoutes(
     OpenIdProvider provider = providerInPath(request);
     try {
       AuthorizationRedirect authorization =
-          provider.startAuthorization(links.redirectUri(request, provider.id()));
+          identities.startAuthorization(
+              provider,
+              links.redirectUri(request, provider.id()),
+              "login".equals(request.query().get("prompt")));
       return ApiResponse.ok(new AuthorizationResponse(authorization.url(), authorization.ticket()));
     } catch (IOException e) {
       throw providerUnavailable(provider);
@@ -214,17 +225,29 @@ public record SingleSignOnRoutes(
 
   private CallbackResponse toCallbackResponse(
       ApiRequest request, ExternalIdentity externalIdentity) {
+    if (!identities.isCurrent(externalIdentity)) {
+      LOG.info(
+          "Single sign-on with {} was rejected: the provider's session has ended, or is older than sign-in.max-session-age",
+          providerInPath(request).name());
+      throw invalidIdentity();
+    }
     Optional<User> linked = identities.find(externalIdentity).map(Link::user);
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     linked.ifPresent(user -> groups.mirror(user.userId(), externalIdentity, actor));
     String identity =
         identities.issueTicket(externalIdentity, linked.map(User::userId).orElse(null));
     return linked
-        .map(user -> new CallbackResponse(identity, true, user.username(), user.displayName()))
+        .map(
+            user ->
+                new CallbackResponse(identity, true, user.username(), user.displayName(), false))
         .orElseGet(
             () ->
                 new CallbackResponse(
-                    identity, false, externalIdentity.username(), externalIdentity.displayName()));
+                    identity,
+                    false,
+                    externalIdentity.username(),
+                    externalIdentity.displayName(),
+                    identities.hasAccount(externalIdentity)));
   }
 
   private static ApiException invalidIdentity() {
@@ -259,7 +282,11 @@ public record SingleSignOnRoutes(
     SessionTokens grant =
         identities
             .signIn(user, externalIdentity, AuthRoutes.origin(request, device))
-            .orElseThrow(() -> failures.deactivated(request, link.user().username()));
+            .orElseThrow(
+                () ->
+                    identities.isCurrent(externalIdentity)
+                        ? failures.deactivated(request, link.user().username())
+                        : invalidIdentity());
     Actor actor = new Actor(null, externalIdentity.provider(), request.clientAddress());
     groups.mirror(user, externalIdentity, actor);
     identities.recordSignIn(
@@ -292,6 +319,11 @@ public record SingleSignOnRoutes(
       }
       case RegistrationResult.UsernameTaken() -> throw RegistrationRoutes.usernameTaken();
       case RegistrationResult.IdentityTaken() -> throw identityTaken();
+      case RegistrationResult.AccountExists() ->
+          throw ApiException.of(
+                  Code.IDENTITY_TAKEN,
+                  "An account already has your email address. Sign in to it and link this identity, or ask an administrator to link it.")
+              .withReason(ErrorReason.ACCOUNT_EXISTS);
       case RegistrationResult.NotAdmitted() ->
           throw RegistrationRoutes.registrationDenied(registrationGrant);
     };

@@ -100,6 +100,8 @@ public enum TextKey {
   HEALTH_DIRECTORY_SYNC_FAILED_REMEDY("health.directorySyncFailed.remedy"),
   HEALTH_DIRECTORY_SYNC_STOPPED_SUMMARY("health.directorySyncStopped.summary"),
   HEALTH_DIRECTORY_SYNC_STOPPED_REMEDY("health.directorySyncStopped.remedy"),
+  HEALTH_LOGOUT_REJECTED_SUMMARY("health.logoutRejected.summary"),
+  HEALTH_LOGOUT_REJECTED_REMEDY("health.logoutRejected.remedy"),
   HEALTH_REQUIREMENT_UNMET_SUMMARY("health.requirementUnmet.summary"),
   HEALTH_REQUIREMENT_UNMET_REMEDY("health.requirementUnmet.remedy"),
   HEALTH_SCANNER_UNAVAILABLE_SUMMARY("health.scannerUnavailable.summary"),

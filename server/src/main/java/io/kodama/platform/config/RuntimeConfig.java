@@ -236,7 +236,10 @@ public final class RuntimeConfig {
     for (SettingsGroup<?> group : runtimeGroups()) {
       for (SettingsGroup<?> instance : group.instances(all)) {
         for (Setting<?> setting : instance.settings()) {
-          found.put(setting.key(), new Declaration(setting, instance, group.gate().orElseThrow()));
+          found.put(
+              setting.key(),
+              new Declaration(
+                  setting, instance, instance.gateOf(setting).or(group::gate).orElseThrow()));
         }
       }
     }

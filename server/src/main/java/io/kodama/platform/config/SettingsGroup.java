@@ -24,6 +24,7 @@ public sealed class SettingsGroup<V> extends SettingsSection permits RepeatedSet
   private final Map<String, List<Setting<?>>> destinations = new HashMap<>();
   private final Map<String, String> fallbacks = new HashMap<>();
   private final Set<String> fileOnly = new HashSet<>();
+  private final Map<String, GatedFeature> settingGates = new HashMap<>();
   private @Nullable GatedFeature gate;
 
   public SettingsGroup(Function<SettingValues, V> reader) {
@@ -66,6 +67,16 @@ public sealed class SettingsGroup<V> extends SettingsSection permits RepeatedSet
   /** Returns the feature that storing a value requires, or empty if this is no runtime group. */
   public Optional<GatedFeature> gate() {
     return Optional.ofNullable(gate);
+  }
+
+  /** Marks a setting that was added to a released runtime group, and needs a later feature. */
+  public <T> Setting<T> gated(GatedFeature feature, Setting<T> setting) {
+    settingGates.put(setting.key(), feature);
+    return setting;
+  }
+
+  Optional<GatedFeature> gateOf(Setting<?> setting) {
+    return Optional.ofNullable(settingGates.get(setting.key()));
   }
 
   /**

@@ -48,6 +48,8 @@ public enum GatedFeature {
   EMAIL_CHANGES(V0_4_0, "Changing your email address", "Discards the verification email."),
   DRAFTS(V0_4_0, "Saving a draft on the server", "Keeps the drafts of a deleted user."),
   RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),
+  SSO_EMAIL_LINKS(
+      Release.V0_5_0, "Linking single sign-on by email address", "Creates a second account."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),
   SLACK_APPS(
       V0_4_0,

@@ -194,6 +194,7 @@ class ApiWireExamplesTest {
           entry("updateConfig", ConfigChange.class),
           entry("testEmail", ConfigChange.class),
           entry("testSso", ConfigChange.class),
+          entry("previewSignIn", ConfigChange.class),
           entry("testLdapConnection", ConfigChange.class),
           entry("startLdapSync", LdapRoutes.SyncRequest.class),
           entry("banUser", BanRoutes.BanRequest.class),

@@ -158,6 +158,7 @@ final class AuthorizationTables {
       PATCH   /admin/config                  | 403 403 200 200
       POST    /admin/email/test              | 403 403 422 422
       POST    /admin/sso/test                | 403 403 422 422
+      POST    /admin/sign-in/preview         | 403 403 200 200
       GET     /admin/audit                   | 403 403 200 200
       GET     /admin/users/{user_id}/deliveries | 403 403 200 200
       GET     /users/me/archive              | 200 200 200 403

@@ -4,6 +4,7 @@ import static io.kodama.app.api.ApiFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jwt.JWTClaimsSet;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.feature.signin.TestEnrollment;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -26,7 +28,7 @@ abstract class SignInPolicyScenario {
   final ApiUser key =
       new ApiUser(api.client, api.admin().userId(), "key", ApiFixture.CONFIGURED_KEY);
   final ApiUser ann = api.registerUser();
-  private final FakeIdentityProvider provider = new FakeIdentityProvider();
+  final FakeIdentityProvider provider = new FakeIdentityProvider();
 
   @BeforeEach
   void addProvider() {
@@ -76,11 +78,24 @@ abstract class SignInPolicyScenario {
   }
 
   String identity(String subject) {
-    TestResponse flow = post("/auth/providers/company", "");
-    Map<String, String> callback =
-        new HashMap<>(provider.signIn(flow.text("url"), claims -> claims.subject(subject)));
+    return authenticate("", claims -> claims.subject(subject)).text("identity");
+  }
+
+  /** Starts single sign-on with a query string, and returns the response to the callback. */
+  TestResponse authenticate(String query, Consumer<JWTClaimsSet.Builder> claims) {
+    TestResponse flow = post("/auth/providers/company" + query, "");
+    Map<String, String> callback = new HashMap<>(provider.signIn(flow.text("url"), claims));
     callback.put("ticket", flow.text("ticket"));
-    return post("/auth/providers/company/identity", callback).text("identity");
+    return post("/auth/providers/company/identity", callback);
+  }
+
+  static TestResponse signIn(String identity) {
+    return post("/auth/identity", Map.of("identity", identity));
+  }
+
+  static TestResponse createAccount(String identity) {
+    return post(
+        "/auth/identity/account", Map.of("identity", identity, "username", api.newUsername()));
   }
 
   /** Links an identity, and returns a single sign-on session. */

@@ -32,7 +32,7 @@ class VersionGatingIT {
   private static final String ERROR = "until all servers are upgraded";
 
   /** New writing routes whose effects the previous release handles correctly. */
-  private static final Set<String> SAFE_NEW_ROUTES = Set.of();
+  private static final Set<String> SAFE_NEW_ROUTES = Set.of("POST /admin/sign-in/preview");
 
   private final ApiFixture api = ApiFixture.shared();
   private final ClusterVersions versions = api.database.versions();
@@ -137,6 +137,17 @@ class VersionGatingIT {
               () ->
                   admin.patch(
                       "/admin/config", Map.of("values", Map.of("mail.missed-delay", "20m"))));
+      case SSO_EMAIL_LINKS -> {
+        var provider =
+            Map.of(
+                "openid.gated.issuer",
+                "http://127.0.0.1",
+                "openid.gated.client-id",
+                "kodama",
+                "openid.gated.link-by",
+                "email");
+        yield List.of(() -> admin.patch("/admin/config", Map.of("values", provider)));
+      }
       case OFFLINE_STORAGE ->
           List.of(() -> admin.patch("/admin/settings", Map.of("offline_storage", false)));
       default -> {

@@ -146,6 +146,27 @@ class EmailIT {
   }
 
   @Test
+  void shouldCreateNoSecondAccountFromAnInvitation() {
+    String name = api.newUsername();
+    String address = name + "@office.example";
+    api.admin().post("/invites/emails", Map.of("emails", List.of(address)));
+    var account =
+        Map.of(
+            "username",
+            name,
+            "password",
+            ApiFixture.PASSWORD,
+            "invite",
+            code(awaitEmailTo(address)));
+    ApiUser existing = api.createUser();
+    api.updateUser(existing, "email", address);
+
+    assertThat(postUnauthenticated("/auth/register", account).body()).contains("account_exists");
+    api.updateUser(existing, "deactivated", true);
+    assertThat(postUnauthenticated("/auth/register", account).status()).isEqualTo(201);
+  }
+
+  @Test
   void shouldReportUndeliverableInvitation() {
     String address = api.newUsername() + "@nowhere.example";
 

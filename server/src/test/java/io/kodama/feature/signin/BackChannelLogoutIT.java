@@ -7,6 +7,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
+import io.kodama.feature.signin.twofactor.AuthenticatorApp;
 import io.kodama.platform.config.TeamOverrides;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -44,12 +45,19 @@ class BackChannelLogoutIT {
   }
 
   private TestResponse signIn(String subject, @Nullable String sid) {
+    return redeem(subject, authenticate(subject, sid));
+  }
+
+  private TestResponse authenticate(String subject, @Nullable String sid) {
     TestResponse flow = post("/auth/providers/company", "");
     Map<String, String> callback =
         new HashMap<>(
             provider.signIn(flow.text("url"), claims -> claims.subject(subject).claim("sid", sid)));
     callback.put("ticket", flow.text("ticket"));
-    TestResponse identity = post("/auth/providers/company/identity", callback);
+    return post("/auth/providers/company/identity", callback);
+  }
+
+  private TestResponse redeem(String subject, TestResponse identity) {
     return identity.json().get("known").asBoolean()
         ? post("/auth/identity", Map.of("identity", identity.text("identity")))
         : post(
@@ -109,6 +117,58 @@ class BackChannelLogoutIT {
     TestResponse later = signIn(ann, "4");
     assertThat(send("company", token)).isEqualTo(400);
     assertThat(isActive(later)).isTrue();
+  }
+
+  @Test
+  void shouldEndTheTicketsOfAnEndedSession() {
+    TestResponse unregistered = authenticate(ann, ann + "1");
+    signIn(ann, ann + "1");
+    List<TestResponse> ended =
+        List.of(authenticate(ann, ann + "1"), authenticate(ann, null), unregistered);
+    TestResponse other = authenticate(ann, ann + "2");
+    TestResponse third = authenticate(ann, ann + "3");
+
+    send("company", provider.logoutToken(claims -> claims.subject(ann).claim("sid", ann + "1")));
+    assertThat(ended).map(ticket -> redeem(ann, ticket).status()).containsOnly(403);
+    assertThat(redeem(ann, other).status()).isEqualTo(200);
+
+    send("company", provider.logoutToken(claims -> claims.subject(ann)));
+    assertThat(redeem(ann, third).code()).isEqualTo("identity_invalid");
+    assertThat(isActive(signIn(ann, ann + "1"))).as("a later sign-in with the same sid").isTrue();
+  }
+
+  @Test
+  void shouldEndAQrSignInThatWaitsForItsSecondFactor() {
+    String token = signIn(ann, ann).text("access_token");
+    var proof = Map.of("password", ApiFixture.PASSWORD);
+    server.call(
+        token,
+        "PUT",
+        "/auth/password",
+        Map.of("password", "", "new_password", ApiFixture.PASSWORD));
+    token = signIn(ann, ann).text("access_token");
+    TestResponse setup = server.call(token, "POST", "/auth/two-factor", proof);
+    var confirmation =
+        Map.of(
+            "ticket",
+            setup.text("ticket"),
+            "code",
+            new AuthenticatorApp(setup.text("secret")).code(Instant.now(), 0));
+    String recoveryCode =
+        server
+            .call(token, "PUT", "/auth/two-factor", confirmation)
+            .json()
+            .at("/recovery_codes/0")
+            .asText();
+    String qrCode = server.call(token, "POST", "/auth/qr-code", proof).text("code");
+    String ticket = post("/auth/qr-code/sign-in", Map.of("code", qrCode)).text("ticket");
+
+    send("company", provider.logoutToken(claims -> claims.claim("sid", ann)));
+
+    assertThat(
+            post("/auth/two-factor/sign-in", Map.of("ticket", ticket, "code", recoveryCode))
+                .status())
+        .isEqualTo(403);
   }
 
   @Test

@@ -46,7 +46,8 @@ class DirectorySignInIT {
             base.rooms(),
             base.adminGroup(),
             List.of(name + "*"),
-            scimClaim));
+            scimClaim,
+            base.linkBy()));
   }
 
   private String authenticate(

@@ -1,5 +1,6 @@
 package io.kodama.feature.signin.oidc;
 
+import io.kodama.core.user.Authentication;
 import io.kodama.model.RoomId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param groups the access that the user's groups grant; null if the provider does not report
  *     groups
  * @param scimKey null if the identity must not be linked to a SCIM user
- * @param sessionId the {@code sid} claim, by which a back-channel logout names the session
  */
 public record ExternalIdentity(
     String provider,
@@ -28,7 +28,11 @@ public record ExternalIdentity(
     @Nullable String email,
     @Nullable Groups groups,
     @Nullable ScimKey scimKey,
-    @Nullable String sessionId) {
+    ProviderSession session) {
+
+  public Authentication authentication() {
+    return Authentication.singleSignOn(provider, session.id(), session.authenticatedAt());
+  }
 
   /**
    * @param rooms the rooms that the groups grant

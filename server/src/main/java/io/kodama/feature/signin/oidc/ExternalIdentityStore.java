@@ -39,6 +39,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
   private static final Sql RECORD_IDENTITY_USE = Sql.of("record_identity_use");
   private static final Sql DELETE = Sql.of("delete_identity");
   private static final Sql SET_EMAIL = Sql.of("set_email_if_none");
+  private static final Sql FIND_ACTIVE_USER = Sql.of("find_active_user");
 
   private static final Sql INSERT_PENDING_LINK = Sql.of("insert_pending_link");
   private static final Sql LIST_PENDING_LINKS = Sql.of("list_pending_links");
@@ -227,7 +228,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
           if (identity.isEmpty()) {
             return UnlinkResult.UNKNOWN;
           }
-          if (signInMethods == 1) {
+          if (signInMethods == 1 && FIND_ACTIVE_USER.on(connection).set("user_id", user).exists()) {
             return UnlinkResult.ONLY_WAY;
           }
           DELETE.on(connection).set("user_id", user).set("identity_id", id).update();
@@ -316,7 +317,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
   public enum UnlinkResult {
     DONE,
     UNKNOWN,
-    /** It is the user's only sign-in method. */
+    /** It is an active user's only sign-in method. */
     ONLY_WAY
   }
 

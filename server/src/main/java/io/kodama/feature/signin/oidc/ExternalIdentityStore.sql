@@ -47,3 +47,6 @@ DELETE FROM identities WHERE user_id = :user_id AND identity_id = :identity_id
 
 -- name: set_email_if_none
 UPDATE users SET email = :email WHERE user_id = :user_id AND email IS NULL
+
+-- name: find_active_user
+SELECT FROM users WHERE user_id = :user_id AND NOT deactivated

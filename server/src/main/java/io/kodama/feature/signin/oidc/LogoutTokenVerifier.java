@@ -1,7 +1,10 @@
 package io.kodama.feature.signin.oidc;
 
 import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.SimpleSecurityContext;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.id.ClientID;
@@ -9,6 +12,7 @@ import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.validators.LogoutTokenValidator;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.user.ProviderLogoutStore.Logout;
+import java.security.Key;
 import java.text.ParseException;
 import java.time.Instant;
 import java.util.Objects;
@@ -17,12 +21,15 @@ import java.util.Objects;
 record LogoutTokenVerifier(OpenIdProviderConfig config, OpenIdDiscovery provider) {
 
   /**
-   * May download the provider's keys. Throws {@link IllegalArgumentException} for an invalid token.
+   * May download the provider's keys. Throws {@link InvalidLogoutTokenException} for an invalid
+   * token.
    */
   Logout verify(String text, Instant now) {
+    boolean authentic = false;
     try {
       SignedJWT token = SignedJWT.parse(text);
       JWTClaimsSet claims = token.getJWTClaimsSet();
+      authentic = isAuthentic(token, claims);
       String issuer =
           provider
               .issuers()
@@ -49,7 +56,26 @@ record LogoutTokenVerifier(OpenIdProviderConfig config, OpenIdDiscovery provider
           claims.getExpirationTime().toInstant().plus(OpenIdProvider.MAX_CLOCK_SKEW));
     } catch (ParseException | JOSEException | BadJOSEException | RuntimeException e) {
       // Nimbus throws unchecked exceptions for some malformed headers and claims.
-      throw new IllegalArgumentException(String.valueOf(e.getMessage()), e);
+      throw new InvalidLogoutTokenException(e, authentic);
     }
+  }
+
+  /**
+   * Excludes signed tokens that a user could obtain: ID tokens, access tokens and those of other
+   * clients.
+   */
+  private boolean isAuthentic(SignedJWT token, JWTClaimsSet claims) throws JOSEException {
+    if (!claims.getAudience().contains(config.clientId()) || claims.getClaim("events") == null) {
+      return false;
+    }
+    JWSHeader header = token.getHeader();
+    for (Key key :
+        new IdTokenKeys(provider, config.clientSecret())
+            .selectJWSKeys(header, new SimpleSecurityContext())) {
+      if (token.verify(new DefaultJWSVerifierFactory().createJWSVerifier(header, key))) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -26,18 +26,22 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.auth.SignInTickets.Purpose;
 import io.kodama.core.user.ProviderLogoutStore;
+import io.kodama.platform.runtime.ClusterClock;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,28 +99,41 @@ public final class OpenIdProvider {
     return config.name();
   }
 
+  public OpenIdProviderConfig config() {
+    return config;
+  }
+
   /**
    * Starts the authorization code flow.
    *
    * @param redirectUri the redirect URI, which must be registered with the provider
+   * @param fresh whether the user must authenticate even with a session at the provider
+   * @param maxAge otherwise, the age of an authentication from which the user must repeat it
    * @throws IOException if the provider is unreachable
    */
-  public AuthorizationRedirect startAuthorization(String redirectUri) throws IOException {
+  public AuthorizationRedirect startAuthorization(
+      String redirectUri, boolean fresh, Optional<Duration> maxAge) throws IOException {
     OpenIdDiscovery provider = discovery();
-    String ticket =
-        tickets.issue(
-            Purpose.PROVIDER, Map.of(PROVIDER_CLAIM, config.id(), REDIRECT_URI_CLAIM, redirectUri));
+    Map<String, Object> claims =
+        new HashMap<>(ProviderSession.requestClaims(fresh, clock.instant()));
+    claims.put(PROVIDER_CLAIM, config.id());
+    claims.put(REDIRECT_URI_CLAIM, redirectUri);
+    String ticket = tickets.issue(Purpose.PROVIDER, claims);
     Scope scope = Scope.parse("openid " + String.join(" ", config.scopes()));
-    URI address =
+    var request =
         new AuthenticationRequest.Builder(
                 ResponseType.CODE, scope, new ClientID(config.clientId()), URI.create(redirectUri))
             .endpointURI(provider.metadata().getAuthorizationEndpointURI())
             .state(new State(SignInTickets.derive(ticket, "state")))
             .nonce(new Nonce(SignInTickets.derive(ticket, "nonce")))
-            .codeChallenge(verifier(ticket), CodeChallengeMethod.S256)
-            .build()
-            .toURI();
-    return new AuthorizationRedirect(address.toString(), ticket);
+            .codeChallenge(verifier(ticket), CodeChallengeMethod.S256);
+    if (fresh) {
+      // Only max_age obliges the provider to return auth_time.
+      request.prompt(new Prompt(Prompt.Type.LOGIN)).maxAge(0);
+    } else {
+      maxAge.ifPresent(age -> request.maxAge(Math.toIntExact(age.toSeconds())));
+    }
+    return new AuthorizationRedirect(request.build().toURI().toString(), ticket);
   }
 
   private static CodeVerifier verifier(String ticket) {
@@ -140,7 +157,8 @@ public final class OpenIdProvider {
       OIDCTokenResponse tokens =
           exchangeCode(
               provider, callback, URI.create(String.valueOf(ticket.get(REDIRECT_URI_CLAIM))));
-      return read(provider, tokens, new Nonce(SignInTickets.derive(callback.ticket(), "nonce")));
+      return read(
+          provider, tokens, ticket, new Nonce(SignInTickets.derive(callback.ticket(), "nonce")));
     } catch (IOException e) {
       return new CallbackResult.Unreachable(String.valueOf(e.getMessage()));
     } catch (ParseException | java.text.ParseException | JOSEException | BadJOSEException e) {
@@ -165,10 +183,11 @@ public final class OpenIdProvider {
    * Verifies the token of a back-channel logout.
    *
    * @throws IOException if the provider is unreachable
-   * @throws IllegalArgumentException if the token is invalid
+   * @throws InvalidLogoutTokenException if the token is invalid
    */
   public ProviderLogoutStore.Logout verifyLogoutToken(String token) throws IOException {
-    return new LogoutTokenVerifier(config, discovery()).verify(token, clock.instant());
+    return new LogoutTokenVerifier(config, discovery())
+        .verify(token, ClusterClock.machine(clock).instant());
   }
 
   private OIDCTokenResponse exchangeCode(
@@ -195,7 +214,8 @@ public final class OpenIdProvider {
     return inBody ? new ClientSecretPost(id, secret) : new ClientSecretBasic(id, secret);
   }
 
-  private CallbackResult read(OpenIdDiscovery provider, OIDCTokenResponse tokens, Nonce nonce)
+  private CallbackResult read(
+      OpenIdDiscovery provider, OIDCTokenResponse tokens, Map<String, Object> ticket, Nonce nonce)
       throws IOException,
           ParseException,
           java.text.ParseException,
@@ -237,7 +257,10 @@ public final class OpenIdProvider {
     }
     return new CallbackResult.Authenticated(
         claims.toExternalIdentity(
-            config, provider.issuers().canonical(expected), verified.getSubject().getValue()));
+            config,
+            provider.issuers().canonical(expected),
+            verified.getSubject().getValue(),
+            ProviderSession.confirm(ticket, verified, claims.sessionId(), clock.instant())));
   }
 
   /**

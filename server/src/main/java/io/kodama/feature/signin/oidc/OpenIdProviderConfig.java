@@ -16,6 +16,7 @@ import java.util.Map;
  * @param adminGroup the group that grants the administrator role; empty for none
  * @param groups the groups that become user groups; a trailing {@code *} matches any text
  * @param scimClaim the claim that identifies a SCIM user; {@code none} links no accounts
+ * @param linkBy how a first sign-in finds an account that SCIM does not manage
  */
 public record OpenIdProviderConfig(
     String id,
@@ -29,7 +30,14 @@ public record OpenIdProviderConfig(
     Map<String, List<Long>> rooms,
     String adminGroup,
     List<String> groups,
-    String scimClaim) {
+    String scimClaim,
+    LinkBy linkBy) {
+
+  /** The values of {@code openid.ID.link-by}. */
+  public enum LinkBy {
+    NONE,
+    EMAIL
+  }
 
   boolean mirrorsGroup(String group) {
     return groups.stream()

@@ -4,11 +4,13 @@ import static io.kodama.platform.config.SettingType.matching;
 import static io.kodama.platform.config.SettingType.stringList;
 import static io.kodama.platform.config.SettingType.text;
 
+import io.kodama.feature.signin.oidc.OpenIdProviderConfig.LinkBy;
 import io.kodama.platform.config.RepeatedSettingsGroup;
 import io.kodama.platform.config.Setting;
 import io.kodama.platform.config.SettingType;
 import io.kodama.platform.config.SettingValues;
 import io.kodama.platform.config.SettingsGroup;
+import io.kodama.platform.version.GatedFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +43,7 @@ public final class OpenIdProviderSettings {
   private final Setting<String> adminGroup;
   private final Setting<List<String>> groups;
   private final Setting<String> scimClaim;
+  private final Setting<LinkBy> linkBy;
 
   private OpenIdProviderSettings(String id) {
     this.id = id;
@@ -128,6 +131,15 @@ public final class OpenIdProviderSettings {
                     + " verified, and is compared with the `userName` and the email address. Any other"
                     + " claim, such as `sub` or `oid`, is compared with the `externalId`. `none` turns"
                     + " linking off."));
+    linkBy =
+        section.failClosed(
+            "none",
+            section.add(
+                prefix + "link-by",
+                "none",
+                SettingType.oneOf(LinkBy.class),
+                "Links a first sign-in to the existing account with the email address that the provider has verified. Off by default, because a wrong match gives the account to another person. Administrators, user managers and guests are never linked."));
+    section.gated(GatedFeature.SSO_EMAIL_LINKS, linkBy);
   }
 
   private OpenIdProviderConfig read(SettingValues v) {
@@ -149,7 +161,8 @@ public final class OpenIdProviderSettings {
         v.get(rooms),
         v.get(adminGroup),
         v.get(groups),
-        v.get(scimClaim));
+        v.get(scimClaim),
+        v.get(linkBy));
   }
 
   private static SettingType<Map<String, List<Long>>> groupsAndRooms() {

@@ -2,7 +2,6 @@ package io.kodama.feature.signin.oidc;
 
 import io.kodama.core.auth.SignInTickets;
 import io.kodama.platform.outbound.ConnectionReport;
-import io.kodama.platform.runtime.ClusterClock;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class OpenIdProviders {
   }
 
   private OpenIdProvider create(OpenIdProviderConfig config) {
-    return new OpenIdProvider(config, http, tickets, ClusterClock.machine(clock));
+    return new OpenIdProvider(config, http, tickets, clock);
   }
 
   /** Tests settings that need not be saved. Blocking. */

@@ -34,12 +34,12 @@ record ProviderClaims(Map<String, Object> all) {
 
   /**
    * Returns the email address if the provider has verified it. Some providers send the flag as a
-   * string.
+   * string. An address that Unicode normalization changes is not the one that was verified.
    */
   Optional<String> verifiedEmail() {
     Object verified = all.get("email_verified");
     return Boolean.TRUE.equals(verified) || "true".equals(verified)
-        ? AccountRules.email(text("email"))
+        ? AccountRules.email(text("email")).filter(text("email")::equals)
         : Optional.empty();
   }
 
@@ -105,7 +105,8 @@ record ProviderClaims(Map<String, Object> all) {
             .toList());
   }
 
-  ExternalIdentity toExternalIdentity(OpenIdProviderConfig config, String issuer, String subject) {
+  ExternalIdentity toExternalIdentity(
+      OpenIdProviderConfig config, String issuer, String subject, ProviderSession session) {
     String loginName =
         text("preferred_username").isEmpty() ? text("email") : text("preferred_username");
     String label =
@@ -124,9 +125,13 @@ record ProviderClaims(Map<String, Object> all) {
         verifiedEmail().orElse(null),
         groups(config),
         scimKey(config.scimClaim()),
-        find("sid") instanceof String sid && !sid.isEmpty() && sid.length() <= MAX_SID_LENGTH
-            ? sid
-            : null);
+        session);
+  }
+
+  @Nullable String sessionId() {
+    return find("sid") instanceof String sid && !sid.isEmpty() && sid.length() <= MAX_SID_LENGTH
+        ? sid
+        : null;
   }
 
   private ExternalIdentity.@Nullable ScimKey scimKey(String claim) {

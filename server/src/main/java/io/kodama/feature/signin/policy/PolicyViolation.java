@@ -17,6 +17,10 @@ public enum PolicyViolation {
       Code.WRONG_CREDENTIALS,
       "sso_only",
       "The username or password is incorrect, or this account must use single sign-on."),
+  REAUTHENTICATE_AT_PROVIDER(
+      Code.WRONG_PASSWORD,
+      "sso_only",
+      "Your identity was not confirmed. Authenticate again at your identity provider."),
   ENROLLMENT(
       Code.SECOND_STEP_REQUIRED,
       "enrollment",

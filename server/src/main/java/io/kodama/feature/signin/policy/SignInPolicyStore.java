@@ -15,16 +15,19 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the inputs of the sign-in policy, and revokes the credentials that violate it. */
 public record SignInPolicyStore(ChatDatabase database) {
 
   private static final Sql FIND_ACCOUNT = Sql.of("find_sign_in_account");
+  private static final Sql LIST_ACCOUNTS = Sql.of("list_sign_in_accounts");
   private static final Sql LIST_ADMINS = Sql.of("list_active_admins");
 
   private static final Sql RECORD_SECOND_FACTOR = Sql.of("record_second_factor");
@@ -55,14 +58,32 @@ public record SignInPolicyStore(ChatDatabase database) {
         .setLongs("emergency_admins", policy.emergencyAdmins(), UserId::value)
         .one(
             row ->
-                new SignInAccount(
-                    UserStore.readUser(row),
-                    AccountKind.valueOf(row.getString("kind")),
-                    row.getBoolean("has_password"),
-                    row.getBoolean("has_authenticator_app"),
-                    row.getInt("passkeys"),
-                    List.of((String[]) row.getArray("providers").getArray()),
-                    row.getString("method") == null ? null : Authentication.read(row)));
+                readAccount(
+                    row, row.getString("method") == null ? null : Authentication.read(row)));
+  }
+
+  /** An account, and whether it has an address for a password reset link. */
+  public record ListedAccount(SignInAccount account, boolean hasEmail) {}
+
+  /** Returns the next page of active accounts after a user ID, without bots. */
+  public List<ListedAccount> listAccounts(long after, SignInPolicy policy) {
+    return database
+        .query(LIST_ACCOUNTS)
+        .set("after", after)
+        .setLongs("emergency_admins", policy.emergencyAdmins(), UserId::value)
+        .all(row -> new ListedAccount(readAccount(row, null), row.getBoolean("has_email")));
+  }
+
+  private static SignInAccount readAccount(ResultSet row, @Nullable Authentication signIn)
+      throws SQLException {
+    return new SignInAccount(
+        UserStore.readUser(row),
+        AccountKind.valueOf(row.getString("kind")),
+        row.getBoolean("has_password"),
+        row.getBoolean("has_authenticator_app"),
+        row.getInt("passkeys"),
+        List.of((String[]) row.getArray("providers").getArray()),
+        signIn);
   }
 
   public List<UserId> listActiveAdmins() {

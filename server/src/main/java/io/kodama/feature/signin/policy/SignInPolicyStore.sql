@@ -9,6 +9,15 @@ SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at,
 FROM users u LEFT JOIN credential_sign_ins c ON c.credential_id = :credential_id
 WHERE u.user_id = :user_id AND NOT u.deactivated
 
+-- name: list_sign_in_accounts
+SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at,
+  sign_in_account_kind(u.is_admin, u.is_user_manager, u.is_guest, u.user_id = ANY (:emergency_admins)) AS kind,
+  u.password_hash IS NOT NULL OR EXISTS (SELECT FROM ldap_users l WHERE l.user_id = u.user_id) AS has_password,
+  EXISTS (SELECT FROM second_steps s WHERE s.user_id = u.user_id) AS has_authenticator_app,
+  (SELECT count(*) FROM passkeys p WHERE p.user_id = u.user_id) AS passkeys,
+  ARRAY(SELECT provider FROM identities i WHERE i.user_id = u.user_id) AS providers, u.email IS NOT NULL AS has_email
+FROM users u WHERE u.user_id > :after AND NOT u.deactivated AND NOT u.is_bot ORDER BY u.user_id LIMIT 1000
+
 -- name: list_active_admins
 SELECT user_id FROM users WHERE is_admin AND NOT deactivated
 

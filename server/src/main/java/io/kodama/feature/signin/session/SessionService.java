@@ -75,6 +75,15 @@ public final class SessionService {
   }
 
   /**
+   * Starts a session for single sign-on, which can reuse an authentication from before {@code
+   * startedAt}.
+   */
+  public Optional<SessionTokens> start(
+      UserId user, SignInOrigin origin, Authentication authentication, Instant startedAt) {
+    return start(user, origin, authentication, CURRENT_EPOCH, startedAt);
+  }
+
+  /**
    * Starts a session. Returns empty if the user is deactivated, the authentication has expired, or
    * the user's credentials were revoked after it.
    *
@@ -83,13 +92,22 @@ public final class SessionService {
    */
   public Optional<SessionTokens> start(
       UserId user, SignInOrigin origin, Authentication authentication, long epoch) {
+    return start(user, origin, authentication, epoch, authentication.at());
+  }
+
+  private Optional<SessionTokens> start(
+      UserId user,
+      SignInOrigin origin,
+      Authentication authentication,
+      long epoch,
+      Instant startedAt) {
     SignInPolicy policy = rules.policy();
     SignInAccount account = rules.store().findAccount(user, policy).orElse(null);
     if (account == null || policy.isExpired(authentication, clock.instant())) {
       return Optional.empty();
     }
     return switch (policy.decide(account.kind(), authentication.method())) {
-      case ALLOWED -> create(account, origin, authentication, epoch);
+      case ALLOWED -> create(account, origin, authentication, epoch, startedAt);
       case SSO_REQUIRED -> {
         audit.add(Action.SIGN_IN_REFUSED.on(account.user().username()), clock.instant());
         throw PolicyViolation.SSO_ONLY.toException();
@@ -118,7 +136,11 @@ public final class SessionService {
   }
 
   private Optional<SessionTokens> create(
-      SignInAccount account, SignInOrigin origin, Authentication authentication, long epoch) {
+      SignInAccount account,
+      SignInOrigin origin,
+      Authentication authentication,
+      long epoch,
+      Instant startedAt) {
     DeviceId requested = origin.device();
     DeviceId device = requested == null ? new DeviceId(UUID.randomUUID().toString()) : requested;
     String refreshToken = secrets.newRefreshToken();
@@ -136,6 +158,7 @@ public final class SessionService {
                 now.plus(config.refreshTtl()),
                 epoch,
                 authentication),
+            startedAt,
             now);
     return started
         ? Optional.of(issueTokens(account, device, sessionId, refreshToken))

@@ -106,7 +106,8 @@ public final class FakeIdentityProvider implements AutoCloseable {
         rooms,
         "admins",
         List.of("*"),
-        "email");
+        "email",
+        OpenIdProviderConfig.LinkBy.NONE);
   }
 
   /** Replaces the signing key and discards the old one. */
