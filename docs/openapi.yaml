@@ -3574,8 +3574,9 @@ paths:
       tags: [messages]
       summary: Get an image of a block
       description: |
-        Returns an image for use in an `img` element. No access token is required. The server downloads and re-encodes an external
-        image on demand, and returns 404 if that fails.
+        Returns an image for use in an `img` element, for as long as its message or view shows it. No access token is required, except for a
+        message's file after a reader of the message has lost access. Prefer `POST /files/links` for those files. The server downloads and
+        re-encodes an external image on demand, and returns 404 if that fails.
       security: []
       responses:
         "200":
@@ -3589,6 +3590,8 @@ paths:
               schema: {type: string, format: binary}
             image/webp:
               schema: {type: string, format: binary}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -10926,7 +10929,7 @@ components:
                 $ref: "#/components/schemas/Id"
                 description: The mentioned user. Absent for `@all`, which mentions all members except the sender.
         group_mentions: {$ref: "#/components/schemas/GroupMentions"}
-        files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
+        files: {type: array, description: "At most 10, and the files that `blocks` show.", items: {$ref: "#/components/schemas/File"}}
         buttons: {type: array, maxItems: 5, description: The interactive buttons shown below the message., items: {$ref: "#/components/schemas/Button"}}
         blocks:
           type: array
@@ -12605,7 +12608,7 @@ components:
         text: {$ref: "#/components/schemas/BlockText"}
         url: {type: string, description: "For an `image`, a path on this server; absent if it cannot be shown. For a `button`, the link to open."}
         alt: {type: string, description: The alternative text of an `image`.}
-        file_id: {$ref: "#/components/schemas/Id", description: "The upload that an `image` shows. It can also be in the message's `files`."}
+        file_id: {$ref: "#/components/schemas/Id", description: "The upload that an `image` shows. If it is in the message's `files`, load it with `POST /files/links`."}
         name: {type: string, description: Slack's type of an `unsupported` element.}
         id: {type: string, description: The opaque ID of a control. It survives updates that keep the control.}
         initial: {type: array, description: The initial value., items: {type: string}}

@@ -5,7 +5,7 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { botRoom } from "../src/bot-room.js";
 import { button, composer } from "../src/browser.js";
 import { CONTROLS } from "../src/sample-blocks.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, expectLoaded } from "../src/screens.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();
@@ -65,4 +65,37 @@ test("the controls of a message work by keyboard, and send only what the user ch
       { selected_user: expect.stringMatching(/^U/) },
       { value: "Disk full" },
     ]);
+});
+
+test("an image in a block loads through the reader's link, and the toolbar covers no button", async () => {
+  const { ann, roomId, call } = await recordingBot();
+  const page = await open(ann, `/r/${roomId}`);
+  const png = new File([new Uint8Array(await page.screenshot())], "plan.png");
+  const { fileId } = await ann.api.files.send(roomId, png);
+  await ann.api.sendMessage(roomId, {
+    clientId: crypto.randomUUID(),
+    content: "Plan",
+    fileIds: [fileId],
+  });
+  const id = `F${BigInt(fileId).toString(36).toUpperCase()}`;
+  await call("chat.postMessage", {
+    blocks: [{ type: "image", alt_text: "Chart", slack_file: { id } }],
+  });
+  for (const name of ["First", "Second"]) {
+    const text = { type: "plain_text", text: name };
+    await call("chat.postMessage", {
+      blocks: [{ type: "section", text, accessory: { type: "button", text } }],
+    });
+  }
+
+  const chart = page.getByRole("img", { name: "Chart" });
+  await expectLoaded(chart);
+  expect(await chart.getAttribute("src")).toContain("/files/");
+  await checkScreen(page, "block-image");
+  await button(page, "Second").hover();
+  const bar = await page.getByRole("log").getByRole("toolbar").boundingBox();
+  const first = await button(page, "First").boundingBox();
+  expect(bar && first && (bar.x + bar.width <= first.x || bar.x >= first.x + first.width)).toBe(
+    true,
+  );
 });

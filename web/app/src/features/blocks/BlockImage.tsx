@@ -1,10 +1,12 @@
-import type { BlockElement } from "@kodama/client";
+import type { Attachment, BlockElement } from "@kodama/client";
 import { ImageOff } from "lucide-react";
-import { useEffect, useState } from "react";
+import { createContext, use, useEffect, useState } from "react";
 import { useChat } from "../../chat/context";
 import { useT } from "../../i18n/i18n";
 import { onReconnect } from "../../requests/reconnects";
 import { cx } from "../../ui/classes";
+import { useFileLink } from "../attachments/fileLinks";
+import { useFileSource } from "../attachments/useFileSource";
 
 /** Fixed, so that the timeline does not move when an image loads or fails. */
 const FRAMES = {
@@ -16,15 +18,38 @@ const FRAMES = {
 const RETRY_MS = 5_000;
 const SERVER_PATH = /^\/\w/;
 
-/** Displays the server's copy of an image, or its alternative text. It never loads another URL. */
-export function BlockImage({
-  image: { url = "", alt },
-  size,
-}: {
+/** The attachments of the message that contains the blocks. */
+export const MessageFilesContext = createContext<readonly Attachment[] | undefined>(undefined);
+
+interface ImageProps {
   readonly image: BlockElement;
   readonly size: keyof typeof FRAMES;
-}) {
-  const t = useT();
+}
+
+/** Displays the server's copy of an image, or its alternative text. It never loads another URL. */
+export function BlockImage(props: ImageProps) {
+  const file = use(MessageFilesContext)?.find(({ fileId }) => fileId === props.image.fileId);
+  return file ? <AttachedImage {...props} fileId={file.fileId} /> : <SignedImage {...props} />;
+}
+
+/** Loads a file of the message with the reader's own link. */
+function AttachedImage({ fileId, ...props }: ImageProps & { readonly fileId: string }) {
+  const [link] = useFileLink(fileId);
+  const { url, hasFailed, onLoad, onError } = useFileSource(fileId);
+  return (
+    <Frame
+      {...props}
+      src={url}
+      href={link.url}
+      hasFailed={hasFailed && !url}
+      onLoad={onLoad}
+      onError={onError}
+    />
+  );
+}
+
+function SignedImage(props: ImageProps) {
+  const { url = "" } = props.image;
   const { baseUrl } = useChat().client.api;
   const [failedUrl, setFailedUrl] = useState<string>();
   useEffect(() => onReconnect(() => setFailedUrl(undefined)), []);
@@ -40,10 +65,36 @@ export function BlockImage({
     }, RETRY_MS);
     return () => clearTimeout(timer);
   }, [failedUrl, retriedUrl]);
+  return (
+    <Frame
+      {...props}
+      src={baseUrl + url}
+      href={baseUrl + url}
+      hasFailed={url === failedUrl}
+      onError={() => setFailedUrl(url)}
+    />
+  );
+}
+
+function Frame({
+  image: { url = "", alt },
+  size,
+  src,
+  href,
+  hasFailed,
+  ...events
+}: ImageProps & {
+  readonly src: string | undefined;
+  readonly href: string | undefined;
+  readonly hasFailed: boolean;
+  readonly onLoad?: () => void;
+  readonly onError: () => void;
+}) {
+  const t = useT();
   const name = alt?.trim() || t("blocks.image");
   const frame = "flex shrink-0 items-center justify-center overflow-hidden";
   const hasUrl = SERVER_PATH.test(url);
-  if (!hasUrl || url === failedUrl) {
+  if (!hasUrl || hasFailed) {
     const label = t("blocks.imageUnavailable", { name });
     return (
       <span
@@ -62,13 +113,13 @@ export function BlockImage({
       </span>
     );
   }
-  const image = (
+  const image = src && (
     <img
-      src={baseUrl + url}
+      src={src}
       alt={name}
       title={alt}
       loading="lazy"
-      onError={() => setFailedUrl(url)}
+      {...events}
       // Charts with a transparent background assume a light page.
       className={cx("max-h-full max-w-full", size === "large" && "bg-white")}
     />
@@ -77,7 +128,7 @@ export function BlockImage({
     <span className={cx(frame, FRAMES.icon)}>{image}</span>
   ) : (
     <a
-      href={baseUrl + url}
+      href={href}
       target="_blank"
       rel="noopener noreferrer"
       className={cx(frame, FRAMES[size], "bg-wash")}

@@ -5,13 +5,14 @@ import { useChat, useChatState } from "../../chat/context";
 import { useMentionedUsers } from "../../content/useMentionedUsers";
 import { cx } from "../../ui/classes";
 import { useBotActions } from "../integrations/bots/botActions";
+import { MessageFilesContext } from "./BlockImage";
 import { Blocks } from "./Blocks";
 import { MessageTextContext } from "./BotText";
 import { useBlockValues } from "./blockValues";
 import { controlsOf, flatBlocks } from "./controlsOf";
 
 /** A stored message, or an ephemeral one, which has a token instead of a sequence number. */
-interface BotMessage extends Pick<Message, "roomId" | "messageId" | "userId" | "blocks"> {
+interface BotMessage extends Pick<Message, "roomId" | "messageId" | "userId" | "blocks" | "files"> {
   readonly seq?: number;
   readonly buttonToken?: string;
 }
@@ -20,7 +21,7 @@ const NO_BLOCKS: readonly Block[] = [];
 
 /** The blocks of a message, in place of its text. */
 export default function MessageBlocks({
-  message: { roomId, messageId, userId, seq, buttonToken = "", blocks = NO_BLOCKS },
+  message: { roomId, messageId, userId, seq, buttonToken = "", blocks = NO_BLOCKS, files },
   id,
   content = "",
   mentions,
@@ -69,13 +70,15 @@ export default function MessageBlocks({
     <div id={id} onPointerDown={keepInField} onContextMenu={keepInField} className={className}>
       <div className={cx("max-w-full py-0.5", isWide && "w-136")}>
         <MessageTextContext value={textContext}>
-          <Blocks
-            {...input}
-            blocks={blocks}
-            stateKey={messageId}
-            disabled={disabled}
-            onAction={async (action) => showResponse(await call({ ...action, tabId: tabId() }))}
-          />
+          <MessageFilesContext value={files}>
+            <Blocks
+              {...input}
+              blocks={blocks}
+              stateKey={messageId}
+              disabled={disabled}
+              onAction={async (action) => showResponse(await call({ ...action, tabId: tabId() }))}
+            />
+          </MessageFilesContext>
         </MessageTextContext>
       </div>
     </div>

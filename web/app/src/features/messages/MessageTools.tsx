@@ -1,6 +1,14 @@
 import type { Message, Room } from "@kodama/client";
 import { Ellipsis, SmilePlus } from "lucide-react";
-import { type Ref, Suspense, useCallback, useEffect, useRef, useState } from "react";
+import {
+  type Ref,
+  Suspense,
+  useCallback,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from "react";
 import { createPortal } from "react-dom";
 import type { Chat } from "../../chat/chat";
 import { useChat, useIsBlocked } from "../../chat/context";
@@ -15,6 +23,7 @@ import { onShortcuts } from "../../ui/shortcuts";
 import { useLongPress } from "../../ui/useLongPress";
 import { startEdit, useEditing } from "../drafts/editing";
 import { EmojiGlyph } from "../emoji/EmojiGlyph";
+import { avoidControls } from "./avoidControls";
 import { MessageDialogs } from "./dialogs/MessageDialogs";
 import { useFrequentReactions } from "./frequentReactions";
 import { MessageMenuItems } from "./MessageMenuItems";
@@ -63,6 +72,11 @@ export default function MessageTools({ room, messages, rootSeq, pane, emojiSlot 
   const message = find(active?.seq);
   const held = find(pressed?.seq);
   const isEdited = useEditing(message?.messageId ?? "") !== null;
+  useLayoutEffect(() => {
+    if (bar.current) {
+      avoidControls(bar.current);
+    }
+  });
   const barSlot =
     active &&
     message &&

@@ -11,7 +11,7 @@ import { describeSettingChanges } from "./settingChanges";
 
 /** Actions whose target is a user ID. */
 const USER_ACTIONS =
-  /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed|group_member|member|signed)_/;
+  /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed|group_member|member|message_sent|signed)_/;
 /** The target of an email is a user ID, or an address without an account. */
 const ID = /^\d+$/;
 /** Actions whose target is the ID of an invitation, room, group or report, which is meaningless to readers. */

@@ -79,6 +79,7 @@ export const ACTIONS = [
   "member_role_changed",
   "member_source_changed",
   "message_deleted",
+  "message_sent_to_bot",
   "emoji_saved",
   "emoji_deleted",
   "malware_detected",

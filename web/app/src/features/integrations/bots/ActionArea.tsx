@@ -37,6 +37,7 @@ export function ActionArea({
   }, []);
   return (
     <div
+      data-bot-controls
       {...rest}
       ref={area}
       onFocusCapture={({ target, currentTarget }) => {

@@ -29,6 +29,9 @@ public record Attachment(
   /** The maximum number of files per message. */
   public static final int MAX_PER_MESSAGE = 10;
 
+  /** The maximum for a message with blocks, whose images are files too. */
+  public static final int MAX_WITH_BLOCKS = 100;
+
   /**
    * The display size in pixels, after applying the camera's rotation.
    *

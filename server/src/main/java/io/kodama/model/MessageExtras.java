@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,9 @@ public record MessageExtras(
     @Nullable String blocks) {
   public static final MessageExtras NONE =
       new MessageExtras(List.of(), null, null, null, List.of(), false, null, null, null, null);
+
+  /** Quotes in a JSON string are escaped, so no text matches. */
+  private static final Pattern BLOCK_FILE = Pattern.compile("\"file_id\":\"(\\d+)\"");
 
   public boolean isEmpty() {
     return groupMentions.isEmpty()
@@ -71,6 +75,18 @@ public record MessageExtras(
   /** Returns true if the server ended the stream, so that the text may be incomplete. */
   public boolean interrupted() {
     return stream instanceof StreamState.Ended ended && ended.interrupted();
+  }
+
+  /** Returns the files that the images of the blocks show, in order. */
+  public List<FileId> blockFiles() {
+    return blocks == null
+        ? List.of()
+        : BLOCK_FILE
+            .matcher(blocks)
+            .results()
+            .flatMap(match -> FileId.parse(match.group(1)).stream())
+            .distinct()
+            .toList();
   }
 
   public boolean isMissedCall() {

@@ -17,7 +17,7 @@ final class RoomPolicyRule {
   private static final Map<String, String> INPUT_READERS =
       Map.of(
           "core\\.rules\\..*|.*\\.RoomGuard", "is the policy",
-          ".*\\.(MessageChangeService|MemberRoutes|BanRoutes|ArchivedRooms)",
+          ".*\\.(MessageChangeService|MemberRoutes|MembershipMethods|BanRoutes|ArchivedRooms)",
               "passes it to the policy",
           ".*\\.(RoomViews|ChannelRoutes|ServerFrames|HintEncoder|JoinBacklog|RoomUpdateReconciler|Conversation|ServerSettingsRoutes|TeamCommand)|feature\\.importexport\\..*",
               "displays or copies it",
@@ -34,7 +34,7 @@ final class RoomPolicyRule {
       Map.of(
           "app\\.demo\\..*|feature\\.(admin|importexport)\\..*|.*\\.(RoomManagementRoutes|BotRoutes|GroupSynchronizer)",
               "acts for a server administrator",
-          ".*\\.(RoomAdminService|BotRooms|CallMessagePoster|StreamExpiry|ThumbnailQueue)",
+          ".*\\.(RoomAdminService|BotRooms|CallMessagePoster|StreamExpiry|ThumbnailQueue|ImageUpgrade)",
               "completes an action that was checked",
           "core\\.(store|delivery|protocol)\\..*|.*\\.ForwardRecordingLog", "only transports it",
           ".*\\.ScheduledMessageSender", "appends the drafts that the intake has checked");

@@ -155,7 +155,7 @@ public final class MessageChangeService {
       case Change.Response response ->
           response.choices() != 0 ? new RoomAction.Respond() : new RoomAction.Retract();
       case Change.Delete _, Change.ClosePoll _, Change.RemoveLinks _ -> new RoomAction.Retract();
-      case Change.SetLinks _, Change.EraseVoter _, Change.UpdateFile _ ->
+      case Change.SetLinks _, Change.SetBlocks _, Change.EraseVoter _, Change.UpdateFile _ ->
           throw new IllegalArgumentException("Only the server makes this change: " + change);
     };
   }

@@ -15,7 +15,6 @@ import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRules;
 import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.MessageStore;
-import io.kodama.model.Attachment;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -188,7 +187,7 @@ public final class Intake {
     if (submission.messageType() != null && !MessageText.isValidType(submission.messageType())) {
       return Reason.BAD_TYPE;
     }
-    if (submission.fileIds().size() > Attachment.MAX_PER_MESSAGE) {
+    if (submission.hasTooManyFiles()) {
       return Reason.TOO_MANY_FILES;
     }
     Poll poll = submission.options().poll();

@@ -1,6 +1,7 @@
 package io.kodama.core.intake;
 
 import io.kodama.core.rules.RoomAction;
+import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
@@ -74,6 +75,26 @@ public record MessageSubmission(
     return options.preset().source() == null
         ? MessageText.check(messageType, content)
         : MessageText.checkLong(content);
+  }
+
+  /** Returns a copy with other files and another {@link SendOptions#preset}. */
+  public MessageSubmission with(List<FileId> files, MessageExtras preset) {
+    return new MessageSubmission(
+        roomId,
+        clientId,
+        messageType,
+        content,
+        placement,
+        files,
+        buttons,
+        new SendOptions(options.poll(), options.confirm(), options.forward(), preset));
+  }
+
+  boolean hasTooManyFiles() {
+    return fileIds.size()
+        > (options.preset().blocks() == null
+            ? Attachment.MAX_PER_MESSAGE
+            : Attachment.MAX_WITH_BLOCKS);
   }
 
   /** Returns true if the message has files and no text. */

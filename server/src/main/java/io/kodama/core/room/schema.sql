@@ -74,6 +74,7 @@ CREATE TABLE room_members (
 CREATE INDEX room_members_left ON room_members (left_at) WHERE left_at IS NOT NULL;
 CREATE INDEX room_members_owner ON room_members (room_id) WHERE role = 'owner'::text;
 CREATE INDEX room_members_user ON room_members (user_id, room_id) WHERE left_at IS NULL;
+-- Trigger bot_member_left: feature.slack
 -- Trigger bot_members_added: feature.slack
 -- Trigger bot_membership_changed: feature.slack
 -- Trigger log_members_added: core.room
@@ -141,6 +142,10 @@ CREATE INDEX rooms_shared ON rooms (room_id) WHERE room_type <> 'direct'::text;
 -- Trigger admins_only_deleted: core.rules
 -- Trigger agent_threads_expired: feature.slack
 -- Trigger bot_channel_created: feature.slack
+-- Trigger bot_room_archived: feature.slack
+-- Trigger bot_room_deleted: feature.slack
+-- Trigger bot_room_made_private: feature.slack
+-- Trigger bot_room_renamed: feature.slack
 -- Trigger check_room: core.room
 -- Trigger imported_room_removed: feature.importexport
 -- Trigger link_images_expired: feature.linkpreviews

@@ -78,6 +78,10 @@ public final class MessageChangeRules {
           case Change.EraseVoter() -> MessageExtrasRules.eraseVoter(message, request.userId());
           case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
           case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
+          case Change.SetBlocks(var previous, var blocks) ->
+              Objects.equals(previous, message.extras().blocks())
+                  ? new Verdict.Changed(message.with(message.extras().withBlocks(blocks)))
+                  : new Verdict.Unchanged();
           case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
           case Change.UpdateFile(Attachment file) -> updateFile(message, file);
           case Change.Delete() -> delete(message, request);

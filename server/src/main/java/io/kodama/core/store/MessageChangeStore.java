@@ -161,6 +161,12 @@ public interface MessageChangeStore {
      */
     record SetLinks(String forContent, List<MessageExtras.Link> links) implements Change {}
 
+    /**
+     * Replaces the blocks, unless they are no longer {@code previous}. The server requests it, so
+     * no rights are checked.
+     */
+    record SetBlocks(@Nullable String previous, @Nullable String blocks) implements Change {}
+
     /** Removes the link previews permanently. */
     record RemoveLinks() implements Change {}
 

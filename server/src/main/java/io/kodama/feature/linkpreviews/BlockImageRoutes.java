@@ -3,9 +3,13 @@ package io.kodama.feature.linkpreviews;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.RequestAuthenticator;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.attachments.AttachmentServices;
+import io.kodama.feature.attachments.BlockFileStore;
 import io.kodama.feature.attachments.FileDownloads;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.model.FileId;
@@ -18,15 +22,17 @@ import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the paths of {@link BlockImages}. */
 record BlockImageRoutes(
-    Database database, BlockImageCache cache, AttachmentServices files, boolean mayDownload)
+    Database database,
+    ImageAccess access,
+    RequestAuthenticator authenticator,
+    BlockImageCache cache,
+    AttachmentServices files,
+    boolean mayDownload)
     implements Routes {
-  private static final Set<String> FILE_TYPES =
-      Set.of("image/png", "image/jpeg", "image/gif", "image/webp");
 
   @Override
   public List<Endpoint> endpoints() {
@@ -34,31 +40,53 @@ record BlockImageRoutes(
   }
 
   private ApiResponse get(ApiRequest request) {
-    String source =
+    String token = request.path().getOrDefault("token", "");
+    ImageSource source =
         new ImageKeyStore(database)
             .find()
-            .flatMap(key -> new ImageTokens(key).verify(request.path().getOrDefault("token", "")))
+            .flatMap(key -> new ImageTokens(key).verify(token))
+            .map(ImageSource::decode)
             .orElseThrow(BlockImageRoutes::notFound);
-    Matcher file = BlockImages.FILE_SOURCE.matcher(source);
-    return file.matches()
-        ? serveFile(
-            request,
-            new UserId(Long.parseLong(file.group(1))),
-            new FileId(Long.parseLong(file.group(2))))
-        : serveExternal(URI.create(source));
+    return switch (access.decide(source, token)) {
+      case ALLOWED ->
+          source
+              .file()
+              .map(file -> serveAsBot(request, file, source.owner()))
+              .orElseGet(() -> serveExternal(URI.create(source.target())));
+      case NEEDS_TOKEN ->
+          serveFile(request, source.file().orElseThrow().id(), authenticate(request));
+      case ENDED -> throw notFound();
+    };
   }
 
-  private ApiResponse serveFile(ApiRequest request, UserId bot, FileId file) {
-    boolean isImage =
-        files
-            .store()
-            .find(file, bot)
-            .filter(found -> FILE_TYPES.contains(found.file().contentType()))
-            .isPresent();
-    if (!isImage || !new StagedFileStore(database).mayEmbed(file, bot)) {
+  /** A message has its own file. Other owners show a file for as long as the bot may read it. */
+  private ApiResponse serveAsBot(
+      ApiRequest request, ImageSource.BotFile file, @Nullable ImageOwner owner) {
+    if (!(owner instanceof ImageOwner.StoredMessage)
+        && !new StagedFileStore(database).mayEmbed(file.id(), file.bot())) {
       throw notFound();
     }
-    return new FileDownloads(files).serve(request, file, bot);
+    return serveFile(request, file.id(), file.bot());
+  }
+
+  private UserId authenticate(ApiRequest request) {
+    if (request.headers().get("Authorization") != null
+        && authenticator.authenticate(request.headers(), Permission.READ)
+            instanceof Caller.Person reader) {
+      return reader.userId();
+    }
+    throw notFound();
+  }
+
+  private ApiResponse serveFile(ApiRequest request, FileId file, UserId reader) {
+    if (files
+        .store()
+        .find(file, reader)
+        .filter(found -> BlockFileStore.IMAGE_TYPES.contains(found.file().contentType()))
+        .isEmpty()) {
+      throw notFound();
+    }
+    return new FileDownloads(files).serve(request, file, reader);
   }
 
   private ApiResponse serveExternal(URI url) {

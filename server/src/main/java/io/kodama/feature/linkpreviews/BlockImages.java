@@ -1,12 +1,21 @@
 package io.kodama.feature.linkpreviews;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.Api;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.runtime.Json;
+import io.kodama.platform.version.Release;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockImages {
   static final String PATH = "/block-images/";
-  static final Pattern FILE_SOURCE = Pattern.compile("(\\d+)/(\\d+)");
+  static final String PREFIX = Api.BASE + PATH;
 
   /** After percent-encoding. Its path fits the 8 KiB request line of a reverse proxy. */
   private static final int MAX_URL_LENGTH = 5_800;
@@ -45,16 +54,90 @@ public final class BlockImages {
             .map(this::sign);
   }
 
-  /** Returns the path for a file. It works for as long as the bot may read the file. */
+  /** Returns the path for a file. It works only once the blocks have an owner. */
   public String ofFile(UserId bot, FileId file) {
-    new StagedFileStore(database).markEmbedded(file, bot);
-    return sign(bot.value() + "/" + file.value());
+    return sign(ImageSource.ofFile(bot, file).encode());
+  }
+
+  /**
+   * Ties the images of converted blocks to their owner. Messages that can show files use {@link
+   * MessageImages}.
+   */
+  public void bind(JsonNode blocks, ImageOwner owner) {
+    for (Element image : elementsOf(blocks)) {
+      image
+          .source()
+          .file()
+          .ifPresent(file -> new StagedFileStore(database).markEmbedded(file.id(), file.bot()));
+      image.json().put("url", pathOf(image.source(), owner));
+    }
+  }
+
+  /** Like {@link #bind(JsonNode, ImageOwner)}, for {@link io.kodama.model.MessageExtras#blocks}. */
+  public @Nullable String bind(@Nullable String blocks, ImageOwner owner) {
+    return edit(blocks, tree -> bind(tree, owner));
+  }
+
+  /** Returns whether blocks show the image at a URL. */
+  boolean shows(String blocks, String url) {
+    Optional<String> path = ofUrl(url);
+    return path.filter(blocks::contains).isPresent()
+        || elementsOf(readTree(blocks)).stream()
+            .anyMatch(image -> path.equals(Optional.of(sign(image.source().target()))));
+  }
+
+  /** An image element that has a signed path. */
+  record Element(ObjectNode json, ImageSource source) {}
+
+  List<Element> elementsOf(JsonNode blocks) {
+    List<Element> images = new ArrayList<>();
+    for (JsonNode node : blocks.findParents("url")) {
+      String url = node.path("url").asText();
+      if (url.startsWith(PREFIX) && node.path("type").asText().equals("image")) {
+        tokens()
+            .verify(url.substring(PREFIX.length()))
+            .ifPresent(
+                text -> images.add(new Element((ObjectNode) node, ImageSource.decode(text))));
+      }
+    }
+    return images;
+  }
+
+  /** Applies a change to blocks, if they have a signed path. */
+  static @Nullable String edit(@Nullable String blocks, Consumer<JsonNode> change) {
+    if (blocks == null || !blocks.contains(PREFIX)) {
+      return blocks;
+    }
+    JsonNode tree = readTree(blocks);
+    change.accept(tree);
+    return tree.toString();
+  }
+
+  private static JsonNode readTree(String blocks) {
+    try {
+      return Json.JSON.readTree(blocks);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  String pathOf(ImageSource source, ImageOwner owner) {
+    return sign(new ImageSource(source.target(), supportsOwners(database) ? owner : null).encode());
+  }
+
+  /** Returns false while a process of 0.4.0 runs, which cannot read a path with an owner. */
+  static boolean supportsOwners(Database database) {
+    return database.versions().isAtLeast(Release.V0_5_0);
   }
 
   private String sign(String source) {
+    return PREFIX + tokens().sign(source);
+  }
+
+  private ImageTokens tokens() {
     if (tokens == null) {
-      tokens = new ImageTokens(new ImageKeyStore(database).get());
+      tokens = new ImageTokens(new ImageKeyStore(database).get(!supportsOwners(database)));
     }
-    return Api.BASE + PATH + tokens.sign(source);
+    return tokens;
   }
 }

@@ -113,8 +113,7 @@ record LinkPreviewUpdater(
   /** The fallback text links to the images that the blocks already show. */
   private boolean isBlockImage(Message message, String url) {
     String blocks = message.extras().blocks();
-    return blocks != null
-        && new BlockImages(stores.database()).ofUrl(url).filter(blocks::contains).isPresent();
+    return blocks != null && new BlockImages(stores.database()).shows(blocks, url);
   }
 
   private boolean isExternal(URI url) {

@@ -48,6 +48,10 @@ public record LinkPreviewsFeature(
     core.lifecycle().onStop("link previews", loader::close);
     core.metrics().registerJobFailures("link-preview-queue"); // a released label value
     core.jobs().process(JOB, core.database(), updater);
+    var upgrade =
+        new ImageUpgrade(
+            new MessageImages(core.stores(), core.ids()), publisher::publishSignal, core.clock());
+    core.jobs().inBatches(ImageUpgrade.JOB, upgrade::runBatch);
   }
 
   @Override
@@ -57,6 +61,8 @@ public record LinkPreviewsFeature(
     api.add(
         new BlockImageRoutes(
             core.database(),
+            new ImageAccess(core.stores(), core.clock()),
+            api.authentication(),
             images,
             attachments.files(),
             core.config().get(BlockImageSettings.GROUP)));

@@ -5,6 +5,10 @@
 CREATE TABLE block_image_key (
   only_row boolean NOT NULL DEFAULT true,
   secret text NOT NULL,
+  -- Whether messages of 0.4.0 may show files that are not attached to them.
+  needs_upgrade boolean NOT NULL DEFAULT true,
+  -- The last room that the job block-image-upgrade has finished.
+  upgraded_room_id bigint NOT NULL DEFAULT 0,
   CONSTRAINT block_image_key_pkey PRIMARY KEY (only_row),
   CONSTRAINT block_image_key_only_row_check CHECK (only_row)
 );

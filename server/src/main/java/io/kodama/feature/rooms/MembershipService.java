@@ -86,7 +86,7 @@ public record MembershipService(
   }
 
   /** Removes a member. The caller must have checked the actor's permissions. */
-  void remove(RoomId room, UserId user, UserId actor) {
+  public void remove(RoomId room, UserId user, UserId actor) {
     publisher.publishLeft(user, room, rooms.removeMember(room, user, actor, clock.instant()));
   }
 }

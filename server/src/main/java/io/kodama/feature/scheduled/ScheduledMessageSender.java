@@ -5,6 +5,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
+import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.feature.scheduled.DueMessageStore.DueMessage;
 import io.kodama.feature.scheduled.DueMessageStore.Transition;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
@@ -46,6 +47,7 @@ record ScheduledMessageSender(
     DueMessageStore store,
     CoreStores stores,
     IntakeCheck intake,
+    MessageImages images,
     IngestLog log,
     ScheduledMessageMetrics metrics,
     Consumer<UserId> onChange) {
@@ -137,9 +139,10 @@ record ScheduledMessageSender(
           ApiException.notAllowed("The bot lacks the write permission."));
     }
     try {
-      return intake.check(
-          ScheduledMessageJson.toSubmission(due.message(), null, stores.profiles()),
-          due.key().userId());
+      UserId sender = due.key().userId();
+      var submission = ScheduledMessageJson.toSubmission(due.message(), null, stores.profiles());
+      // A message that 0.4.0 scheduled may lack the files of its blocks.
+      return intake.check(images.attach(sender, submission), sender);
     } catch (ApiException e) {
       return new IntakeCheck.Rejected(e);
     }

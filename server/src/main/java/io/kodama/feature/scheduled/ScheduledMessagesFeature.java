@@ -4,8 +4,11 @@ import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
+import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
+import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
@@ -16,6 +19,7 @@ import java.util.function.Consumer;
 /**
  * Messages that users schedule for later. Every process with the API role sends those that are due.
  */
+@DependsOn(LinkPreviewsFeature.class)
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
@@ -28,6 +32,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               new DueMessageStore(core.database()),
               core.stores(),
               intake(),
+              new MessageImages(core.stores(), core.ids()),
               core.adapters().ingest(),
               new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());

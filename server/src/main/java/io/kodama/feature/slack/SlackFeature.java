@@ -10,6 +10,7 @@ import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
+import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.slack.api.ChannelNameStore;
@@ -50,6 +51,7 @@ import java.util.function.UnaryOperator;
   EmojiFeature.class,
   GroupsFeature.class,
   LinkPreviewsFeature.class,
+  NotificationsFeature.class,
   RoomsFeature.class,
   ScheduledMessagesFeature.class,
   StreamsFeature.class,
@@ -94,7 +96,7 @@ public record SlackFeature(
             new ChannelNameStore(core.database()));
     SlackTimestamps timestamps = new SlackTimestamps(core.stores());
     List<SlackMethods> methods = new ArrayList<>();
-    methods.add(new DirectoryMethods(core, api, rooms, channels));
+    methods.add(new DirectoryMethods(core, api, rooms, channels, core.adapters().presence()));
     ChatContext chat = new ChatContext(core, api, channels);
     StagedUploads uploads = new StagedUploads(attachments.files(), core.teamSettings(), core.ids());
     methods.add(new ChatMethods(chat));

@@ -32,6 +32,13 @@ public final class BlockKitValidator {
     }
   }
 
+  /**
+   * Returns whether a text is within one of Slack's limits, with each ID counted as 11 characters.
+   */
+  public static boolean fits(String text, int maxLength) {
+    return JsonRule.fits(text, maxLength);
+  }
+
   /** Returns empty if the blocks are valid. */
   public static Optional<Rejection> check(Surface surface, JsonNode parent) {
     return check(surface, surface.maxBlocks, parent);

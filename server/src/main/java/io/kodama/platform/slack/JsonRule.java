@@ -74,7 +74,7 @@ interface JsonRule {
                 "must be less than " + (maxLength + 1) + " characters"));
   }
 
-  private static boolean fits(String text, int maxLength) {
+  static boolean fits(String text, int maxLength) {
     return text.length() <= maxLength
         || LONG_ID.matcher(text).replaceAll("$1").codePoints().count() <= maxLength;
   }

@@ -426,6 +426,7 @@ class AuditedOperationsIT {
     bot.ok("conversations.archive", "channel", channel);
     bot.ok("conversations.unarchive", "channel", channel);
     bot.ok("conversations.invite", "channel", channel, "users", users);
+    bot.ok("conversations.kick", "channel", channel, "user", SlackIds.user(ben.userId()));
     bot.ok("conversations.leave", "channel", channel);
     bot.ok("conversations.open", "users", users);
     bot.ok(
@@ -433,6 +434,18 @@ class AuditedOperationsIT {
         "channel",
         SlackIds.channel(api.createChannel(api.newUsername(), ann), RoomType.CHANNEL));
     bot.ok("apps.connections.open");
+    runShortcut(bot.user());
     admin.delete("/admin/bots/" + bot.user().id());
+  }
+
+  private void runShortcut(ApiUser bot) {
+    Object shortcut = Map.of("type", "message", "callback_id", "file", "name", "File");
+    admin.patch(
+        "/admin/bots/" + bot.id(), Map.of("features", Map.of("shortcuts", List.of(shortcut))));
+    RoomId closed = api.createGroup(ann);
+    ApiFixture.sendMessages(ann, closed, 1);
+    ann.post(
+        "/bots/" + bot.id() + "/shortcuts",
+        Map.of("callback_id", "file", "room_id", closed.toString(), "seq", 1));
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.Fuzz;
 import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
 import io.kodama.core.rest.Api;
 import io.kodama.feature.attachments.FileStore;
 import io.kodama.feature.slack.SlackBot;
@@ -17,9 +17,6 @@ import io.kodama.platform.image.PngEncoder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -95,11 +92,11 @@ class BlockImagesIT {
   }
 
   @Test
-  void shouldServeOnlySignedImageFilesOfTheBotAndKeepThem() throws Exception {
+  void shouldServeOnlySignedImageFilesOfTheBotAndKeepThem() {
     SlackBot bot = SlackBot.create(api, "write");
     UserId id = bot.user().userId();
-    FileId image = upload(bot, png());
-    String path = images.ofFile(id, image);
+    FileId image = bot.uploadImage("a.png");
+    String path = showInHomeTab(bot, image);
     String forged = Api.BASE + BlockImages.PATH + new ImageTokens("other").sign(id + "/" + image);
     FileStore files = new FileStore(api.database);
 
@@ -109,8 +106,8 @@ class BlockImagesIT {
     assertThat(
             List.of(
                 forged,
-                images.ofFile(api.createBot("read").userId(), image),
-                images.ofFile(id, upload(bot, new byte[9]))))
+                showInHomeTab(SlackBot.create(api, "read", "write"), image),
+                showInHomeTab(bot, bot.upload("a.png", new byte[9]))))
         .map(this::status)
         .containsOnly(404);
     files.deleteUnattached(Instant.now().plus(Duration.ofDays(400)), Integer.MAX_VALUE);
@@ -125,16 +122,15 @@ class BlockImagesIT {
         random -> assertThat(tokens.verify(Fuzz.randomText(random, parts, 10))).isEmpty());
   }
 
-  private static FileId upload(SlackBot bot, byte[] content) throws Exception {
-    JsonNode upload =
-        bot.ok("files.getUploadURLExternal", "filename", "a.png", "length", content.length);
-    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-      http.send(
-          HttpRequest.newBuilder(URI.create(upload.get("upload_url").asText()))
-              .POST(HttpRequest.BodyPublishers.ofByteArray(content))
-              .build(),
-          HttpResponse.BodyHandlers.discarding());
-    }
-    return SlackIds.parseFile(upload.get("file_id").asText()).orElseThrow();
+  private String showInHomeTab(SlackBot bot, FileId file) {
+    ApiUser reader = api.createUser();
+    bot.ok("apps.connections.open");
+    bot.ok(
+        "views.publish",
+        "user_id",
+        SlackIds.user(reader.userId()),
+        "view",
+        Map.of("type", "home", "blocks", List.of(SlackBot.imageBlock(file))));
+    return reader.get("/bots/" + bot.user().id() + "/home").json().findPath("url").asText();
   }
 }

@@ -8,6 +8,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
+import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -89,6 +90,7 @@ final class ScheduledFixture implements IngestLog {
             new DueMessageStore(api.database),
             stores,
             new IntakeCheck(stores, clock, metrics.traces()),
+            new MessageImages(stores, IDS),
             this,
             new ScheduledMessageMetrics(metrics, InstantSource.system()),
             notified::add)

@@ -8,6 +8,7 @@ import com.slack.api.methods.response.chat.scheduled_messages.ChatScheduledMessa
 import com.slack.api.util.json.GsonFactory;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.model.Attachment;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
@@ -96,6 +97,22 @@ class SlackSchedulingIT {
     assertThat(sent.getLast().buttons()).isEqualTo(sent.getFirst().buttons());
     assertThat(bot.error(DELETE, "scheduled_message_id", id))
         .isEqualTo("invalid_scheduled_message_id");
+  }
+
+  @Test
+  void shouldGiveEachMessageItsOwnImage() {
+    Object blocks = List.of(SlackBot.imageBlock(bot.uploadImage("chart.png")));
+    bot.ok(SCHEDULE, "channel", channel, "blocks", blocks, "post_at", later);
+    bot.ok(SCHEDULE, "channel", channel, "blocks", blocks, "post_at", later);
+
+    assertThat(sendAll())
+        .hasSize(2)
+        .allSatisfy(
+            message ->
+                assertThat(message.files())
+                    .map(Attachment::fileId)
+                    .hasSize(1)
+                    .isEqualTo(message.extras().blockFiles()));
   }
 
   @Test

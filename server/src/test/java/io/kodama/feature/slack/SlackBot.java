@@ -7,7 +7,10 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.model.FileId;
+import io.kodama.platform.image.PngEncoder;
 import io.kodama.platform.runtime.Json;
+import java.awt.image.BufferedImage;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -43,6 +46,32 @@ public record SlackBot(ApiUser user) {
   /** Calls a method that must fail, and returns the error code. */
   public String error(String method, Object... arguments) {
     return expect(false, call(method, arguments)).required("error").asText();
+  }
+
+  /** Uploads a file without a channel. */
+  public FileId upload(String name, byte[] content) {
+    JsonNode upload = ok("files.getUploadURLExternal", "filename", name, "length", content.length);
+    HTTP.sendAsync(
+            HttpRequest.newBuilder(URI.create(upload.get("upload_url").asText()))
+                .POST(BodyPublishers.ofByteArray(content))
+                .build(),
+            BodyHandlers.discarding())
+        .join();
+    return SlackIds.parseFile(upload.get("file_id").asText()).orElseThrow();
+  }
+
+  public FileId uploadImage(String name) {
+    return upload(name, png());
+  }
+
+  /** Returns an image that is wide enough to get a thumbnail. */
+  public static byte[] png() {
+    return PngEncoder.encode(new BufferedImage(900, 30, BufferedImage.TYPE_INT_RGB));
+  }
+
+  public static Map<String, Object> imageBlock(FileId file) {
+    return Map.of(
+        "type", "image", "alt_text", "Chart", "slack_file", Map.of("id", SlackIds.file(file)));
   }
 
   /** Follows the cursors of a method, and returns the items in a field of all pages. */

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,9 @@ public final class ChangeBatch {
   private final Map<MessageRowKey, UserId> pinningUsers = new HashMap<>();
   private final Set<MessageRowKey> rewritten = new HashSet<>();
   private final Set<MessageRowKey> withUpdatedFiles = new HashSet<>();
+
+  /** The encoded files of the messages whose blocks have gained or lost one. */
+  private final Map<MessageRowKey, String> newFiles = new HashMap<>();
 
   /**
    * Creates a batch without edits.
@@ -144,7 +148,7 @@ public final class ChangeBatch {
     return outcome;
   }
 
-  private Outcome apply(ChangeRequest request) {
+  private Outcome apply(ChangeRequest request) throws SQLException {
     MessageRowKey position = new MessageRowKey(request.roomId(), request.seq());
     Message message = messages.get(position);
     if (message == null
@@ -172,7 +176,11 @@ public final class ChangeBatch {
           removeFromThread(next);
         }
         long rev = revs.merge(request.roomId(), 1L, Long::sum);
-        Message state = next.withRev(rev);
+        Message state = BlockAttachments.update(connection, message, next).withRev(rev);
+        if (!state.files().equals(next.files())) {
+          newFiles.put(
+              position, Objects.requireNonNullElse(AttachmentColumns.write(state.files()), "[]"));
+        }
         if (content != null) {
           state = mentionResolver.withGroupMentions(state, content, request.mayAddMentions());
           state = MessageChangeRules.withStreamEnded(state, request.change());
@@ -342,6 +350,7 @@ public final class ChangeBatch {
     statement.setFlags("quiet", states, m -> m.placement().quiet());
     statement.setTexts("mentions", states, m -> MessageDetailsCodec.write(m.mentions()));
     statement.setTexts("replies", states, m -> MessageDetailsCodec.write(m.revision().replies()));
+    statement.setTexts("files", changed.keySet(), newFiles::get);
     statement.setTexts("buttons", states, m -> ButtonsJson.write(m.buttons()));
     statement.setTexts("extras", states, m -> MessageExtrasJson.write(m.extras()));
     if (!responses.isEmpty()) {

@@ -16,17 +16,18 @@ SELECT set_config('kodama.pinned_by', jsonb_object_agg(room_id || '/' || seq, us
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :user_ids::bigint[]) AS d (room_id, seq, user_id)
 
 -- name: upsert_changes
--- A message keeps its thread, and keeps its files until it is deleted (V25).
-INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras)
+-- A message keeps its thread, and keeps its files unless :files has new ones or it is deleted (V25).
+INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras, files)
 SELECT room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions::bigint[], replies::bigint[],
-  buttons::jsonb, extras::jsonb
+  buttons::jsonb, extras::jsonb, files::jsonb
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :edited::timestamptz[], :pinned::timestamptz[],
             :deleted::boolean[], :summaries::jsonb[], :quotes::bigint[], :quiet::boolean[], :mentions::text[], :replies::text[],
-            :buttons::text[], :extras::text[])
-  AS d (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras)
+            :buttons::text[], :extras::text[], :files::text[])
+  AS d (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras, files)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at, pinned_at = excluded.pinned_at,
   deleted = excluded.deleted, reactions = excluded.reactions, quote_seq = excluded.quote_seq, quiet = excluded.quiet,
-  mentions = excluded.mentions, replies = excluded.replies, buttons = excluded.buttons, extras = excluded.extras
+  mentions = excluded.mentions, replies = excluded.replies, buttons = excluded.buttons, extras = excluded.extras,
+  files = coalesce(excluded.files, message_changes.files)
 
 -- name: update_files
 UPDATE message_changes c SET files = d.files::jsonb

@@ -25,6 +25,7 @@ public final class SlackScopes {
       index(
           needs("team:read"),
           needs("channels:history groups:history im:history mpim:history", Right.READ),
+          needs("metadata.message:read", Right.READ),
           needs("app_mentions:read emoji:read files:read pins:read reactions:read", Right.READ),
           needs("assistant:write chat:write commands files:write reactions:write", Right.WRITE),
           needs("chat:write.public", Right.WRITE, POST_PUBLIC),
@@ -34,7 +35,7 @@ public final class SlackScopes {
           needs("channels:join", JOIN_CHANNELS),
           needs("channels:manage channels:write.invites channels:write.topic", ROOMS),
           needs("groups:write groups:write.invites groups:write.topic", ROOMS),
-          needs("users:read users.profile:read usergroups:read", LIST_USERS),
+          needs("users:read users.profile:read usergroups:read dnd:read", LIST_USERS),
           needs("users:read.email", USERS));
 
   private static final Map<String, List<Enum<?>>> EVENTS =
@@ -44,7 +45,9 @@ public final class SlackScopes {
           needs("reaction_added reaction_removed pin_added pin_removed", Right.READ),
           needs(
               "member_joined_channel member_left_channel channel_rename group_rename", Right.READ),
-          needs("channel_created", LIST_CHANNELS),
+          needs("channel_created channel_archive channel_unarchive channel_deleted", LIST_CHANNELS),
+          needs("group_archive group_unarchive group_deleted", LIST_CHANNELS),
+          needs("channel_left group_left"),
           needs("team_join user_change", USERS));
 
   private record Requirement(String names, List<Enum<?>> rights) {}

@@ -24,6 +24,7 @@ import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.feature.integrations.incoming.IncomingWebhookStore.IncomingWebhook;
 import io.kodama.model.Button;
+import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
@@ -217,16 +218,17 @@ public final class IncomingWebhookRoutes implements Routes {
     List<UUID> clientIds = splitIds.clientIds(webhook.roomId(), sender, body, count);
     for (int part = 0; part < count; part++) {
       boolean isLast = part == count - 1;
+      var key = new MessageKey(webhook.roomId(), sender, clientIds.get(part));
       submitter.sendAsWebhook(
           new MessageSubmission(
               webhook.roomId(),
-              clientIds.get(part),
+              key.clientId(),
               null,
               texts.get(part),
               Placement.PLAIN,
               List.of(),
               isLast ? buttons : List.of(),
-              SendOptions.of(content.extras())),
+              SendOptions.of(content.extrasFor(key, database))),
           sender);
     }
     // Some integrations check for exactly this body.

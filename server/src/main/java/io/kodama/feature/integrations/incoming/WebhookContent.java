@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.linkpreviews.BlockImages;
+import io.kodama.feature.linkpreviews.ImageOwner;
 import io.kodama.model.Button;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.runtime.Json;
@@ -81,6 +83,13 @@ record WebhookContent(
       }
     }
     return new WebhookContent(texts, buttons, MessageExtras.NONE, warning);
+  }
+
+  /** Returns the extras with image paths that end with the message. */
+  MessageExtras extrasFor(MessageKey message, Database database) {
+    return extras.withBlocks(
+        new BlockImages(database)
+            .bind(extras.blocks(), new ImageOwner.StoredMessage(message, false)));
   }
 
   /** Bots read these fields back, so the lists must be arrays of objects. */

@@ -1,7 +1,9 @@
 package io.kodama.feature.slack.api;
 
 import io.kodama.model.Message;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
 import io.kodama.platform.ids.IdGenerator;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +51,20 @@ public record SlackTs(long seconds, int fraction) implements Comparable<SlackTs>
     int offset = committed.isAfter(cutover) ? offsetOf(message.roomId()) : 0;
     return new SlackTs(
         Math.max(0, time.getEpochSecond()), (int) ((message.seq() + offset) % MODULUS));
+  }
+
+  /**
+   * Returns the {@code thread_ts} for an assistant's greeting, which stands for the direct room
+   * itself. It precedes the room's messages.
+   */
+  public static String ofGreeting(Room room) {
+    return new SlackTs(
+            room.createdAt().minus(MAX_COMMIT_DELAY).getEpochSecond(), offsetOf(room.roomId()))
+        .toString();
+  }
+
+  public static boolean isGreeting(Room room, String ts) {
+    return room.type() == RoomType.DIRECT && ts.equals(ofGreeting(room));
   }
 
   /** Parses a {@code ts} or any Unix time in seconds. */

@@ -17,6 +17,7 @@ import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.feature.slack.messages.SlackAudience;
 import io.kodama.feature.slack.messages.SlackContent;
 import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.feature.slack.messages.SlackFileJson;
@@ -131,13 +132,14 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
       throw SlackException.invalidArguments(
           "A file belongs to one channel. Upload it once for each channel.");
     }
-    SlackContent comment = comment(request);
+
     Membership member = context.channels().requireDestination(request, channels.getFirst());
+    SlackContent comment = comment(request, member);
     Message root = context.messages().findThreadRoot(member.room(), request.text("thread_ts"));
     return context.messages().share(member, root, comment, files);
   }
 
-  private SlackContent comment(SlackRequest request) {
+  private SlackContent comment(SlackRequest request, Membership member) {
     String text = request.text("initial_comment");
     JsonNode blocks = request.json("blocks");
     ObjectNode message = SlackJson.object();
@@ -149,7 +151,7 @@ public record FileMethods(ChatContext context, StagedUploads uploads) implements
     }
     return message.isEmpty()
         ? SlackContent.EMPTY
-        : new SlackContentParser(context.core().stores()).parse(request.userId(), message);
+        : new SlackContentParser(context.core().stores()).parse(SlackAudience.of(member), message);
   }
 
   /** Needs no right for the bot's own files, because some SDK versions call it after an upload. */

@@ -46,6 +46,11 @@ public record HistoryMethods(ChatContext context) implements SlackMethods {
     String ts = request.requiredText("ts");
     HistoryReader reader = reader(request);
     HistoryWindow window = window(request, reader, true);
+    if (SlackTs.isGreeting(reader.member().room(), ts)) {
+      // Bolt stores the context of a thread in the bot's first message.
+      HistoryReader.Page page = reader.read(new MessageSelection.InRoom(), window, limit);
+      return respond(request, page.messages(), page.cursor());
+    }
     Message root =
         context
             .timestamps()

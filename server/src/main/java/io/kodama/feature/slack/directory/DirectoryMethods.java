@@ -2,6 +2,7 @@ package io.kodama.feature.slack.directory;
 
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.presence.Presence;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.rooms.RoomAdminService;
 import io.kodama.feature.rooms.RoomsFeature;
@@ -15,7 +16,11 @@ import java.util.stream.Stream;
 
 /** Creates the methods of this package. */
 public record DirectoryMethods(
-    CoreServices core, ApiContext api, RoomsFeature rooms, SlackChannels channels)
+    CoreServices core,
+    ApiContext api,
+    RoomsFeature rooms,
+    SlackChannels channels,
+    Presence presence)
     implements SlackMethods {
   @Override
   public List<SlackMethod> methods() {
@@ -30,6 +35,7 @@ public record DirectoryMethods(
                 new GroupStore(core.database()),
                 api.access(),
                 api.urls()),
+            new AvailabilityMethods(core, api.access(), presence),
             new ConversationMethods(channels, store, core.stores().rooms()),
             new CreationMethods(channels, store, botRooms),
             new MembershipMethods(channels, store, botRooms, rooms.memberships(api)),

@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Joins and leaves rooms, and invites users. */
+/** Joins and leaves rooms, and invites and removes users. */
 record MembershipMethods(
     SlackChannels channels,
     ConversationStore store,
@@ -39,6 +39,8 @@ record MembershipMethods(
             .audited(Action.MEMBER_ADDED, Action.MEMBER_SOURCE_CHANGED),
         SlackMethod.of("conversations.leave", Right.WRITE, this::leave)
             .audited(Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
+        SlackMethod.of("conversations.kick", BotGrant.ROOMS, this::kick)
+            .audited(Action.MEMBER_REMOVED),
         SlackMethod.of("conversations.invite", BotGrant.ROOMS, this::invite)
             .audited(Action.MEMBER_ADDED, Action.ROOM_HANDED_OVER));
   }
@@ -58,6 +60,27 @@ record MembershipMethods(
       return SlackJson.ok().put("not_in_channel", true);
     }
     memberships.leave(conversation.room().roomId(), request.userId());
+    return SlackJson.ok();
+  }
+
+  /** Removes an ordinary member. Only the owner can remove a room admin. */
+  private ObjectNode kick(SlackRequest request) {
+    Room room = channels.requireManaged(request, new RoomAction.RemoveMember(Role.MEMBER));
+    UserId user = request.user("user");
+    if (user.equals(request.userId())) {
+      throw new SlackException("cant_kick_self");
+    }
+    Role role =
+        channels
+            .rooms()
+            .findMembership(room.roomId(), user)
+            .orElseThrow(() -> new SlackException("not_in_channel"))
+            .role();
+    channels
+        .access()
+        .guard()
+        .require(room, request.userId(), ActingAs.ADMIN, new RoomAction.RemoveMember(role));
+    memberships.remove(room.roomId(), user, request.userId());
     return SlackJson.ok();
   }
 

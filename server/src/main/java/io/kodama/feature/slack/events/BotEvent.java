@@ -40,7 +40,7 @@ record BotEvent(
   enum Kind {
     MESSAGE,
     MENTION,
-    /** A message in a direct room starts a thread with an assistant. */
+    /** The first visit or a message in a direct room starts a thread with an assistant. */
     THREAD_STARTED,
     EDITED,
     DELETED,
@@ -53,6 +53,8 @@ record BotEvent(
     RENAMED,
     /** The detail is the ID of the new channel. */
     CHANNEL_CREATED,
+    /** The detail is Slack's event type and the ID of the room, with a space between them. */
+    ROOM_CHANGED,
     /** A user opened the direct room with the bot. */
     OPENED,
     /** An event that was queued with its JSON, which is the detail. */
@@ -80,7 +82,7 @@ record BotEvent(
       case OPENED -> bot.subscribesTo("app_home_opened");
       case USER_CHANGED -> bot.subscribesTo(detail.equals("joined") ? "team_join" : "user_change");
       case THREAD_STARTED -> bot.subscribesTo("assistant_thread_started");
-      case PREPARED -> true; // checked when it was queued
+      case PREPARED, ROOM_CHANGED -> true; // checked when it was queued
     };
   }
 

@@ -37,6 +37,7 @@ record BotEventStore(Database database) {
   private static final Sql RELEASE_ALL = Sql.of("release_all");
   private static final Sql QUEUE_MESSAGES = Sql.of("queue_messages");
   private static final Sql QUEUE_OPENED = Sql.of("queue_opened");
+  private static final Sql QUEUE_GREETING = Sql.of("queue_greeting");
   private static final Sql QUEUE_PREPARED = Sql.of("queue_prepared");
   private static final Sql LIST_DUE_EVENTS = Sql.of("list_due_events");
   private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("record_failed_attempt");
@@ -147,6 +148,10 @@ record BotEventStore(Database database) {
     database.query(QUEUE_OPENED).set("user_id", user).set("room_id", room).update();
   }
 
+  void queueGreeting(UserId user, RoomId room) {
+    database.query(QUEUE_GREETING).set("user_id", user).set("room_id", room).update();
+  }
+
   boolean queuePrepared(UserId bot, @Nullable RoomId room, ObjectNode event) {
     return database
         .query(QUEUE_PREPARED)
@@ -161,6 +166,7 @@ record BotEventStore(Database database) {
   List<BotEvent> listDue(Lease lease, Instant now, int limit) {
     return database
         .query(LIST_DUE_EVENTS)
+        .set("has_room", lease.roomId() != null)
         .set("subscription_id", lease.subscriptionId())
         .set("now", now)
         .set("limit", limit)

@@ -41,6 +41,17 @@ INSERT INTO bot_events (subscription_id, after_seq, kind, user_id)
 SELECT s.subscription_id, r.last_seq, 'opened', :user_id FROM bot_subscriptions s JOIN rooms r USING (room_id)
 WHERE room_id = :room_id AND s.user_id <> :user_id
 
+-- name: queue_greeting
+-- Once for each empty direct room with an assistant. The row for the room's prompts records it.
+WITH assistant AS (
+  SELECT s.subscription_id, s.user_id, s.room_id FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN rooms r USING (room_id)
+  WHERE room_id = :room_id AND r.last_seq = 0 AND s.user_id <> :user_id AND b.features @> '{"agent": {"assistant": true}}'
+    AND coalesce(b.features -> 'events' @> '"assistant_thread_started"', true)
+), greeted AS (
+  INSERT INTO agent_threads (room_id, thread_seq, user_id) SELECT room_id, 0, user_id FROM assistant ON CONFLICT DO NOTHING RETURNING user_id
+)
+INSERT INTO bot_events (subscription_id, kind, user_id) SELECT subscription_id, 'thread_started', :user_id FROM assistant JOIN greeted USING (user_id)
+
 -- name: queue_prepared
 INSERT INTO bot_events (subscription_id, after_seq, kind, detail)
 SELECT s.subscription_id, coalesce(r.last_seq, 0), 'prepared', :event
@@ -49,7 +60,9 @@ WHERE s.user_id = :user_id AND coalesce(s.room_id, 0) IN (0, :room_id) AND coale
 ORDER BY s.room_id NULLS LAST LIMIT 1
 
 -- name: list_due_events
-SELECT event_id AS id, upper(kind) AS kind, seq, user_id, coalesce(detail, '') AS detail, happened_at, attempts, retry_reason
+-- A change of a room is stored as a rename without a room, which 0.4.0 skips.
+SELECT event_id AS id, CASE WHEN kind = 'renamed' AND NOT :has_room THEN 'ROOM_CHANGED' ELSE upper(kind) END AS kind,
+  seq, user_id, coalesce(detail, '') AS detail, happened_at, attempts, retry_reason
 FROM deliverable_bot_events
 WHERE subscription_id = :subscription_id AND due_at <= :now
 ORDER BY after_seq, kind <> 'thread_started', kind <> 'message', kind <> 'mention', event_id LIMIT :limit

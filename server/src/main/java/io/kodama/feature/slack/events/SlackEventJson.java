@@ -3,10 +3,12 @@ package io.kodama.feature.slack.events;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.RoomStore;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.feature.slack.api.SlackUsers;
 import io.kodama.feature.slack.events.BotEvent.Kind;
 import io.kodama.feature.slack.messages.SlackMessageJson;
@@ -21,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -40,6 +43,9 @@ record SlackEventJson(
     }
     if (event.kind() == Kind.CHANNEL_CREATED) {
       return channelCreated(event).map(json -> callback(event, bot, json).toString());
+    }
+    if (event.kind() == Kind.ROOM_CHANGED) {
+      return roomChanged(event, bot).map(json -> callback(event, bot, json).toString());
     }
     Optional<ObjectNode> body =
         event.kind() == Kind.USER_CHANGED
@@ -107,6 +113,9 @@ record SlackEventJson(
       case RENAMED ->
           channelEvent(
               room.type() == RoomType.CHANNEL ? "channel_rename" : "group_rename", event, room);
+      case THREAD_STARTED ->
+          threadStarted(
+              event, Objects.requireNonNull(event.userId()), room, SlackTs.ofGreeting(room));
       case OPENED ->
           start("app_home_opened", event)
               .put("channel", SlackIds.channel(room))
@@ -138,6 +147,22 @@ record SlackEventJson(
             });
   }
 
+  /** A rename has the current name, so it is sent only if the bot can still see the room. */
+  private Optional<ObjectNode> roomChanged(BotEvent event, UserId bot) {
+    String[] parts = event.detail().split(" ", 2);
+    String type = parts[0];
+    RoomId id = new RoomId(Long.parseLong(parts[1]));
+    if (!type.endsWith("_rename")) {
+      return Optional.of(start(type, event).put("channel", SlackIds.channel(id, RoomType.CHANNEL)));
+    }
+    RoomStore rooms = messageJson.stores().rooms();
+    return rooms
+        .find(id)
+        .filter(
+            room -> room.type() == RoomType.CHANNEL || rooms.findMembership(id, bot).isPresent())
+        .map(room -> channelEvent(type, event, room));
+  }
+
   private static ObjectNode channelEvent(String type, BotEvent event, Room room) {
     ObjectNode json = start(type, event);
     String name = SlackChannels.nameOf(room);
@@ -166,7 +191,7 @@ record SlackEventJson(
         ObjectNode json = posted(message, room).put("channel_type", channelType(room));
         yield event.startsAssistantThread() ? json.put("thread_ts", ts(message)) : json;
       }
-      case THREAD_STARTED -> threadStarted(event, message, room);
+      case THREAD_STARTED -> threadStarted(event, message.userId(), room, ts(message));
       case MENTION -> posted(message, room).put("type", "app_mention").without("subtype");
       case EDITED ->
           change("message_changed", event, message, room)
@@ -181,14 +206,14 @@ record SlackEventJson(
     };
   }
 
-  private ObjectNode threadStarted(BotEvent event, Message message, Room room) {
+  private static ObjectNode threadStarted(BotEvent event, UserId user, Room room, String ts) {
     ObjectNode json = start("assistant_thread_started", event);
     json.putObject("assistant_thread")
-        .put("user_id", SlackIds.user(message.userId()))
+        .put("user_id", SlackIds.user(user))
         .put("channel_id", SlackIds.channel(room))
-        .put("thread_ts", ts(message))
+        .put("thread_ts", ts)
         .putObject("context");
-    return json;
+    return json.without("user");
   }
 
   private ObjectNode posted(Message message, Room room) {

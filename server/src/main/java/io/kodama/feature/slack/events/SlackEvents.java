@@ -24,6 +24,7 @@ import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
 import io.kodama.platform.outbound.WebhookClient;
 import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -102,6 +103,14 @@ public final class SlackEvents {
   /** Queues {@code app_home_opened} if the other member of a direct room is a Slack bot. */
   public void directRoomOpened(UserId user, RoomId room) {
     store.queueOpened(user, room);
+    messagesTabOpened(user, room);
+  }
+
+  /** Lets an assistant greet the user and suggest prompts before the first question. */
+  public void messagesTabOpened(UserId user, RoomId room) {
+    if (core.database().versions().isAtLeast(Release.V0_5_0)) {
+      store.queueGreeting(user, room);
+    }
   }
 
   /**

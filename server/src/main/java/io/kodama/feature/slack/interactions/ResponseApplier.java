@@ -33,7 +33,8 @@ record ResponseApplier(
       messages.post(bot.userId(), target.roomId(), response.message());
       return Reply.NONE;
     }
-    Content content = ephemeral.parse(bot.userId(), response.message());
+    Content content =
+        ephemeral.parse(bot.userId(), target.roomId(), target.userId(), response.message());
     boolean showsBlocks = content.blocks() != null && bot.rights().contains(Right.WRITE);
     if (content.buttons().isEmpty() && !showsBlocks) {
       return new Reply(content.markdown());

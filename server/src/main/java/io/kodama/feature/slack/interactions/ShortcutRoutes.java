@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.RoomAccess;
-import io.kodama.core.audit.Exemption;
+import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
@@ -23,6 +23,7 @@ import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,8 @@ public record ShortcutRoutes(
     CoreStores stores,
     RoomAccess rooms,
     InteractionServices services,
-    SlackInteractions interactions)
+    SlackInteractions interactions,
+    InstantSource clock)
     implements Routes {
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -63,7 +65,7 @@ public record ShortcutRoutes(
         Endpoint.of("GET", "/shortcuts", Permission.USER_READ, this::list),
         // A message shortcut passes a message on, so it also needs the read right.
         Endpoint.of("POST", "/bots/:user_id/shortcuts", Permission.USER_READ_WRITE, this::run)
-            .notAudited(Exemption.CONVERSATION));
+            .audited(Action.MESSAGE_SENT_TO_BOT));
   }
 
   private ApiResponse list(ApiRequest request) {
@@ -123,6 +125,17 @@ public record ShortcutRoutes(
         ActionRoutes.findMessage(stores.messages(), room, seq)
             .orElseThrow(() -> ApiException.notFound("message"));
     Interaction interaction = services.begin(request, room, body.tabId());
+    if (!services.access().isMember(bot.userId(), roomId)) {
+      stores
+          .audit()
+          .add(
+              Action.MESSAGE_SENT_TO_BOT
+                  .on(bot.userId())
+                  .in(roomId)
+                  .with("author_id", message.userId())
+                  .with("seq", seq),
+              clock.instant());
+    }
     ObjectNode json =
         new SlackMessageJson(stores, interaction.baseUrl(), bot.viewer())
             .toJson(bot.viewer().restrict(message));

@@ -10,6 +10,8 @@ import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.integrations.interactions.EphemeralAddress;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService;
 import io.kodama.feature.integrations.interactions.EphemeralMessageService.Content;
+import io.kodama.feature.linkpreviews.BlockImages;
+import io.kodama.feature.linkpreviews.ImageOwner;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
@@ -17,14 +19,19 @@ import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.api.SlackTs;
+import io.kodama.feature.slack.messages.SlackAudience;
 import io.kodama.feature.slack.messages.SlackContent;
 import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.feature.slack.messages.SlackMessageService;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.SlackButton;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,8 +41,11 @@ record SlackEphemeralMessages(
     EphemeralMessageService service,
     SlackMessageService messages,
     SlackContentParser parser,
-    SlackChannels channels)
+    SlackChannels channels,
+    InstantSource clock)
     implements SlackMethods {
+  /** Counts from the start of the hour, so that a replacement usually keeps the paths. */
+  private static final Duration IMAGE_LIFETIME = Duration.ofHours(25);
 
   @Override
   public List<SlackMethod> methods() {
@@ -54,7 +64,7 @@ record SlackEphemeralMessages(
 
   EphemeralAddress send(UserId bot, Room room, UserId user, JsonNode message) {
 
-    Content content = parse(bot, message);
+    Content content = parse(bot, room.roomId(), user, message);
     Message root = messages.findThreadRoot(room, message.path("thread_ts").asText(""));
     try {
       return service.send(bot, room, user, root == null ? null : root.seq(), content);
@@ -66,15 +76,18 @@ record SlackEphemeralMessages(
   }
 
   void replace(UserId bot, Room room, EphemeralAddress address, JsonNode message) {
-    service.replace(bot, room, address, parse(bot, message));
+    service.replace(bot, room, address, parse(bot, room.roomId(), address.recipientId(), message));
   }
 
   void remove(UserId bot, EphemeralAddress address) {
     service.remove(bot, address);
   }
 
-  Content parse(UserId bot, JsonNode message) {
-    SlackContent content = parser.parse(bot, message);
+  Content parse(UserId bot, RoomId room, UserId reader, JsonNode message) {
+    SlackContent content = parser.parse(new SlackAudience(bot, room, reader), message);
+    var owner =
+        new ImageOwner.EphemeralMessage(
+            room, reader, clock.instant().truncatedTo(ChronoUnit.HOURS).plus(IMAGE_LIFETIME));
     MessageControls controls = MessageControls.parse(content.source());
     List<String> shown = content.buttons().stream().map(Button::id).toList();
     Map<String, String> actions =
@@ -86,7 +99,7 @@ record SlackEphemeralMessages(
         content.buttons(),
         actions,
         content.source(),
-        content.blocks(),
+        new BlockImages(parser.stores().database()).bind(content.blocks(), owner),
         content.blocks() == null ? null : controls.encode());
   }
 

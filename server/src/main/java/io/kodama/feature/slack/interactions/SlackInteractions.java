@@ -53,7 +53,11 @@ public final class SlackInteractions {
     SlackMessageService messages = new SlackMessageService(core, api);
     var ephemeral =
         new SlackEphemeralMessages(
-            services.ephemeral(), messages, new SlackContentParser(core.stores()), channels);
+            services.ephemeral(),
+            messages,
+            new SlackContentParser(core.stores()),
+            channels,
+            core.clock());
     this.responses =
         new ResponseApplier(core.stores().rooms(), services.access(), messages, ephemeral);
     StateSigner signer = core.accessTokens().signer("kodama-response+jwt");
@@ -75,7 +79,7 @@ public final class SlackInteractions {
     var handler = new SlackInteractionHandler(core.stores(), this, responses);
     services.register(BotProtocol.SLACK, handler);
     api.add(new ActionRoutes(core.stores().messages(), api.access(), services, handler));
-    api.add(new ShortcutRoutes(core.stores(), api.access(), services, this));
+    api.add(new ShortcutRoutes(core.stores(), api.access(), services, this, core.clock()));
     api.api().mount(ResponseUrls.BASE, UnaryOperator.identity(), urls);
     return responses.ephemeral();
   }

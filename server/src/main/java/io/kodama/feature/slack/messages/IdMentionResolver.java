@@ -10,7 +10,6 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomType;
 import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
-import io.kodama.model.UserId;
 import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.slack.SlackMentionResolver;
 import io.kodama.platform.slack.SlackMessageConverter;
@@ -36,12 +35,12 @@ final class IdMentionResolver implements SlackMentionResolver {
   private static final Pattern MENTION = Pattern.compile("<[@#!][^<>\n]++>");
 
   private final CoreStores stores;
-  private final UserId bot;
+  private final SlackAudience audience;
   private final Map<String, Optional<String>> names = new HashMap<>();
 
-  IdMentionResolver(CoreStores stores, UserId bot) {
+  IdMentionResolver(CoreStores stores, SlackAudience audience) {
     this.stores = stores;
-    this.bot = bot;
+    this.audience = audience;
   }
 
   /** Adds a space where a mention would run into a word. */
@@ -73,12 +72,16 @@ final class IdMentionResolver implements SlackMentionResolver {
                 SlackIds.parseChannel(id)
                     .flatMap(stores.rooms()::find)
                     .filter(this::isVisible)
-                    .map(Room::name));
+                    .map(room -> mayName(room) ? room.name() : id));
   }
 
   private boolean isVisible(Room room) {
     return room.type() == RoomType.CHANNEL
-        || stores.rooms().findMembership(room.roomId(), bot).isPresent();
+        || stores.rooms().findMembership(room.roomId(), audience.bot()).isPresent();
+  }
+
+  private boolean mayName(Room room) {
+    return room.type() == RoomType.CHANNEL || audience.isWithin(room.roomId(), stores.rooms());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.linkpreviews.BlockImages;
+import io.kodama.feature.linkpreviews.ImageOwner;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
@@ -134,31 +135,35 @@ public record SlackContentParser(CoreStores stores) {
    *
    * @throws SlackException with the JSON pointer of each violation
    */
-  public Layout parseView(UserId bot, Surface surface, JsonNode view) {
+  public Layout parseView(UserId bot, UserId reader, Surface surface, JsonNode view) {
     ObjectNode fields = SlackJson.object();
     view.forEachEntry(fields::set);
     fields.remove(List.of("text", "attachments"));
     reject(BlockKitValidator.check(surface, fields));
-    return toLayout(bot, fields, new IdMentionResolver(stores, bot));
+    Layout layout =
+        toLayout(bot, fields, new IdMentionResolver(stores, new SlackAudience(bot, null, reader)));
+    new BlockImages(stores.database()).bind(layout.blocks(), new ImageOwner.View(reader));
+    return layout;
   }
 
   /**
    * Converts {@code text}, {@code markdown_text}, {@code blocks} and {@code attachments}. A layout
-   * that is invalid or too large is dropped, which leaves the Markdown and the buttons.
+   * that is invalid or too large is dropped, which leaves the Markdown and the buttons. The caller
+   * must give the images an {@link ImageOwner}.
    *
    * @throws SlackException if the message is empty, malformed or too long
    */
-  public SlackContent parse(UserId bot, JsonNode message) {
+  public SlackContent parse(SlackAudience audience, JsonNode message) {
     validate(message);
     ObjectNode sent = keptFields(message);
     requireFits(sent.toString());
-    IdMentionResolver names = new IdMentionResolver(stores, bot);
+    IdMentionResolver names = new IdMentionResolver(stores, audience);
     boolean isLiteral = !message.path("mrkdwn").asBoolean(true) && !sent.has("blocks");
     ObjectNode shown = isLiteral ? withLiteralText(sent, names) : sent;
     if (BlockKitValidator.checkStored(sent).isPresent()) {
       return toContent(SlackMessageConverter.toMarkdown(shown, names), sent, null);
     }
-    Layout layout = toLayout(bot, shown, names);
+    Layout layout = toLayout(audience.bot(), shown, names);
     if (isLiteral) {
       layout.source().remove("blocks");
     }
@@ -208,7 +213,8 @@ public record SlackContentParser(CoreStores stores) {
     if (text.isObject()) {
       message.putArray("blocks").addObject().put("type", "section").set("text", text);
     }
-    return SlackMessageConverter.toMarkdown(message, new IdMentionResolver(stores, bot));
+    return SlackMessageConverter.toMarkdown(
+        message, new IdMentionResolver(stores, new SlackAudience(bot, null, null)));
   }
 
   private Layout toLayout(UserId bot, ObjectNode source, IdMentionResolver names) {

@@ -9,9 +9,11 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.feature.attachments.StagedFileStore;
+import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.api.SlackTs;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
@@ -54,27 +56,34 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
   /** Converts a new message, and attaches the bot's unshared uploads that it refers to. */
   public MessageSubmission toSubmission(
       Membership member, @Nullable Message threadRoot, JsonNode message) {
-    SlackContent content = parser().parse(member.userId(), message);
-    List<FileId> referenced =
-        FILE_REFERENCE
-            .matcher(Objects.requireNonNullElse(content.source(), content.markdown()))
-            .results()
-            .flatMap(found -> SlackIds.parseFile(found.group(1)).stream())
-            .distinct()
-            .limit(Attachment.MAX_PER_MESSAGE)
-            .toList();
+    SlackContent content = parser().parse(SlackAudience.of(member), message);
     MessageExtras extras = content.extras();
     boolean hidesPreviews =
         !message.path("unfurl_links").asBoolean(true) && content.markdown().contains("://");
-    return new MessageSubmission(
-        member.room().roomId(),
-        UUID.randomUUID(),
-        null,
-        content.markdown(),
-        placement(threadRoot, message.path("reply_broadcast").asBoolean()),
-        moveFiles(member, referenced),
-        content.buttons(),
-        SendOptions.of(hidesPreviews ? extras.withLinksRemoved() : extras));
+    MessageSubmission submission =
+        new MessageSubmission(
+            member.room().roomId(),
+            UUID.randomUUID(),
+            null,
+            content.markdown(),
+            placement(threadRoot, message.path("reply_broadcast").asBoolean()),
+            moveFiles(member, linkedFiles(content)),
+            content.buttons(),
+            SendOptions.of(hidesPreviews ? extras.withLinksRemoved() : extras));
+    return images().attach(member.userId(), submission);
+  }
+
+  /** Returns the files that the content refers to, but does not show in a block. */
+  private static List<FileId> linkedFiles(SlackContent content) {
+    List<FileId> shown = content.extras().blockFiles();
+    return FILE_REFERENCE
+        .matcher(Objects.requireNonNullElse(content.source(), content.markdown()))
+        .results()
+        .flatMap(found -> SlackIds.parseFile(found.group(1)).stream())
+        .filter(file -> !shown.contains(file))
+        .distinct()
+        .limit(Attachment.MAX_PER_MESSAGE)
+        .toList();
   }
 
   /** Posts uploaded files. A repeated call for the same files returns the same message. */
@@ -82,8 +91,7 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
       Membership member, @Nullable Message threadRoot, SlackContent comment, List<FileId> files) {
     moveFiles(member, files);
     UUID clientId = UUID.nameUUIDFromBytes(files.toString().getBytes(StandardCharsets.UTF_8));
-    return submit(
-        member,
+    MessageSubmission submission =
         new MessageSubmission(
             member.room().roomId(),
             clientId,
@@ -92,14 +100,15 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
             placement(threadRoot, false),
             files,
             comment.buttons(),
-            SendOptions.of(comment.extras())));
+            SendOptions.of(comment.extras()));
+    return submit(member, images().attach(member.userId(), submission));
   }
 
   /**
    * Returns the root of the thread for the {@code ts} of any message in it, or null without one.
    */
   public @Nullable Message findThreadRoot(Room room, @Nullable String ts) {
-    if (ts == null || ts.isEmpty()) {
+    if (ts == null || ts.isEmpty() || SlackTs.isGreeting(room, ts)) {
       return null;
     }
     Message found =
@@ -137,12 +146,15 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
       throw new SlackException(
           "streaming_state_conflict", "Stop the stream before updating the message.");
     }
-    SlackContent content = parser().parse(member.userId(), message);
+    SlackContent content = parser().parse(SlackAudience.of(member), message);
     return change(
         member,
         current,
         new Change.BotUpdate(
-            content.markdown(), content.buttons(), content.source(), content.blocks()));
+            content.markdown(),
+            content.buttons(),
+            content.source(),
+            images().prepareUpdate(current, content.blocks())));
   }
 
   public void delete(UserId bot, RoomId room, long seq) {
@@ -200,6 +212,10 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
     return threadRoot == null
         ? Placement.PLAIN
         : new Placement(null, threadRoot.seq(), inRoom, false);
+  }
+
+  private MessageImages images() {
+    return new MessageImages(core.stores(), core.ids());
   }
 
   private SlackContentParser parser() {

@@ -54,7 +54,16 @@ public record AgentThreadRoutes(AgentThreadStore store, RoomAccess access, BotSe
             .findPrompts(room.roomId(), threadSeq)
             .or(() -> declared)
             .filter(found -> !found.items().isEmpty())
+            .filter(found -> threadSeq == AgentThreadStore.ROOM || !repeatsRoom(room, found))
             .orElse(null);
     return ApiResponse.ok(new AgentThreadsResponse(agent.isPresent(), threads, prompts));
+  }
+
+  /** An assistant suggests its opening prompts for each thread, but the user has already asked. */
+  private boolean repeatsRoom(Room room, Prompts prompts) {
+    return store
+        .findPrompts(room.roomId(), AgentThreadStore.ROOM)
+        .filter(opening -> opening.items().equals(prompts.items()))
+        .isPresent();
   }
 }

@@ -9,6 +9,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.feature.slack.api.SlackChannels;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackIds;
@@ -17,6 +18,7 @@ import io.kodama.feature.slack.api.SlackMethod;
 import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.api.SlackTimestamps;
+import io.kodama.feature.slack.messages.SlackAudience;
 import io.kodama.feature.slack.messages.SlackContent;
 import io.kodama.feature.slack.messages.SlackContentParser;
 import io.kodama.feature.slack.messages.SlackMessageJson;
@@ -112,8 +114,15 @@ public record StreamMethods(
       blocks.insertObject(0).put("type", "markdown").put("text", text);
     }
     SlackContent content = convert(bot, fields);
+    String shown =
+        new MessageImages(core.stores(), core.ids()).prepareUpdate(message, content.blocks());
     Message finished =
-        streams.finish(bot, message, content.markdown(), content.buttons(), content.extras());
+        streams.finish(
+            bot,
+            message,
+            content.markdown(),
+            content.buttons(),
+            content.extras().withBlocks(shown));
     if (!"processing".equals(status)) {
       streams.clearStatus(bot, message.placement().threadSeq());
     }
@@ -154,7 +163,7 @@ public record StreamMethods(
   private SlackContent convert(Membership bot, ObjectNode fields) {
     return fields.path("blocks").isEmpty()
         ? SlackContent.EMPTY
-        : new SlackContentParser(core.stores()).parse(bot.userId(), fields);
+        : new SlackContentParser(core.stores()).parse(SlackAudience.of(bot), fields);
   }
 
   private @Nullable Long threadSeq(SlackRequest request, Membership bot) {

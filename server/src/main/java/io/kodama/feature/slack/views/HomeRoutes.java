@@ -99,6 +99,9 @@ public record HomeRoutes(
               .put("channel", SlackIds.channel(room))
               .put("tab", ApiJson.wireName(tab)));
     }
+    if (tab == Tab.MESSAGES && room.lastSeq() == 0 && interactions.mayUse(user, bot)) {
+      events.messagesTabOpened(user, room.roomId());
+    }
     return ApiResponse.noContent();
   }
 

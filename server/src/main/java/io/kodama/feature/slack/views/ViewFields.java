@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
+import io.kodama.platform.slack.BlockKitValidator;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -64,7 +65,7 @@ final class ViewFields {
   private static String text(JsonNode view, String path, int maxLength) {
     JsonNode value = view.at("/" + path);
     String text = value.asText("");
-    if (value.isContainerNode() || text.codePointCount(0, text.length()) > maxLength) {
+    if (value.isContainerNode() || !BlockKitValidator.fits(text, maxLength)) {
       throw invalid(path, "must be a string of at most " + maxLength + " characters");
     }
     return text;

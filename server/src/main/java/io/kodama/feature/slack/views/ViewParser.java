@@ -30,7 +30,10 @@ record ViewParser(SlackContentParser parser, RoomAccess access) {
     ObjectNode fields = ViewFields.read(view, placement.isHome());
     Layout layout =
         parser.parseView(
-            placement.bot(), placement.isHome() ? Surface.HOME : Surface.MODAL, fields);
+            placement.bot(),
+            placement.user(),
+            placement.isHome() ? Surface.HOME : Surface.MODAL,
+            fields);
     access
         .guard()
         .requireTexts(

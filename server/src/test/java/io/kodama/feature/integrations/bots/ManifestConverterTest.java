@@ -70,6 +70,17 @@ class ManifestConverterTest {
   }
 
   @Test
+  void shouldReportOnlyTheUnsupportedPartOfMetadata() {
+    String yaml =
+        YAML.replace("bookmarks:write", "metadata.message:read")
+            .replace("link_shared", "channel_archive, message_metadata_posted");
+
+    assertThat(ManifestConverter.convert(yaml).unsupported())
+        .map(SlackManifest.Unsupported::name)
+        .containsExactly("search:read", "message_metadata_posted", "features.unfurl_domains");
+  }
+
+  @Test
   void shouldReadFeaturesThatAReleasedClientSendsBackInCamelCase() {
     BotFeatures features = ManifestConverter.convert(YAML).features();
     assertThat(BotFeatures.fromJson(Json.JSON.valueToTree(features).toString()))

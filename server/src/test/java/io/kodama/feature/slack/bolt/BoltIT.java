@@ -10,17 +10,20 @@ import com.slack.api.model.Reaction;
 import com.slack.api.model.User;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
+import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.client.frame.Attachment;
 import io.kodama.client.frame.Button;
 import io.kodama.client.frame.Post;
 import io.kodama.client.http.BotView;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.client.http.ViewApi;
+import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.bolt.BoltBot.Transport;
 import io.kodama.local.ClusterComponent;
 import io.kodama.platform.config.Config;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -225,6 +228,74 @@ class BoltIT {
     assertThat(ok(client.teamInfo(r -> r)).getTeam().getId()).isEqualTo(self.getTeamId());
     assertThat(ok(client.botsInfo(r -> r.bot(self.getBotId()))).getBot().getUserId())
         .isEqualTo(self.getUserId());
+  }
+
+  @Test
+  void shouldRemoveAMemberAndReadAvailability() throws Exception {
+    MethodsClient client = running.get(Transport.HTTP).client();
+    String channel = postByName(client, roomWith(running.get(Transport.HTTP)), "Hello");
+    String other = ok(running.get(Transport.SOCKET_MODE).client().authTest(r -> r)).getUserId();
+    String owner =
+        ok(client.usersList(r -> r)).getMembers().stream()
+            .filter(user -> user.getName().equals("ann"))
+            .findFirst()
+            .orElseThrow()
+            .getId();
+    ok(client.conversationsInvite(r -> r.channel(channel).users(List.of(other))));
+
+    ok(client.conversationsKick(r -> r.channel(channel).user(other)));
+    assertThat(client.conversationsKick(r -> r.channel(channel).user(other)).getError())
+        .isEqualTo("not_in_channel");
+    assertThat(client.conversationsKick(r -> r.channel(channel).user(owner)).getError())
+        .isEqualTo("restricted_action");
+    assertThat(ok(client.usersGetPresence(r -> r.user(owner))).getPresence()).isEqualTo("away");
+    assertThat(ok(client.dndInfo(r -> r.user(owner))).isDndEnabled()).isFalse();
+    long until = Instant.now().getEpochSecond() + 3_600;
+    new ValidatingApiClient(URI.create(server.url()))
+        .call(
+            token,
+            "PUT",
+            "/users/me/notifications/pause",
+            Map.of("until", Instant.ofEpochSecond(until).toString()));
+    assertThat(ok(client.dndInfo(r -> r.user(owner))).getNextDndEndTs()).isEqualTo((int) until);
+  }
+
+  @Test
+  void shouldExportAnImageThatAnUpdateAdded() throws Exception {
+    MethodsClient client = running.get(Transport.HTTP).client();
+    String room = roomWith(running.get(Transport.HTTP));
+    var posted =
+        ok(client.chatPostMessage(r -> r.channel("#" + ann.room(room).name()).text("Drawing")));
+    String file =
+        ok(client.filesUploadV2(r -> r.filename("chart.png").fileData(SlackBot.png())))
+            .getFile()
+            .getId();
+    String blocks =
+        "[{\"type\":\"image\",\"alt_text\":\"a\",\"slack_file\":{\"id\":\"%s\"}}]".formatted(file);
+    ok(
+        client.chatUpdate(
+            r -> r.channel(posted.getChannel()).ts(posted.getTs()).blocksAsString(blocks)));
+
+    // The names of a ZIP file's entries are not compressed.
+    assertThat(
+            new ValidatingApiClient(URI.create(server.url()))
+                .call(token, "GET", "/rooms/" + room + "/export")
+                .body())
+        .contains("chart.png");
+  }
+
+  @Test
+  void shouldAcceptASectionThatFitsWithTheIdsOfSlack() throws Exception {
+    MethodsClient client = running.get(Transport.HTTP).client();
+    String channel = postByName(client, roomWith(running.get(Transport.HTTP)), "Hello");
+    String voters = ("<@" + ok(client.authTest(r -> r)).getUserId() + "> ").repeat(190);
+    String blocks =
+        "[{\"type\":\"section\",\"text\":{\"type\":\"mrkdwn\",\"text\":\"%s\"}}]".formatted(voters);
+
+    assertThat(
+            ok(client.chatPostMessage(r -> r.channel(channel).text("Votes").blocksAsString(blocks)))
+                .getWarning())
+        .isNull();
   }
 
   @Test

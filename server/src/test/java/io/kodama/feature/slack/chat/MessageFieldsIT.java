@@ -66,4 +66,19 @@ class MessageFieldsIT extends ChatFixture {
 
     assertThat(newest().at("/pinned_to/0").asText()).isEqualTo(channel);
   }
+
+  @Test
+  void shouldNameAPrivateChannelOnlyToItsMembers() {
+    String secret = SlackIds.channel(api.createGroup(ann, bot.user()), RoomType.GROUP);
+    String mention = "<#" + secret + "|group>";
+    RoomId direct = api.createDirectRoom(ann, bot.user());
+    post("text", mention + " <#" + channel + ">");
+    ok("chat.postEphemeral", "user", SlackIds.user(ann.userId()), "text", mention);
+    bot.ok("chat.postMessage", "channel", SlackIds.user(ann.userId()), "text", mention);
+
+    assertThat(shown(1).get("content").asText()).isEqualTo("#" + secret + " #group");
+    assertThat(api.deliveries.awaitEphemeral(room, ann.userId(), 0).get("content").asText())
+        .isEqualTo("#group");
+    assertThat(ann.get("/rooms/" + direct + "/messages/1").text("content")).isEqualTo("#group");
+  }
 }

@@ -6,9 +6,16 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.slack.api.app_backend.SlackSignature.Generator;
+import com.slack.api.model.event.AssistantThreadStartedEvent;
+import com.slack.api.model.event.ChannelArchiveEvent;
+import com.slack.api.model.event.ChannelDeletedEvent;
+import com.slack.api.model.event.ChannelLeftEvent;
+import com.slack.api.model.event.ChannelRenameEvent;
+import com.slack.api.util.json.GsonFactory;
 import io.kodama.app.SharedServer;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.platform.outbound.TestWebhookReceiver;
 import io.kodama.platform.outbound.TestWebhookReceiver.Request;
@@ -16,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -283,6 +291,105 @@ class SlackEventsIT {
     assertField("team_join", "/user/name", name);
     assertField("channel_created", "/channel/name", name);
     assertField("channel_created", "/channel/creator", SlackIds.user(ann.userId()));
+  }
+
+  @Test
+  void shouldSendTheLifecycleOfEveryRoomThatTheBotCanList() {
+    List<String> types =
+        Stream.of("rename", "archive", "unarchive", "deleted", "left")
+            .flatMap(change -> Stream.of("channel_" + change, "group_" + change))
+            .toList();
+    ok(ann.patch("/admin/bots/" + bot.id(), Map.of("features", Map.of("events", types))));
+    archiveAndDelete(team.createChannel());
+    team.setRights(bot, "read", "rooms");
+    archiveAndDelete(createGroup());
+    String listed = team.createChannel();
+    ok(ann.patch(listed, Map.of("name", "renamed")));
+    var renamed = parse("channel_rename", ChannelRenameEvent.class).getChannel();
+    team.add(listed, bot);
+    team.remove(listed, bot);
+    archiveAndDelete(listed);
+    ok(ann.patch(team.createChannel(), Map.of("make_private", true)));
+    String joined = createGroup();
+    team.add(joined, bot);
+    archiveAndDelete(joined);
+
+    events.awaitType("group_deleted");
+    assertThat(events.types())
+        .containsExactly(
+            "channel_rename",
+            "channel_left",
+            "channel_archive",
+            "channel_unarchive",
+            "channel_deleted",
+            "channel_deleted",
+            "group_archive",
+            "group_unarchive",
+            "group_deleted");
+    assertThat(renamed.getName()).isEqualTo("renamed");
+    assertThat(parse("channel_archive", ChannelArchiveEvent.class).getUser())
+        .isEqualTo(SlackIds.user(ann.userId()));
+    assertThat(parse("channel_left", ChannelLeftEvent.class).getChannel())
+        .isEqualTo(renamed.getId());
+    assertThat(parse("channel_deleted", ChannelDeletedEvent.class).getChannel())
+        .isEqualTo(renamed.getId());
+  }
+
+  private String createGroup() {
+    return "/rooms/"
+        + ann.post("/rooms", Map.of("room_type", "group", "name", "private")).text("room_id");
+  }
+
+  private void archiveAndDelete(String room) {
+    ok(ann.patch(room, Map.of("archived", true)));
+    ok(ann.patch(room, Map.of("archived", false)));
+    ok(ann.delete(room));
+  }
+
+  /** Waits for an event, and parses it with Slack's Java SDK. */
+  private <T> T parse(String type, Class<T> model) {
+    return GsonFactory.createSnakeCase().fromJson(events.awaitType(type).toString(), model);
+  }
+
+  @Test
+  void shouldLetAnAssistantGreetBeforeTheFirstQuestion() {
+    ok(
+        ann.patch(
+            "/admin/bots/" + bot.id(),
+            Map.of("features", Map.of("agent", Map.of("assistant", true)))));
+    String room =
+        "/rooms/"
+            + ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bot.id())))
+                .text("room_id");
+    ok(ann.post("/bots/" + bot.id() + "/home", Map.of("tab", "messages")));
+    var thread =
+        parse("assistant_thread_started", AssistantThreadStartedEvent.class).getAssistantThread();
+    SlackBot slack = new SlackBot(bot);
+    String channel = thread.getChannelId();
+    String suggest = "assistant.threads.setSuggestedPrompts?channel_id=" + channel;
+    Object prompts = List.of(Map.of("title", "Reset", "message", "Reset my password"));
+    slack.ok(suggest, "thread_ts", thread.getThreadTs(), "prompts", prompts);
+    slack.ok(
+        "chat.postMessage", "channel", channel, "thread_ts", thread.getThreadTs(), "text", "Hi");
+
+    events.awaitText("Hi");
+    assertThat(events.types()).containsOnlyOnce("assistant_thread_started");
+    assertThat(ann.get(room + "/agent-threads").body()).contains("Reset my password");
+    assertThat(
+            slack
+                .ok(
+                    "conversations.replies",
+                    "channel",
+                    channel,
+                    "ts",
+                    thread.getThreadTs(),
+                    "oldest",
+                    thread.getThreadTs())
+                .findValuesAsText("text"))
+        .containsExactly("Hi");
+    sendAndAwait(room, "Help");
+    slack.ok(suggest, "thread_ts", events.all().getLast().get("ts").asText(), "prompts", prompts);
+    assertThat(ann.get(room + "/agent-threads?thread_seq=2").json().has("prompts")).isFalse();
   }
 
   @Test

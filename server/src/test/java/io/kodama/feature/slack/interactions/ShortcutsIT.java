@@ -114,6 +114,9 @@ class ShortcutsIT {
     MessageShortcutPayload payload = bot.last(MessageShortcutPayload.class);
     assertThat(payload.getMessage().getText()).isEqualTo("It broke");
     assertThat(payload.getChannel().getName()).isEqualTo("privategroup");
+    assertThat(api.admin().get("/admin/audit?action=message_sent_to_bot&limit=1").body())
+        .contains(room.toString(), bot.user.id(), ann.id())
+        .doesNotContain("It broke");
 
     assertThat(bot.respond("{'text':'Filed','response_type':'in_channel','delete_original':true}"))
         .isEqualTo(200);

@@ -41,6 +41,19 @@ class ViewFieldsTest {
   }
 
   @Test
+  void shouldCountAnIdAsElevenCharacters() {
+    String voters = "U0123456789AB,".repeat(250);
+
+    assertThat(
+            ViewFields.read(modal("a").put("private_metadata", voters), false)
+                .get("private_metadata")
+                .asText())
+        .isEqualTo(voters);
+    assertThat(error(modal("a").put("private_metadata", voters + "a")))
+        .contains("/view/private_metadata");
+  }
+
+  @Test
   void shouldRejectAnyFieldOrAcceptItsOwnResult() {
     List<String> names =
         List.of(
