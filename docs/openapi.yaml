@@ -1800,7 +1800,7 @@ paths:
       summary: Verify a new email address
       description: |
         Makes the pending address the caller's, revokes the caller's password reset links and notifies the previous address.
-        The code works once, for 24 hours, and only in a session of the user who requested it.
+        The code works once, for 24 hours, and only in a session of the user who requested it. Returns 422 if `email_domains` no longer allows the address.
       requestBody:
         required: true
         content:
@@ -2007,7 +2007,7 @@ paths:
 
         - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
-          not anonymous), `saved.json` and `scheduled.json`, each with one item per line.
+          not anonymous), `calls.json`, `saved.json` and `scheduled.json`, each with one item per line.
         - `sidebar.json` and, if the caller has such data, `usage.json`, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
 
@@ -7345,7 +7345,8 @@ paths:
 
         Deactivating or demoting the last administrator returns 409 `last_admin`.
 
-        A user manager can change only `display_name`, `deactivated` and `expires_at`. Any other field returns 403.
+        A user manager can change only `display_name`, `deactivated` and `expires_at`. Any other field returns 403. So does a user manager's
+        reactivation if `deactivated_by` has a source other than `user_manager` and `expiry`. An administrator or an API key overrides every source.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -8445,7 +8446,9 @@ paths:
           `responses` (each a `MessageResponse`), `slack_source` and `links_removed`. It never names an anonymous voter.
         - `earlier.json`: the records of messages before they were changed, deleted or expired. Each was current until `replaced_at`.
         - `earlier-responses.json`: withdrawn, changed and erased responses, each with `room_id`, `seq` and `ended_at`.
-        - `reactions.json` and `responses.json`: a held user's own current responses, as in `GET /users/me/archive`.
+        - `scheduled.json`, `rooms.json`, `threads.json`, `reports.json` and `profiles.json`: scheduled messages, room names and topics, the titles and
+          prompts of agent threads, the reasons of reports, and statuses. `replaced_at` is null for a current version.
+        - `reactions.json`, `responses.json` and `calls.json`: a held user's own current responses and calls, as in `GET /users/me/archive`.
         - `deleted-files.json`: the deleted files.
         - `files/`: all files.
       security: [{access_token: []}, {api_key: []}]
@@ -12048,7 +12051,7 @@ components:
       description: |
         Why an outgoing webhook is paused until a room admin confirms it. Absent while it is active. Later versions may add reasons.
 
-        - `owner_lost_access`: its owner left the room, was removed from it, lost the room admin role, or was deactivated or deleted.
+        - `owner_lost_access`: its owner left the room, was removed from it, lost the room admin role, became a guest, or was deactivated or deleted.
         - `gone`: the receiver returned 410.
     Integrations:
       type: object
@@ -13054,6 +13057,10 @@ components:
         email: {type: string, maxLength: 254}
         admin: {type: boolean, description: Whether the user is a server administrator.}
         deactivated: {type: boolean, description: Whether the user is deactivated.}
+        deactivated_by:
+          type: array
+          items: {type: string}
+          description: The sources of the deactivation, each `admin`, `cli`, `api_key`, `user_manager`, `scim`, `ldap`, `expiry`, `import` or `unknown`. Absent for an active user.
         user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
         last_seen:
           $ref: "#/components/schemas/Timestamp"

@@ -21,7 +21,7 @@ export function UserCells({
   const today = useToday();
   const isSelf = useChatState((state) => state.self.userId === user.userId);
   const name = isolateName(user.displayName);
-  const { role, status, twoFactor, source } = describeAccount(user, t);
+  const { role, status, deactivatedBy, twoFactor, source } = describeAccount(user, t);
   const seen = user.lastSeen && dates.brief(new Date(user.lastSeen), today);
   return (
     <>
@@ -46,7 +46,9 @@ export function UserCells({
             {compact && (
               <p className="flex flex-wrap gap-x-3 text-fine text-ink-soft">
                 <span>{role}</span>
-                {user.deactivated && <span className="text-danger">{status}</span>}
+                {user.deactivated && (
+                  <span className="text-danger">{[status, ...deactivatedBy].join(" · ")}</span>
+                )}
                 {user.twoFactor && <span>{t("userColumn.two_factor")}</span>}
                 {user.source !== "local" && <span>{source}</span>}
                 {seen && <span>{t("presence.seen", { when: seen })}</span>}
@@ -58,7 +60,14 @@ export function UserCells({
       {!compact && (
         <>
           <td>{role}</td>
-          <td className={cx(user.deactivated && "text-danger")}>{status}</td>
+          <td className={cx(user.deactivated && "text-danger")}>
+            {status}
+            {deactivatedBy.map((party) => (
+              <p key={party} className="text-fine text-ink-soft">
+                {party}
+              </p>
+            ))}
+          </td>
           <td>{twoFactor}</td>
           <td>{source}</td>
           <td>{seen || t("userValue.never")}</td>

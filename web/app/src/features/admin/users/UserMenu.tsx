@@ -30,6 +30,7 @@ import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { describeSignInError } from "../../signin/policy";
 import { AccessDialog } from "./AccessDialog";
+import { canUserManagerReactivate } from "./accounts";
 import { DeliveriesDialog } from "./DeliveriesDialog";
 import { EditAccountDialog } from "./EditAccountDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
@@ -173,12 +174,14 @@ export function UserMenu({
         )}
         <MenuSeparator />
         {user.deactivated ? (
-          <MenuItem
-            icon={<UserCheck size={16} aria-hidden="true" />}
-            onSelect={() => void action.run(() => change({ deactivated: false }))}
-          >
-            {t("admin.return")}
-          </MenuItem>
+          (isAdmin || canUserManagerReactivate(user)) && (
+            <MenuItem
+              icon={<UserCheck size={16} aria-hidden="true" />}
+              onSelect={() => void action.run(() => change({ deactivated: false }))}
+            >
+              {t("admin.return")}
+            </MenuItem>
+          )
         ) : (
           <MenuItem
             icon={<UserX size={16} aria-hidden="true" />}

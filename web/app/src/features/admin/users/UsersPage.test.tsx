@@ -17,7 +17,7 @@ function account(userId: string, admin = false) {
   };
 }
 
-async function show(role: object, search = "") {
+async function show(role: object, search = "", ann = {}) {
   history.replaceState(null, "", `/manage/users${search}`);
   const admin = {
     health: vi.fn(async () => ({ problems: [] })),
@@ -25,7 +25,7 @@ async function show(role: object, search = "") {
       cursor
         ? { users: Array.from({ length: 28 }, (_, index) => account(`user${index}`)) }
         : {
-            users: [account(SELF), account("boss", true), account("ann")],
+            users: [account(SELF), account("boss", true), { ...account("ann"), ...ann }],
             nextCursor: "2",
             total: 31,
           },
@@ -114,4 +114,15 @@ it("shows a user manager only what the role allows", async () => {
   await press("checkbox", "Select ann");
   await press("button", "Bulk actions");
   expect(texts("menuitem")).toEqual(["Deactivate", "Reactivate", "Sign out everywhere"]);
+});
+
+it.each([
+  [{ admin: true }, "scim", "SCIM", true],
+  [{ userManager: true }, "scim", "SCIM", false],
+  [{ userManager: true }, "expiry", "End date", true],
+])("shows %o a deactivation by %s", async (role, source, label, canReactivate) => {
+  await show(role, "", { deactivated: true, deactivatedBy: [source] });
+  expect(screen.getByText("@ann").closest("tr")).toHaveTextContent(label);
+  await press("button", "Actions for ann");
+  expect(texts("menuitem").includes("Reactivate")).toBe(canReactivate);
 });

@@ -3,6 +3,18 @@ import { useChatState } from "../../../chat/context";
 import type { Translate } from "../../../i18n/i18n";
 import { FILTERS } from "./userView";
 
+const DEACTIVATION_SOURCES = [
+  "admin",
+  "cli",
+  "api_key",
+  "user_manager",
+  "scim",
+  "ldap",
+  "expiry",
+  "import",
+  "unknown",
+] as const;
+
 function roleOf({ bot, admin, userManager, guest }: UserAccount) {
   if (bot || guest) {
     return bot ? "bot" : "guest";
@@ -16,10 +28,18 @@ export function describeAccount(user: UserAccount, t: Translate) {
   return {
     role: t(`userValue.${roleOf(user)}`),
     status: t(user.deactivated ? "userValue.deactivated" : "userValue.active"),
+    deactivatedBy: (user.deactivatedBy ?? []).map((name) => {
+      const known = DEACTIVATION_SOURCES.find((each) => each === name);
+      return known ? t(`userValue.${known}`) : name;
+    }),
     twoFactor:
       user.twoFactor === undefined ? "" : t(user.twoFactor ? "userValue.on" : "userValue.off"),
     source: source ? t(`userValue.${source}`) : (user.source ?? ""),
   };
+}
+
+export function canUserManagerReactivate({ deactivatedBy = [] }: UserAccount): boolean {
+  return deactivatedBy.every((source) => source === "user_manager" || source === "expiry");
 }
 
 /** Returns a test for the accounts that the table may change: never one's own, and for a user manager only members and guests. */

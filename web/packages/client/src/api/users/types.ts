@@ -113,6 +113,8 @@ export interface UserAccount extends User {
   readonly userManager?: boolean;
   /** Whether the account is deactivated. */
   readonly deactivated: boolean;
+  /** The sources of the deactivation, such as `admin`, `scim` or `expiry`. Absent for an active account. */
+  readonly deactivatedBy?: readonly string[];
   /** Whether the user has an authenticator app or a passkey. */
   readonly twoFactor?: boolean;
   /** The first that applies of `ldap`, `scim`, `sso` and `local`. */

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Stores marked data on a whole server, deletes it in each possible way, and searches all tables,
@@ -124,6 +126,12 @@ class ErasureIT {
         .hasSize(7);
     assertEveryTableIsUsed(accounts);
     awaitStored(marker);
+    ArchiveCheck archives = new ArchiveCheck(admin, search, marker);
+    archives.assertPersonalArchive(scenario.user().id());
+    for (String id :
+        catalog.values("SELECT user_id FROM scim_users UNION SELECT user_id FROM ldap_users")) {
+      archives.assertPersonalArchive(id);
+    }
 
     accounts.forEach(id -> admin.call("DELETE /admin/users/" + id + "?messages=delete"));
 
@@ -162,6 +170,53 @@ class ErasureIT {
     assertThat(tablesWith(List.of(expired.room(), closed.room())))
         .doesNotContainAnyElementsOf(
             TableLifecycle.tables(table -> table.retention().is("deleted")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"user", "room"})
+  void shouldKeepEveryPreservedTextUntilTheHoldsAreReleased(String scope) throws Exception {
+    String marker = "zqxheldk";
+    MarkerScenario scenario = scenario(marker, marker);
+    scenario.sendMessages();
+    scenario.leaveUnsentContent();
+    scenario.reportFirstMessage();
+    scenario.useAccount();
+    scenario.rewriteTexts();
+    List<String> accounts =
+        catalog.values("SELECT user_id FROM users u WHERE u::text LIKE '%" + marker + "%'");
+    List<String> holds =
+        placeHolds(
+            scope, scope.equals("user") ? accounts : catalog.values("SELECT room_id FROM rooms"));
+    String[] outOfScope = scope.equals("user") ? new String[0] : new String[] {"profiles"};
+    List<String> drafts = search.words(marker, "drafts", "true");
+    ArchiveCheck archives = new ArchiveCheck(admin, search, marker);
+    archives.recordPreservedWords();
+    archives.assertHeld(holds, outOfScope);
+
+    scenario.rewriteTexts();
+    scenario.leaveUnsentContent();
+    archives.recordPreservedWords();
+    scenario.user().call("DELETE " + scenario.firstScheduledMessage());
+    if (scope.equals("user")) {
+      accounts.forEach(id -> admin.call("DELETE /admin/users/" + id + "?messages=delete"));
+    }
+    admin.call("DELETE /rooms/" + scenario.room());
+    accounts.forEach(id -> admin.call("DELETE /admin/users/" + id + "?messages=delete"));
+    catalog.execute("UPDATE user_erasures SET due_at = now()");
+    run("user-erasure", "database-cleanup", "data-expiry", "upload-expiry", "file-cleanup");
+
+    assertThat(archives.assertHeld(holds, outOfScope)).doesNotContain(drafts);
+    holds.forEach(hold -> admin.call("DELETE " + hold));
+    // The audit log keeps the names and topics of rooms.
+    catalog.execute("DELETE FROM audit_log WHERE target = '" + scenario.room() + "'");
+    awaitGone(marker);
+  }
+
+  private List<String> placeHolds(String scope, List<String> ids) {
+    return ids.stream()
+        .map(id -> admin.call("POST /admin/holds", "{'%s_id':'%s','reason':'Case'}", scope, id))
+        .map(hold -> "/admin/holds/" + hold.text("hold_id"))
+        .toList();
   }
 
   private MarkerScenario scenario(String username, String marker) {

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.imageio.ImageIO;
 
 /**
@@ -36,31 +37,38 @@ record MarkerScenario(
 
   private static final String PROOF = "{'password':'" + ScenarioUser.PASSWORD + "'}";
 
+  private static final AtomicInteger WORDS = new AtomicInteger(1000);
+
+  /** Returns the marker with a new number, so that one text cannot stand in for another. */
+  String word() {
+    return marker + WORDS.incrementAndGet();
+  }
+
   /** Sends messages with every property to the empty room, and returns their paths. */
   List<String> sendMessages() {
     String first =
         user.post(
             room,
             "'content':'@root %s draft','file_ids':['%s']",
-            marker,
-            user.uploadFile(room, marker));
-    user.call("PATCH " + first, "{'content':'@root %s'}", marker);
-    user.call("PUT " + first + "/reactions/" + marker);
+            word(),
+            user.uploadFile(room, word()));
+    user.call("PATCH " + first, "{'content':'@root %s'}", word());
+    user.call("PUT " + first + "/reactions/" + word());
     user.call(
         "PUT /saved/" + user.call("GET " + first).text("message_id"),
         "{'remind_at':'%s'}",
         tomorrow());
     admin.call("PUT " + first + "/pin");
-    String poll = user.post(room, "'content':'Lunch?','poll':{'options':['%s','No']}", marker);
+    String poll = user.post(room, "'content':'Lunch?','poll':{'options':['%s','No']}", word());
     user.call("PUT " + poll + "/vote", "{'options':[0]}");
     String link =
-        user.post(room, "'content':'%s?%s'", services.receiver(ExternalServices.PAGE), marker);
+        user.post(room, "'content':'%s?%s'", services.receiver(ExternalServices.PAGE), word());
     awaitRow("link_images WHERE room_id = " + room);
     return List.of(
         first,
         poll,
         link,
-        user.post(room, "'content':'%s','thread_seq':1,'quote_seq':1,'confirm':true", marker),
+        user.post(room, "'content':'%s','thread_seq':1,'quote_seq':1,'confirm':true", word()),
         user.post(room, "'content':'FYI','forward':{'room_id':'%s','seq':1}", room));
   }
 
@@ -71,10 +79,22 @@ record MarkerScenario(
         room,
         UUID.randomUUID(),
         tomorrow(),
-        marker,
-        user.uploadFile(room, marker));
-    user.uploadFile(room, marker);
-    user.startUpload(room, marker, 1);
+        word(),
+        user.uploadFile(room, word()));
+    user.uploadFile(room, word());
+    user.startUpload(room, word(), 1);
+  }
+
+  /** Replaces the texts that have no history of their own. */
+  void rewriteTexts() {
+    admin.call("PATCH /rooms/" + room, "{'name':'%s','topic':'%s'}", word(), word());
+    user.call("PATCH " + firstScheduledMessage(), "{'content':'%s'}", word());
+    user.call("PATCH /users/me", "{'status':{'text':'%s'}}", word());
+    catalog.execute("UPDATE agent_threads SET title = '" + word() + "'");
+  }
+
+  String firstScheduledMessage() {
+    return "/scheduled/" + user.call("GET /scheduled").body().findPath("scheduled_id").asText();
   }
 
   void reportFirstMessage() {
@@ -100,7 +120,7 @@ record MarkerScenario(
         "PATCH /admin/users/" + user.id(),
         "{'display_name':'Dr. %1$s','email':'%1$s@example.com'}",
         marker);
-    user.call("PATCH /users/me", "{'reading':'%1$s','status':{'text':'%1$s'}}", marker);
+    user.call("PATCH /users/me", "{'reading':'%s','status':{'text':'%s'}}", marker, word());
     user.call("PATCH /users/me", "{'username':'was-%s'}", marker);
     user.call("PATCH /users/me", "{'username':'%s'}", marker);
     ByteArrayOutputStream png = new ByteArrayOutputStream();
@@ -110,18 +130,18 @@ record MarkerScenario(
     user.call(
         "PUT /users/me/sidebar",
         "{'rev':0,'favorites':[],'sections':[{'name':'%s','room_ids':['%s'],'collapsed':false}]}",
-        marker,
+        word(),
         room);
     user.call(
         "PUT /drafts",
         "{'room_id':'%1$s','rev':0,'content':'%2$s','device_id':'%2$s','write_seq':1}",
         room,
-        marker);
+        word());
     user.call("PUT /sync", "{'device_id':'%s','cursors':{'%s':1}}", marker, room);
     user.call("PUT /devices/" + marker + "/push", "{'kind':'log'}");
     user.call("PUT /users/me/notifications", "{'level':'all'}");
     user.call("PUT /rooms/" + room + "/notifications", "{'level':'all'}");
-    user.call("PUT /users/me/notifications/keywords", "{'keywords':['%s']}", marker);
+    user.call("PUT /users/me/notifications/keywords", "{'keywords':['%s']}", word());
     user.call("PATCH /users/me/notifications/email", "{'language':'ja'}");
     user.call("PUT /users/me/locale", "{'language':'ja','time_zone':'Asia/Tokyo'}");
   }
@@ -165,7 +185,7 @@ record MarkerScenario(
 
   /** The challenge and the verifier are the example of RFC 7636. */
   private void authorizeAssistant() {
-    user.call("POST /auth/assistants", "{'name':'%s'}", marker);
+    user.call("POST /auth/assistants", "{'name':'%s'}", word());
     String redirect = services.receiver("/callback");
     String client =
         "redirect_uri=%s&client_id=%s"
@@ -232,13 +252,13 @@ record MarkerScenario(
         "POST /invites/"
             + admin.call("POST /invites", "{'room_ids':['%s']}", other).text("code")
             + "/accept");
-    user.post(other, "'content':'%s'", marker);
+    user.post(other, "'content':'%s'", word());
     String poll = admin.post(other, "'content':'Picnic?','poll':{'options':['Yes','No']}");
     user.call("PUT " + poll + "/vote", "{'options':[0]}");
-    user.call("PUT " + poll + "/reactions/" + marker);
+    user.call("PUT " + poll + "/reactions/" + word());
     user.call("PUT " + poll + "/reactions/no" + marker);
     user.call("DELETE " + poll + "/reactions/no" + marker);
-    user.call("POST " + poll + "/report", "{'reason':'%s'}", marker);
+    user.call("POST " + poll + "/report", "{'reason':'%s'}", word());
     user.call(
         "PUT "
             + admin.post(other, "'content':'Why?','poll':{'options':['A','B'],'anonymous':true}")
@@ -289,7 +309,7 @@ record MarkerScenario(
             marker);
     ScenarioUser bot = new ScenarioUser(user.api(), created.text("user_id"), created.text("token"));
     user.call("PUT " + path + "/members/" + bot.id(), "{'role':'member'}");
-    bot.post(own, "'content':'Deploy?','buttons':[{'id':'yes','label':'%s'}]", marker);
+    bot.post(own, "'content':'Deploy?','buttons':[{'id':'yes','label':'%s'}]", word());
     bot.call("POST /slack/api/dialog.open", "{}");
     bot.call(
         "POST /slack/api/views.publish",
@@ -312,16 +332,23 @@ record MarkerScenario(
                 image)
             .text("ts");
     bot.call(
+            "POST /slack/api/chat.scheduleMessage",
+            "{'channel':'%s','post_at':%d,'text':'Later','blocks':[{'type':'divider','block_id':'%s'}]}",
+            channel,
+            tomorrow().getEpochSecond(),
+            word())
+        .text("scheduled_message_id");
+    bot.call(
         "POST /slack/api/agents.sessions.rename",
         "{'channel_id':'%s','thread_ts':'%s','title':'%s'}",
         channel,
         ts,
-        marker);
+        word());
     bot.call(
         "POST /slack/api/chat.postMessage",
         "{'channel':'%s','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}",
         channel,
-        marker);
+        word());
   }
 
   private void provisionAccounts() throws Exception {

@@ -43,6 +43,13 @@ record MarkerSearch(Catalog catalog, Path dataDirectory) {
             .collect(Collectors.joining(" UNION ALL ")));
   }
 
+  /** Returns the words with a marker in the rows {@code t} of a table that match a condition. */
+  List<String> words(String marker, String table, String condition) {
+    return catalog.values(
+        "SELECT DISTINCT (regexp_matches(t::text, '%s[0-9]*', 'g'))[1] FROM %s t WHERE %s"
+            .formatted(marker, table, condition));
+  }
+
   /** Returns the files that contain a word, except those of PostgreSQL. */
   List<Path> inFiles(String word) throws IOException {
     List<Path> found = new ArrayList<>();

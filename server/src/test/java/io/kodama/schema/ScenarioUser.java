@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.releases.PlainApiClient;
 import io.kodama.releases.PlainApiClient.Response;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,5 +101,17 @@ record ScenarioUser(PlainApiClient api, String id, String token) {
 
   String uploadFile(String room, String word) {
     return call("GET " + startUpload(room, word, 0)).body().findPath("file_id").asText();
+  }
+
+  /** Downloads a ZIP archive, and returns the text of its files by name. */
+  Map<String, String> download(String path) throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    try (ZipInputStream zip =
+        new ZipInputStream(new ByteArrayInputStream(call("GET " + path).bytes()))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        files.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
+      }
+    }
+    return files;
   }
 }

@@ -157,6 +157,14 @@ class SchemaReferenceIT {
   }
 
   @Test
+  void shouldListWhatArchivesOmitInTheManual() throws IOException {
+    GeneratedPage.assertCurrent(
+        Path.of("../docs/admin/retention.md"), ArchiveOmission.table(TableLifecycle::hold));
+    GeneratedPage.assertCurrent(
+        Path.of("../docs/admin/export.md"), ArchiveOmission.table(TableLifecycle::archive));
+  }
+
+  @Test
   void shouldGenerateTheReference() throws IOException {
     StringBuilder page = new StringBuilder("\n## Tables that grow with use\n\n");
     DECLARED.stream()
@@ -171,8 +179,8 @@ class SchemaReferenceIT {
 
         ## Tables
 
-        | Table | Content | Owner and definition | Erasure | Retention | Hold | Export | Expiry |
-        |---|---|---|---|---|---|---|---|
+        | Table | Content | Owner and definition | Erasure | Retention | Hold | Personal archive | Export | Expiry |
+        |---|---|---|---|---|---|---|---|---|
         """);
     Map<String, String> comments =
         catalog.objects(Kind.TABLE).stream()
@@ -189,6 +197,7 @@ class SchemaReferenceIT {
             table.erasure().text(),
             table.retention().text(),
             table.hold().text(),
+            table.archive().text(),
             table.export().text(),
             table.expiry().text())
         .map(GeneratedPage::cell)

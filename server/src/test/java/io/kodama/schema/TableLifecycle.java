@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
@@ -19,7 +20,14 @@ import org.yaml.snakeyaml.Yaml;
  * @param owner the package of that file, such as {@code feature.saved}
  */
 public record TableLifecycle(
-    String table, String owner, Rule erasure, Rule retention, Rule hold, Rule export, Rule expiry) {
+    String table,
+    String owner,
+    Rule erasure,
+    Rule retention,
+    Rule hold,
+    Rule archive,
+    Rule export,
+    Rule expiry) {
 
   static final Path SOURCES = Path.of("src/main/java/io/kodama");
 
@@ -31,6 +39,15 @@ public record TableLifecycle(
 
     public boolean is(String... kinds) {
       return List.of(kinds).contains(word(0));
+    }
+
+    /** Returns the files of an archive that the note names. */
+    List<String> files() {
+      return Pattern.compile("`([\\w-]+\\.\\w+)`")
+          .matcher(text)
+          .results()
+          .map(match -> match.group(1))
+          .toList();
     }
 
     String argument() {
@@ -65,9 +82,27 @@ public record TableLifecycle(
                     packageOf(file),
                     rule(table, "erasure", "none|deleted|cleared|optional|expires|kept\\. .+"),
                     rule(table, "retention", "none|deleted|cleared|kept\\. .+"),
-                    rule(table, "hold", "none|preserved"),
+                    holdRule(table),
+                    archiveRule(table),
                     rule(table, "export", "exported|omitted|internal|partial\\. .+"),
                     rule(table, "expiry", "job [\\w-]+|follows \\w+|(limited|grows)\\. .+")));
+  }
+
+  /** A table with data about users or messages is preserved, or has a reason. */
+  private static Rule holdRule(Map.Entry<String, Map<String, String>> table) {
+    boolean isImpersonal = isNone(table, "erasure") && isNone(table, "retention");
+    return rule(
+        table, "hold", (isImpersonal ? "none|" : "") + "preserved|" + ArchiveOmission.pattern());
+  }
+
+  private static Rule archiveRule(Map.Entry<String, Map<String, String>> table) {
+    return isNone(table, "erasure")
+        ? new Rule("none")
+        : rule(table, "archive", "included\\. In `.+|" + ArchiveOmission.pattern());
+  }
+
+  private static boolean isNone(Map.Entry<String, Map<String, String>> table, String key) {
+    return rule(table, key, ".+").is("none");
   }
 
   private static Rule rule(

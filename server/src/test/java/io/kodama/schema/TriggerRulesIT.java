@@ -49,6 +49,12 @@ class TriggerRulesIT {
         .containsSubsequence("messages_held", "messages_removed");
   }
 
+  @Test
+  void shouldHoldScheduledFilesBeforeTheirBlobsAreQueuedForDeletion() {
+    assertThat(firingOrder("AFTER", "DELETE", "files", "STATEMENT"))
+        .containsSubsequence("files_of_scheduled_held", "files_removed");
+  }
+
   /** A rename to a group's handle is reverted, and must not count as a change of the profile. */
   @Test
   void shouldRevertARenameBeforeRecordingIt() {

@@ -37,6 +37,27 @@ public final class AdminUserApi {
     return transport.call("GET", query.with("cursor", cursor), null, UserAccount.Page.class);
   }
 
+  /**
+   * A deactivated user.
+   *
+   * @param deactivatedBy the sources, such as {@code admin}, {@code scim} or {@code expiry}; null
+   *     before Kodama 0.5.0
+   */
+  public record Deactivation(String userId, @Nullable List<String> deactivatedBy) {}
+
+  /**
+   * A page of deactivated users.
+   *
+   * @param nextCursor null on the last page
+   */
+  public record DeactivationPage(List<Deactivation> users, @Nullable String nextCursor) {}
+
+  /** Lists the deactivated users with the sources of each deactivation. */
+  public DeactivationPage deactivations(@Nullable String cursor) {
+    QueryBuilder query = new QueryBuilder("/admin/users").with("status", "deactivated");
+    return transport.call("GET", query.with("cursor", cursor), null, DeactivationPage.class);
+  }
+
   /** Deactivates users, and revokes their sessions and tokens. */
   public List<Result> deactivate(List<String> userIds) {
     return apply(Map.of("action", "deactivate", "user_ids", userIds));

@@ -137,6 +137,15 @@ class HttpWireExamplesIT {
       meaning
           .findParents("unread_mentions")
           .forEach(room -> ((ObjectNode) room).remove("mentions"));
+      if (meaning.findValue("deactivated_by") != null) {
+        if (read instanceof PersonPage) {
+          server.respondWith(StubResponse.json(status, response.toString()));
+          assertThat(api.admin().users().deactivations(null).users())
+              .anyMatch(user -> List.of("admin", "scim").equals(user.deactivatedBy()));
+        }
+        // The released records lack this field.
+        meaning = WireExamples.without(Set.of("deactivated_by"), meaning);
+      }
       if (read instanceof PersonPage) {
         server.respondWith(StubResponse.json(status, response.toString()));
         assertThat(differences(meaning, api.admin().users().search(Map.of(), null))).isEmpty();

@@ -6,6 +6,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.groups.Group;
@@ -208,7 +209,7 @@ final class UserCommand implements Runnable {
         new UserAdminStore(stores.database())
             .update(
                 requireUser(stores, name).userId(),
-                UserAdminStore.Update.ofDeactivated(deactivated),
+                UserAdminStore.Update.ofDeactivated(DeactivationSource.CLI, deactivated),
                 Actor.OPERATOR,
                 stores.database().clock().instant());
     if (result instanceof UpdateResult.LastAdmin) {
@@ -226,7 +227,7 @@ final class UserCommand implements Runnable {
       name = "deactivate",
       description = "Deactivate a user, and revoke the user's sessions and tokens.",
       sortOptions = false)
-  @Audited(Action.USER_DEACTIVATED)
+  @Audited({Action.USER_DEACTIVATED, Action.USER_CHANGED})
   static final class Deactivate extends InstallationCommand {
     @Parameters(paramLabel = "NAME", description = "Username.")
     private String name = "";

@@ -4,6 +4,7 @@ audit_log:
   erasure: cleared. The actions remain, without names and addresses.
   retention: none
   hold: preserved. Except rejected sign-ins, and the names of a deleted user.
+  archive: omitted administration
   export: omitted
   expiry: grows. Job `data-expiry` applies `audit_retention_days`, if an administrator sets it. Rejected sign-ins expire after 90 days.
 

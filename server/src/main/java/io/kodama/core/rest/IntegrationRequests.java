@@ -5,6 +5,7 @@ import io.kodama.core.auth.Secrets;
 import io.kodama.platform.http.IntegrationType;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.net.RFC3986;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -23,6 +24,12 @@ public final class IntegrationRequests
       Pattern.compile(
           "/api/v1/mcp/?|/oauth/(register|token|revoke|jwks)|/\\.well-known/(oauth-.*|openid-configuration)");
 
+  /** This public endpoint requires a valid token unless the URL has the key of a download link. */
+  private static final String FILE_DOWNLOAD = "GET /files/:file_id";
+
+  /** Percent-encoding could hide the parameter's name. */
+  private static final Pattern POSSIBLE_LINK_KEY = Pattern.compile("(?i)key|%");
+
   private final EndpointTable endpoints;
   private final ApiKeyService keys;
 
@@ -40,6 +47,7 @@ public final class IntegrationRequests
           ? classify(
               request.method().name(),
               path,
+              Objects.requireNonNullElse(request.query(), ""),
               RequestAuthenticator.bearerToken(request.getHeader("Authorization")))
           : Set.of();
     } catch (IllegalArgumentException e) {
@@ -47,7 +55,8 @@ public final class IntegrationRequests
     }
   }
 
-  private Set<IntegrationType> classify(String method, String path, @Nullable String token) {
+  private Set<IntegrationType> classify(
+      String method, String path, String query, @Nullable String token) {
     if (WEBHOOK.matcher(method + " " + path).matches()) {
       return Set.of(IntegrationType.WEBHOOKS);
     }
@@ -64,12 +73,17 @@ public final class IntegrationRequests
       return Set.of(IntegrationType.SCIM, IntegrationType.API_KEYS);
     }
     if (!(endpoints.find(method, path) instanceof EndpointTable.Match.Found found)
-        || found.endpoint().permission() == Permission.PUBLIC) {
+        || !requiresToken(found.endpoint(), query)) {
       return Set.of();
     }
     if (keys.hasKeyFormat(token)) {
       return Set.of(IntegrationType.API_KEYS);
     }
     return token.startsWith(Secrets.BOT_TOKEN_PREFIX) ? Set.of(IntegrationType.BOTS) : Set.of();
+  }
+
+  private static boolean requiresToken(Endpoint endpoint, String query) {
+    return endpoint.permission() != Permission.PUBLIC
+        || (endpoint.name().equals(FILE_DOWNLOAD) && !POSSIBLE_LINK_KEY.matcher(query).find());
   }
 }

@@ -40,7 +40,7 @@ final class ReadOnlyFields {
               "scheduled_id poll " + MESSAGE_OPTIONS + " | state reason"),
           rule(
               "PATCH /admin/users/:user_id",
-              "user_id created_at bot password external_id source | two_factor last_seen"),
+              "user_id created_at bot password external_id source | two_factor last_seen deactivated_by"),
           rule(
               "PATCH /admin/rooms/:room_id",
               "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private | owner archived_at members_count last_message_at files_count files_bytes"),

@@ -157,6 +157,8 @@ CREATE INDEX rooms_shared ON rooms (room_id) WHERE room_type <> 'direct'::text;
 -- Trigger log_rooms_deleted: core.room
 -- Trigger reports_detached: feature.moderation
 -- Trigger reports_expired: feature.moderation
+-- Trigger room_change_held: feature.compliance
+-- Trigger room_deletion_held: feature.compliance
 -- Trigger room_epoch_started: core.store
 -- Trigger room_renamed: core.room
 -- Trigger room_rules_changed: core.rules

@@ -3,7 +3,8 @@
 rooms:
   erasure: kept. Names and topics belong to the room.
   retention: none
-  hold: none
+  hold: preserved. In `held_texts`.
+  archive: included. In `rooms.json`.
   export: exported
   expiry: limited. Creating rooms is rate limited, and owners can delete them.
 
@@ -11,20 +12,23 @@ room_members:
   erasure: kept. The user leaves all rooms except direct conversations.
   retention: none
   hold: preserved. In `held_members`.
+  archive: included. In `rooms.json`.
   export: partial. No former members, read markers or notification levels.
   expiry: limited. One per room and user.
 
 room_events:
   erasure: kept. Only the user ID.
   retention: none
-  hold: none
+  hold: omitted events
+  archive: omitted events
   export: omitted
   expiry: limited. 500 per room.
 
 device_cursors:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted preferences
+  archive: omitted internal
   export: omitted
   expiry: job data-expiry. When no cursor of the device has moved for 365 days.
 

@@ -3,7 +3,8 @@
 slow_mode_posts:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. One per room and user.
 

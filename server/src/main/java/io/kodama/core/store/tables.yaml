@@ -4,6 +4,7 @@ messages:
   erasure: optional
   retention: cleared. A tombstone of about 500 bytes remains until the room is deleted.
   hold: preserved
+  archive: included. In `messages.json`.
   export: exported
   expiry: grows. Set a retention period.
 
@@ -11,6 +12,7 @@ message_changes:
   erasure: optional. The user is always removed from the voters of polls.
   retention: cleared
   hold: preserved
+  archive: included. In `messages.json`, `reactions.json` and `calls.json`.
   export: exported
   expiry: grows. At most one per message.
 
@@ -32,6 +34,7 @@ reactions:
   erasure: optional
   retention: deleted
   hold: preserved
+  archive: included. In `reactions.json`.
   export: exported
   expiry: limited. Per message and user, 20 current and 100 removed ones.
 
@@ -39,34 +42,39 @@ message_responses:
   erasure: deleted. The totals remain.
   retention: deleted
   hold: preserved. Except anonymous voters.
+  archive: included. In `responses.json`.
   export: partial. No anonymous voters.
   expiry: limited. Two per message and user.
 
 mentions:
   erasure: kept. Only the user ID.
   retention: deleted
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: partial. No recipients of group mentions or keywords.
   expiry: limited. One per message and user.
 
 thread_followers:
   erasure: deleted
   retention: kept. It has no content.
-  hold: none
+  hold: omitted preferences
+  archive: included. In `activity.json`.
   export: omitted
   expiry: grows. One per thread and user, until the room is deleted.
 
 queued_forwards:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job database-cleanup. When stored, or after 2 days.
 
 remote_authors:
   erasure: kept. Only the user ID and sequence numbers.
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. One per room and user.
 

@@ -115,6 +115,8 @@ CREATE TABLE profiles (
   CONSTRAINT profiles_hours CHECK (num_nonnulls(work_days, work_from, work_to, time_zone) = ANY (ARRAY[0, 4]))
 );
 CREATE INDEX profiles_status ON profiles (status_until) WHERE status_until IS NOT NULL;
+-- Trigger profile_change_held: feature.compliance
+-- Trigger profile_deletion_held: feature.compliance
 -- Trigger profiles_changed: core.user
 -- Trigger profiles_updated: core.user
 
@@ -237,6 +239,8 @@ CREATE TABLE users (
   is_user_manager boolean NOT NULL DEFAULT false,
   -- The user made the last change of the username, so nothing links the account by that name.
   self_renamed boolean NOT NULL DEFAULT false,
+  -- The sources of the deactivation. Null for an active account, and if 0.4.0 or earlier deactivated it.
+  deactivated_by text[],
   CONSTRAINT users_pkey PRIMARY KEY (user_id),
   CONSTRAINT guest_is_not_admin CHECK (NOT (is_guest AND is_admin))
 );
@@ -271,6 +275,7 @@ CREATE UNIQUE INDEX users_username_key ON users (username_key text_pattern_ops);
 -- Trigger users_manager_changed: core.user
 -- Trigger users_name_changed: core.user
 -- Trigger users_profile_changed: core.user
+-- Trigger users_reactivated: core.user
 -- Trigger users_removed_under_hold: feature.compliance
 -- Trigger users_standing_changed: core.user
 
@@ -283,6 +288,22 @@ CREATE VIEW room_peers AS
 UNION ALL
  SELECT users.user_id AS viewer_id, users.user_id
    FROM users;
+
+-- Clears deactivated_by.
+CREATE FUNCTION clear_deactivation_sources()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  NEW.deactivated_by := NULL;
+  RETURN NEW;
+END
+$function$;
+
+-- Clears deactivated_by. Purpose: rolling upgrade, removed in 0.6.0.
+CREATE TRIGGER users_reactivated BEFORE UPDATE OF deactivated ON users
+  FOR EACH ROW WHEN (NOT new.deactivated AND new.deactivated_by IS NOT NULL)
+  EXECUTE FUNCTION clear_deactivation_sources();
 
 CREATE FUNCTION forget_external_id()
  RETURNS trigger

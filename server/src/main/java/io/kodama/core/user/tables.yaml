@@ -4,48 +4,55 @@ users:
   erasure: cleared. An anonymous row remains as the author of messages.
   retention: none
   hold: preserved. In `held_people`.
+  archive: included. In `account.json`.
   export: partial. No passwords.
   expiry: grows. One row for each account, including deleted ones.
 
 former_usernames:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted account
+  archive: included. In `usernames.json`.
   export: omitted
   expiry: grows. One row for each replaced username.
 
 profiles:
   erasure: deleted
   retention: none
-  hold: none
+  hold: preserved. In `held_texts`. Except working hours.
+  archive: included. In `account.json`.
   export: exported
   expiry: limited. One per user.
 
 pictures:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted images
+  archive: included. In `picture.jpg`.
   export: exported
   expiry: limited. One per user.
 
 refresh_families:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: included. In `sign-ins.json`.
   export: omitted
   expiry: job database-cleanup. After `auth.refresh-ttl` without use.
 
 refresh_tokens:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted credentials
   export: omitted
   expiry: follows refresh_families. A refresh also deletes the expired ones.
 
 issued_tokens:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted credentials
   export: omitted
   expiry: job database-cleanup. 90 days after they expire.
 
@@ -59,7 +66,8 @@ api_keys:
 codes:
   erasure: deleted. Also invitations to the user's address.
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: included. In `activity.json`.
   export: omitted
   expiry: job database-cleanup. 90 days after they expire.
 
@@ -73,7 +81,8 @@ spent_tickets:
 external_ids:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: omitted administration
   export: omitted
   expiry: limited. One per user and room.
 

@@ -14,12 +14,15 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.StatusChange;
 import io.kodama.feature.email.EmailOutbox;
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.signin.password.PasswordResetCodes;
@@ -97,12 +100,12 @@ public record AdminUserRoutes(
       @Nullable String expiresAt,
       @Nullable Boolean userManager) {
 
-    Update toChange() {
+    Update toChange(DeactivationSource party) {
       return new Update(
           Optional.ofNullable(displayName).map(RequestFields::displayName),
           Optional.ofNullable(email).map(RequestFields::email),
           Optional.ofNullable(admin),
-          Optional.ofNullable(deactivated),
+          Optional.ofNullable(deactivated).map(value -> new StatusChange(party, value)),
           Optional.ofNullable(guest),
           Optional.ofNullable(expiresAt)
               .map(
@@ -120,6 +123,7 @@ public record AdminUserRoutes(
       @Nullable String email,
       boolean admin,
       boolean deactivated,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> deactivatedBy,
       boolean twoFactor,
       String source,
       @Nullable Instant lastSeen,
@@ -161,11 +165,18 @@ public record AdminUserRoutes(
 
   private ApiResponse update(ApiRequest request) {
     UpdateUserRequest body = request.body(UpdateUserRequest.class);
-    Update change = body.toChange();
+    Update change = body.toChange(partyOf(request.caller()));
     requirePermittedFields(request);
     UserDetails changed =
         updateUser(request.userInPath(), change, body.username(), request.actor());
     return ApiResponse.ok(views(List.of(changed)).getFirst());
+  }
+
+  static DeactivationSource partyOf(Caller caller) {
+    if (caller instanceof Caller.Application) {
+      return DeactivationSource.API_KEY;
+    }
+    return caller.isAdministrator() ? DeactivationSource.ADMIN : DeactivationSource.USER_MANAGER;
   }
 
   UserDetails updateUser(UserId user, Update change, Actor actor) {
@@ -180,6 +191,9 @@ public record AdminUserRoutes(
       case UpdateResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot be an administrator or a user manager.");
       case UpdateResult.IsGuest() -> throw guestAsAdmin();
+      case UpdateResult.DeactivatedByOthers() ->
+          throw ApiException.notAllowed(
+              "A user manager can undo only an expiry or a user manager's deactivation. Ask an administrator.");
       case UpdateResult.Unknown() -> throw ApiException.notFound("user");
     };
   }
@@ -291,6 +305,7 @@ public record AdminUserRoutes(
         person.email(),
         person.user().admin(),
         person.deactivated(),
+        person.deactivationNames(),
         person.summary().twoFactor(),
         person.summary().source().name().toLowerCase(Locale.ROOT),
         used == null || (seen != null && seen.isAfter(used)) ? seen : used,

@@ -12,6 +12,7 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.feature.signin.session.CredentialRegistry;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserSummary.AccountRole;
@@ -92,9 +93,10 @@ public record BulkUserRoutes(
       throw ApiException.invalid("role requires the action set_role");
     }
     Actor actor = request.actor();
+    DeactivationSource party = AdminUserRoutes.partyOf(request.caller());
     return switch (action) {
-      case DEACTIVATE -> user -> single.updateUser(user, Update.ofDeactivated(true), actor);
-      case REACTIVATE -> user -> single.updateUser(user, Update.ofDeactivated(false), actor);
+      case DEACTIVATE -> user -> single.updateUser(user, Update.ofDeactivated(party, true), actor);
+      case REACTIVATE -> user -> single.updateUser(user, Update.ofDeactivated(party, false), actor);
       case SIGN_OUT ->
           user -> {
             if (single.userService().store().find(List.of(user)).isEmpty()) {

@@ -70,6 +70,7 @@ CREATE INDEX files_of_room ON files (room_id, seq DESC, file_id DESC) WHERE seq 
 CREATE INDEX files_waiting ON files (created_at) WHERE seq IS NULL;
 -- Trigger files_come: feature.attachments
 -- Trigger files_go: feature.attachments
+-- Trigger files_of_scheduled_held: feature.compliance
 -- Trigger files_removed: feature.attachments
 
 -- Blobs to delete.

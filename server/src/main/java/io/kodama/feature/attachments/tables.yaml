@@ -4,6 +4,7 @@ files:
   erasure: optional. Unsent files are always deleted.
   retention: deleted
   hold: preserved. In `held_files`.
+  archive: included. In `messages.json`. Except unsent files.
   export: partial. No unsent files.
   expiry: grows. Set quotas or a retention period. Unsent files expire after 2 days.
 
@@ -24,35 +25,40 @@ removed_files:
 uploads:
   erasure: cleared. The upload expires at once.
   retention: cleared
-  hold: none
+  hold: omitted drafts
+  archive: omitted internal
   export: internal
   expiry: job upload-expiry. After 1 day.
 
 upload_parts:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted drafts
+  archive: omitted internal
   export: internal
   expiry: follows uploads
 
 arriving_files:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job storage-usage
 
 file_figures:
   erasure: kept. Only the user ID.
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. One per user and room.
 
 file_moves:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job storage-usage
 

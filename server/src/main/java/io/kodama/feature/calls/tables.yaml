@@ -3,13 +3,15 @@
 calls:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job call-messages
 
 call_participants:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job call-expiry

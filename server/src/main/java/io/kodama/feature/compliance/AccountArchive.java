@@ -25,6 +25,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,16 @@ final class AccountArchive {
           stay.role(),
           stay.joinedAt(),
           stay.leftAt());
+    }
+  }
+
+  record CallView(RoomId roomId, long seq, Instant endedAt, long durationS) {
+    static CallView of(Message summary) {
+      return new CallView(
+          summary.roomId(),
+          summary.seq(),
+          summary.timestamp(),
+          Objects.requireNonNull(summary.extras().call()).durationSeconds());
     }
   }
 
@@ -131,7 +142,7 @@ final class AccountArchive {
                   message -> file.recordAttachments(visibleVersion(message, stay)));
             }
           });
-      addResponses(file, store, user, stays.stream().map(MembershipPeriod::room).toList());
+      addParticipation(file, store, user, stays.stream().map(MembershipPeriod::room).toList());
       file.add("activity.json", store.describeActivity(user).getBytes(StandardCharsets.UTF_8));
       FeatureData data = new FeatureData();
       features.forEach(feature -> feature.exportUserData(user, data));
@@ -140,8 +151,8 @@ final class AccountArchive {
     }
   }
 
-  /** Adds a user's current reactions, confirmations and named votes. */
-  static void addResponses(
+  /** Adds a user's current reactions, confirmations, named votes and calls. */
+  static void addParticipation(
       ZipArchiveWriter file, DataExportStore store, UserId user, List<Room> rooms)
       throws IOException {
     file.addList(
@@ -160,6 +171,13 @@ final class AccountArchive {
             file.writeItems(
                 from -> store.listResponses(room, user, from),
                 one -> ResponseView.of(room.roomId(), one));
+          }
+        });
+    file.addList(
+        "calls.json",
+        () -> {
+          for (Room room : rooms) {
+            file.writeItems(from -> store.listCalls(room, user, from), CallView::of);
           }
         });
   }

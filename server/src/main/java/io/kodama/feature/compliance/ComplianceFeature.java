@@ -60,6 +60,6 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
 
   @Override
   public List<Sql> expiryStatements() {
-    return List.of(DataExportStore.DELETE_OUTDATED_ROOM_NAMES);
+    return List.of(DataExportStore.DELETE_OUTDATED_ROOM_NAMES, HeldTextStore.DELETE_RELEASED);
   }
 }

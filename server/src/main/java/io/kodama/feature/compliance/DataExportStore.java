@@ -34,6 +34,7 @@ public record DataExportStore(ChatDatabase database) {
   private static final Sql LIST_USER_MEMBERSHIPS = Sql.of("list_user_memberships");
   private static final Sql DESCRIBE_USER_ACTIVITY = Sql.of("describe_user_activity");
   private static final Sql LIST_USER_RESPONSES = Sql.of("list_user_responses");
+  private static final Sql LIST_USER_CALLS = Sql.of("list_user_calls");
 
   /**
    * The number of a room's messages that are scanned per chunk, because a user's messages may be
@@ -101,6 +102,23 @@ public record DataExportStore(ChatDatabase database) {
             .set("up_to", upTo)
             .set("user_id", user)
             .all(row -> new OwnReaction(row.getLong(1), row.getString(2), user, row.getInt(3)));
+    return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
+  }
+
+  /** Returns the summary messages of the calls that a user started or joined in a room. */
+  Chunk<Message> listCalls(Room room, UserId user, long from) {
+    long upTo = from + SCAN_WINDOW;
+    List<Message> found =
+        database
+            .query(LIST_USER_CALLS)
+            .set("room_id", room.roomId())
+            .set("after", from)
+            .set("up_to", upTo)
+            .set("user_id", user)
+            .all(row -> new Range(room.roomId(), row.getLong(1) - 1, row.getLong(1)))
+            .stream()
+            .flatMap(range -> database.messages().scan(range, null).items().stream())
+            .toList();
     return new Chunk<>(found, upTo < room.lastSeq() ? upTo : null);
   }
 

@@ -17,6 +17,11 @@ WHERE r.room_id = :room_id AND r.seq > :after AND r.seq <= :up_to AND r.user_id 
   AND is_named_response(r.kind, c.extras)
 ORDER BY r.seq, r.kind
 
+-- name: list_user_calls
+-- Like those of a poll, the details of a call stay in this database.
+SELECT seq FROM message_changes
+WHERE room_id = :room_id AND seq > :after AND seq <= :up_to AND extras -> 'call' -> 'users' @> to_jsonb(:user_id::bigint) ORDER BY seq
+
 -- name: describe_user_activity
 -- The content of activity.json. The URL of a webhook is a credential.
 SELECT json_build_object(

@@ -4,6 +4,7 @@ import io.kodama.core.api.CoreStores;
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.records.MessageRecordReader;
 import io.kodama.feature.compliance.DataExportStore.MembershipPeriod;
+import io.kodama.feature.compliance.HeldTextStore.Text;
 import io.kodama.feature.compliance.LegalHoldStore.LegalHold;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 
 /** Writes the data under a legal hold, including what users no longer see. Single use. */
@@ -22,6 +24,7 @@ final class LegalHoldArchive {
   private final CoreStores stores;
   private final DataExportStore current;
   private final HeldDataStore held;
+  private final HeldTextStore texts;
   private final LegalHold hold;
   private final ZipArchiveWriter zip;
   private final Set<UserId> people = new TreeSet<>(Comparator.comparingLong(UserId::value));
@@ -30,16 +33,36 @@ final class LegalHoldArchive {
     this.stores = stores;
     this.current = new DataExportStore(stores.database());
     this.held = new HeldDataStore(stores.database());
+    this.texts = new HeldTextStore(stores.database(), hold);
     this.hold = hold;
     this.zip = zip;
   }
 
   /** Data only moves from current to held, so in this order a concurrent deletion hides nothing. */
   void write() throws IOException {
+    for (String kind : HeldTextStore.KINDS) {
+      zip.addList(
+          kind + ".json",
+          () -> {
+            writeTexts(after -> texts.listCurrent(kind, after));
+            writeTexts(after -> texts.listEarlier(kind, after));
+          });
+    }
     writeCurrent();
     stores.database().purgeDeletedRooms(hold.roomId());
     writeHeld();
     zip.addList("people.json", this::writePeople);
+  }
+
+  private void writeTexts(Function<Text, List<Text>> pageAfter) throws IOException {
+    List<Text> page = pageAfter.apply(Text.START);
+    while (!page.isEmpty()) {
+      for (Text text : page) {
+        texts.findFiles(text).forEach(zip::recordAttachment);
+        zip.writeItem(naming(text.users(), text.toJson()));
+      }
+      page = pageAfter.apply(page.getLast());
+    }
   }
 
   private void writeCurrent() throws IOException {
@@ -53,7 +76,7 @@ final class LegalHoldArchive {
           current.listMemberships(user).stream().map(MembershipPeriod::room).toList();
       people.add(user);
       writeMessages(rooms);
-      AccountArchive.addResponses(zip, current, user, rooms);
+      AccountArchive.addParticipation(zip, current, user, rooms);
     }
   }
 

@@ -146,7 +146,8 @@ public record LegalHoldStore(ChatDatabase database) {
     int messages = deleteBatch(DELETE_HELD_MESSAGES, next.get(), connection);
     int files = deleteBatch(DELETE_HELD_FILES, next.get(), connection);
     int responses = DELETE_HELD_RESPONSES.on(connection).set("limit", BATCH_SIZE).update();
-    if (messages + files + responses < BATCH_SIZE) {
+    int texts = HeldTextStore.DELETE_RELEASED.on(connection).update();
+    if (messages + files + responses + texts < BATCH_SIZE) {
       DELETE_HOLD.on(connection).set("hold_id", next.get().holdId()).update();
     }
     return true;

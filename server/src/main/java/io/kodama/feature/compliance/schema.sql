@@ -81,6 +81,22 @@ CREATE TABLE held_responses (
 );
 CREATE INDEX held_responses_message ON held_responses (room_id, seq, ended_at);
 
+-- Texts other than messages that were changed or deleted under a legal hold.
+CREATE TABLE held_texts (
+  number bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  kind text NOT NULL,
+  -- 0 for a profile.
+  room_id bigint NOT NULL,
+  -- The author, or 0 if unknown.
+  user_id bigint NOT NULL,
+  -- The users whose holds cover the text.
+  custodian_ids bigint[] NOT NULL,
+  file_ids bigint[] NOT NULL,
+  content jsonb NOT NULL,
+  replaced_at timestamptz NOT NULL DEFAULT now(),
+  CONSTRAINT held_texts_pkey PRIMARY KEY (number)
+);
+
 -- Legal holds on rooms and users.
 CREATE TABLE legal_holds (
   hold_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -102,6 +118,46 @@ CREATE TABLE room_retention (
   CONSTRAINT room_retention_room_id_fkey FOREIGN KEY (room_id) REFERENCES rooms(room_id) ON DELETE CASCADE,
   CONSTRAINT room_retention_days_check CHECK (days >= 0)
 );
+
+-- The current texts other than messages that legal holds cover, with the columns of held_texts.
+CREATE VIEW holdable_texts AS
+ SELECT 'scheduled'::text AS kind, scheduled_messages.room_id, scheduled_messages.scheduled_id AS id,
+    scheduled_messages.user_id, ARRAY[scheduled_messages.user_id] AS custodian_ids, scheduled_messages.file_ids,
+    scheduled_messages.body || jsonb_build_object('scheduled_id', scheduled_messages.scheduled_id::text, 'send_at', to_char((scheduled_messages.send_at AT TIME ZONE 'UTC'::text), 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'::text)) AS content
+   FROM scheduled_messages
+  WHERE scheduled_messages.body IS NOT NULL
+UNION ALL
+ SELECT 'rooms'::text AS kind, r.room_id, r.room_id AS id, 0::bigint AS user_id,
+    ARRAY( SELECT h.user_id
+           FROM legal_holds h
+             JOIN room_members m USING (user_id)
+          WHERE m.room_id = r.room_id) AS custodian_ids,
+    '{}'::bigint[] AS file_ids, jsonb_build_object('name', r.name, 'topic', r.topic) AS content
+   FROM rooms r
+  WHERE r.room_type <> 'direct'::text
+UNION ALL
+ SELECT 'threads'::text AS kind, t.room_id, t.thread_seq AS id, t.user_id,
+    ARRAY[t.user_id, COALESCE(( SELECT m.user_id
+           FROM messages m
+          WHERE m.room_id = t.room_id AND m.seq = t.thread_seq), ( SELECT c.sent_by
+           FROM message_changes c
+          WHERE c.room_id = t.room_id AND c.seq = t.thread_seq), t.user_id)] AS custodian_ids,
+    '{}'::bigint[] AS file_ids,
+    jsonb_build_object('thread_seq', t.thread_seq, 'title', t.title, 'prompts', t.prompts) AS content
+   FROM agent_threads t
+  WHERE num_nonnulls(t.title, t.prompts) > 0
+UNION ALL
+ SELECT 'reports'::text AS kind, reports.room_id, reports.report_id AS id, reports.reporter_id AS user_id,
+    ARRAY[reports.reporter_id] AS custodian_ids, '{}'::bigint[] AS file_ids,
+    jsonb_build_object('seq', reports.seq, 'reason', reports.reason) AS content
+   FROM reports
+  WHERE reports.reason IS NOT NULL
+UNION ALL
+ SELECT 'profiles'::text AS kind, 0::bigint AS room_id, profiles.user_id AS id, profiles.user_id,
+    ARRAY[profiles.user_id] AS custodian_ids, '{}'::bigint[] AS file_ids,
+    jsonb_build_object('reading', profiles.reading, 'status_emoji', profiles.status_emoji, 'status_text', profiles.status_text) AS content
+   FROM profiles
+  WHERE num_nonnulls(profiles.reading, profiles.status_emoji, profiles.status_text) > 0;
 
 CREATE FUNCTION has_holds()
  RETURNS boolean
@@ -304,8 +360,102 @@ CREATE TRIGGER messages_rewritten AFTER UPDATE OF content ON messages
   FOR EACH ROW WHEN ((old.content <> new.content OR new.message_type = 'deleted'::text) AND old.content <> ''::text AND old.message_type <> 'deleted'::text)
   EXECUTE FUNCTION hold_rewritten_message();
 
+-- Copies the deleted files of held scheduled messages to held_files.
+CREATE FUNCTION hold_scheduled_files()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF has_holds() AND EXISTS (SELECT FROM gone WHERE seq IS NULL) THEN
+    INSERT INTO held_files (file_id, room_id, user_id, name, content_type, size, width, height, duration_ms, previews)
+    SELECT file_id, s.room_id, user_id, name, content_type, size, width, height, duration_ms, previews
+    FROM gone JOIN (
+      SELECT room_id, user_id, unnest(file_ids) AS file_id FROM scheduled_messages WHERE body IS NOT NULL
+      UNION ALL SELECT room_id, user_id, unnest(file_ids) FROM held_texts) s USING (file_id, user_id)
+    WHERE seq IS NULL AND is_held(s.room_id, user_id) ON CONFLICT DO NOTHING;
+  END IF;
+  RETURN NULL;
+END
+$function$;
+
+-- Copies the files of scheduled messages to held_files under a legal hold. Purpose: invariant.
+CREATE TRIGGER files_of_scheduled_held AFTER DELETE ON files REFERENCING OLD TABLE AS gone
+  FOR EACH STATEMENT
+  EXECUTE FUNCTION hold_scheduled_files();
+
+-- Copies a row of holdable_texts before it changes. The arguments are its kind and its ID column.
+CREATE FUNCTION hold_text()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  old_row jsonb;
+BEGIN
+  IF has_holds() THEN
+    old_row := to_jsonb(OLD);
+    INSERT INTO held_texts (kind, room_id, user_id, custodian_ids, file_ids, content)
+    SELECT kind, room_id, user_id, custodian_ids, file_ids, content FROM holdable_texts
+    WHERE kind = TG_ARGV[0] AND id = (old_row ->> TG_ARGV[1])::bigint AND room_id = coalesce((old_row ->> 'room_id')::bigint, 0)
+      AND user_id = coalesce((old_row ->> 'user_id')::bigint, user_id) AND is_text_held(room_id, custodian_ids);
+  END IF;
+  RETURN coalesce(NEW, OLD);
+END
+$function$;
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER profile_change_held BEFORE UPDATE OF reading, status_emoji, status_text ON profiles
+  FOR EACH ROW WHEN (old.reading IS DISTINCT FROM new.reading OR old.status_emoji IS DISTINCT FROM new.status_emoji OR old.status_text IS DISTINCT FROM new.status_text)
+  EXECUTE FUNCTION hold_text('profiles', 'user_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER profile_deletion_held BEFORE DELETE ON profiles
+  FOR EACH ROW WHEN (num_nonnulls(old.reading, old.status_emoji, old.status_text) > 0)
+  EXECUTE FUNCTION hold_text('profiles', 'user_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER report_change_held BEFORE UPDATE OF reason ON reports
+  FOR EACH ROW WHEN (old.reason IS DISTINCT FROM new.reason)
+  EXECUTE FUNCTION hold_text('reports', 'report_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER room_change_held BEFORE UPDATE OF name, topic ON rooms
+  FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic)
+  EXECUTE FUNCTION hold_text('rooms', 'room_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER room_deletion_held BEFORE DELETE ON rooms
+  FOR EACH ROW WHEN (old.room_type <> 'direct'::text)
+  EXECUTE FUNCTION hold_text('rooms', 'room_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER scheduled_change_held BEFORE UPDATE OF body ON scheduled_messages
+  FOR EACH ROW WHEN (old.body IS DISTINCT FROM new.body AND new.state <> 'sent'::text)
+  EXECUTE FUNCTION hold_text('scheduled', 'scheduled_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER scheduled_deletion_held BEFORE DELETE ON scheduled_messages
+  FOR EACH ROW WHEN (old.body IS NOT NULL)
+  EXECUTE FUNCTION hold_text('scheduled', 'scheduled_id');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER thread_change_held BEFORE UPDATE OF title, prompts ON agent_threads
+  FOR EACH ROW WHEN (old.title IS DISTINCT FROM new.title OR old.prompts IS DISTINCT FROM new.prompts)
+  EXECUTE FUNCTION hold_text('threads', 'thread_seq');
+
+-- Copies the text to held_texts under a legal hold. Purpose: invariant.
+CREATE TRIGGER thread_deletion_held BEFORE DELETE ON agent_threads
+  FOR EACH ROW WHEN (num_nonnulls(old.title, old.prompts) > 0)
+  EXECUTE FUNCTION hold_text('threads', 'thread_seq');
+
 CREATE FUNCTION is_held(room bigint, writer bigint)
  RETURNS boolean
  LANGUAGE sql
  STABLE
 RETURN (EXISTS (SELECT FROM legal_holds WHERE ((legal_holds.released_at IS NULL) AND ((legal_holds.room_id = is_held.room) OR (legal_holds.user_id = is_held.writer)))));
+
+-- Whether the room or one of the users is under a legal hold.
+CREATE FUNCTION is_text_held(room bigint, custodians bigint[])
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+RETURN (EXISTS (SELECT FROM legal_holds WHERE ((legal_holds.released_at IS NULL) AND ((legal_holds.room_id = is_text_held.room) OR (legal_holds.user_id = ANY (is_text_held.custodians))))));

@@ -11,6 +11,7 @@ legal_holds:
   erasure: kept. Until the hold is released.
   retention: none
   hold: preserved
+  archive: omitted held
   export: omitted
   expiry: job database-cleanup. After the release.
 
@@ -18,6 +19,15 @@ held_messages:
   erasure: kept. Until the hold is released.
   retention: kept. Until the hold is released.
   hold: preserved
+  archive: omitted held
+  export: omitted
+  expiry: grows. Release the hold.
+
+held_texts:
+  erasure: kept. Until the hold is released.
+  retention: kept. Until the hold is released.
+  hold: preserved
+  archive: omitted held
   export: omitted
   expiry: grows. Release the hold.
 
@@ -25,6 +35,7 @@ held_files:
   erasure: kept. Until the hold is released.
   retention: kept. Until the hold is released.
   hold: preserved
+  archive: omitted held
   export: omitted
   expiry: grows. Release the hold.
 
@@ -32,13 +43,15 @@ held_people:
   erasure: kept. Until the hold is released.
   retention: none
   hold: preserved
+  archive: omitted held
   export: omitted
   expiry: grows. Release the hold.
 
 former_room_names:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: included. In `rooms.json`.
   export: internal
   expiry: job data-expiry. When the user has joined again.
 
@@ -46,6 +59,7 @@ held_responses:
   erasure: kept. Until the hold is released.
   retention: kept. Until the hold is released.
   hold: preserved
+  archive: omitted held
   export: omitted
   expiry: grows. Release the hold.
 
@@ -53,5 +67,6 @@ held_members:
   erasure: kept. Until the hold is released.
   retention: none
   hold: preserved
+  archive: omitted held
   export: omitted
   expiry: grows. Release the hold.

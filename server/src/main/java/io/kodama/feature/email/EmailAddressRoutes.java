@@ -110,8 +110,12 @@ public record EmailAddressRoutes(
    */
   private ApiResponse verify(ApiRequest request) {
     String code = RequestFields.required(request.body(VerifyRequest.class).code(), "code");
-    return switch (store.verify(
-        requireOwnAccount(request), code, request.actor(), clock.instant())) {
+    UserId user = requireOwnAccount(request);
+    String pending = find(request).pending();
+    if (pending != null) {
+      requireAllowedDomain(user, pending);
+    }
+    return switch (store.verify(user, code, request.actor(), clock.instant())) {
       case DONE -> get(request);
       case INVALID_CODE ->
           throw ApiException.of(

@@ -3,6 +3,7 @@
 emoji:
   erasure: kept. Emoji belong to the server.
   retention: none
-  hold: none
+  hold: omitted images
+  archive: included. In `activity.json`.
   export: exported
   expiry: limited. 2,000.

@@ -10,7 +10,8 @@ user_groups:
 group_members:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted account
+  archive: included. In `groups.json`.
   export: exported
   expiry: follows user_groups
 
@@ -24,13 +25,15 @@ group_rooms:
 group_room_grants:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. One per room and user.
 
 group_sync_queue:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job group-room-sync

@@ -4,6 +4,7 @@ import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.AccountDeactivation;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.ChangeSignal;
@@ -46,7 +47,7 @@ record AccountExpiry(ChatDatabase database, RevocationCache revocations, Instant
                   .set("limit", BATCH_SIZE)
                   .all(row -> new UserId(row.getLong(1)));
           return !AccountDeactivation.deactivateAll(
-                  connection, expired, Actor.OPERATOR, "expired", now)
+                  connection, expired, DeactivationSource.EXPIRY, Actor.OPERATOR, "expired", now)
               .isEmpty();
         });
   }

@@ -17,6 +17,7 @@ health_incidents:
 health_notifications:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job health-notifications

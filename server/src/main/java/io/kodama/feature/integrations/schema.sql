@@ -164,9 +164,9 @@ BEGIN
 END
 $function$;
 
--- Pauses the outgoing webhooks of a deactivated or deleted user.
-CREATE TRIGGER users_listeners_paused AFTER UPDATE OF deactivated, former ON users
-  FOR EACH ROW WHEN (new.deactivated AND NOT old.deactivated OR new.former AND NOT old.former)
+-- Pauses the outgoing webhooks of a user who is deactivated, deleted or made a guest.
+CREATE TRIGGER users_listeners_paused AFTER UPDATE OF deactivated, former, is_guest ON users
+  FOR EACH ROW WHEN (new.deactivated AND NOT old.deactivated OR new.former AND NOT old.former OR new.is_guest AND NOT old.is_guest)
   EXECUTE FUNCTION pause_listeners_of_user();
 
 CREATE FUNCTION release_username(account bigint)

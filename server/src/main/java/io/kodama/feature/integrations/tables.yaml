@@ -3,35 +3,40 @@
 bots:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: omitted integrations
   export: partial. No URLs or secrets.
   expiry: limited. Only administrators add bots.
 
 bot_tokens:
   erasure: expires. The tokens are revoked at once.
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted credentials
   export: omitted
   expiry: job data-expiry. 1 day after the revocation.
 
 webhooks:
   erasure: kept. Webhooks belong to the room.
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: included. In `activity.json`.
   export: omitted
   expiry: limited. 50 per room.
 
 webhook_writers:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: omitted integrations
   export: internal
   expiry: follows webhooks
 
 listeners:
   erasure: kept. Paused until a room admin confirms or deletes it.
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: included. In `activity.json`.
   export: omitted
   expiry: limited. 20 per room.
 

@@ -4,6 +4,7 @@ import io.kodama.core.permissions.Grantee;
 import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.permissions.TeamPermissions;
 import io.kodama.platform.config.TeamConfig;
+import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -14,12 +15,20 @@ import java.util.function.Predicate;
  *
  * @param permissions returns the permissions of an inviter
  * @param appointedAdmins matches the usernames in {@code auth.admins}
+ * @param selfRegistration matches the email addresses that may register without an inviter
  */
 public record InvitationPolicy(
-    Function<Grantee, Set<TeamPermission>> permissions, Predicate<String> appointedAdmins) {
+    Function<Grantee, Set<TeamPermission>> permissions,
+    Predicate<String> appointedAdmins,
+    Predicate<String> selfRegistration) {
 
   public static InvitationPolicy of(TeamPermissions table, TeamConfig team) {
-    return new InvitationPolicy(user -> table.of(user, team), table::isAppointedAdmin);
+    return new InvitationPolicy(
+        user -> table.of(user, team),
+        table::isAppointedAdmin,
+        email ->
+            team.registration() == RegistrationPolicy.OPEN
+                && (team.emailDomains().isEmpty() || team.allowsEmail(email)));
   }
 
   static TeamPermission permissionFor(boolean guest) {

@@ -99,11 +99,15 @@ public final class InviteRedemption {
   }
 
   /**
-   * Returns whether the invitation allows another registration. The policy does not apply to those
+   * Returns whether the invitation allows another registration. Permissions do not apply to those
    * without an issuer, such as the operator's.
    */
   public boolean allowsRegistration(InvitationPolicy policy) {
     Grantee inviter = inviter();
+    String email = row.email();
+    if (inviter == null && email != null && !policy.selfRegistration().test(email)) {
+      return false;
+    }
     return !isExhausted()
         && (inviter == null
             || row.issuer() == null

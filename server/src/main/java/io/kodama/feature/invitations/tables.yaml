@@ -3,6 +3,7 @@
 code_uses:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted internal
   export: internal
   expiry: follows codes

@@ -1,12 +1,14 @@
 -- name: list_linked
 SELECT u.user_id AS id, u.username, u.display_name, u.email, u.is_admin AS admin, u.deactivated, u.expires_at,
-  l.external_id, l.login, l.suspended, l.fallback_hash, l.has_email
+  l.external_id, l.login, l.fallback_hash, l.has_email,
+  ('ldap' = ANY (u.deactivated_by)) IS TRUE AS suspended, (cardinality(u.deactivated_by) > 1) IS TRUE AS has_several_sources
 FROM ldap_users l JOIN users u USING (user_id) WHERE NOT u.former ORDER BY u.user_id
 
 -- name: find_linked
 -- Two of the three parameters are null.
 SELECT u.user_id AS id, u.username, u.display_name, u.email, u.is_admin AS admin, u.deactivated, u.expires_at,
-  l.external_id, l.login, l.suspended, l.fallback_hash, l.has_email
+  l.external_id, l.login, l.fallback_hash, l.has_email,
+  ('ldap' = ANY (u.deactivated_by)) IS TRUE AS suspended, (cardinality(u.deactivated_by) > 1) IS TRUE AS has_several_sources
 FROM ldap_users l JOIN users u USING (user_id)
 WHERE NOT u.former AND l.user_id = coalesce(:user_id::bigint, (SELECT user_id FROM ldap_users WHERE external_id = :external_id),
   (SELECT user_id FROM users WHERE username_key = :username_key))

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An account that the directory manages.
  *
- * @param suspended whether a sync, rather than an administrator, deactivated it
+ * @param suspended whether the directory is a source of its deactivation
+ * @param hasSeveralSources whether its deactivation has more than one source
  * @param fallbackHash see {@link LdapSignIn}
  * @param hasEmail whether the entry had an address at the last sync
  */
@@ -22,17 +23,17 @@ record LinkedAccount(
     String externalId,
     String login,
     boolean suspended,
+    boolean hasSeveralSources,
     @Nullable String fallbackHash,
     boolean hasEmail) {
   boolean differsFrom(DirectoryUser entry) {
     return !login.equals(entry.login())
         || !displayName.equals(entry.displayName())
-        || (entry.email() != null && !entry.email().equals(email))
-        || (suspended && !deactivated);
+        || (entry.email() != null && !entry.email().equals(email));
   }
 
-  boolean canBeReactivated(Instant now) {
-    return deactivated && suspended && (expiresAt == null || expiresAt.isAfter(now));
+  boolean canEndSuspension(Instant now) {
+    return suspended && (expiresAt == null || expiresAt.isAfter(now));
   }
 
   /** Omits personal data and the hash. */

@@ -45,6 +45,12 @@ final class UserPlan {
   final List<LinkedAccount> deactivate = new ArrayList<>();
   final List<LinkedAccount> reactivate = new ArrayList<>();
 
+  /** Accounts that another party has deactivated, and whose entry is now disabled too. */
+  final List<LinkedAccount> addSource = new ArrayList<>();
+
+  /** Accounts whose entry is enabled again, but which another party keeps deactivated. */
+  final List<LinkedAccount> removeSource = new ArrayList<>();
+
   /** Accounts with a fallback hash that are no longer enabled administrators. */
   final List<UserId> clearFallback = new ArrayList<>();
 
@@ -151,10 +157,12 @@ final class UserPlan {
     if (entry == null) {
       if (!account.deactivated()) {
         deactivate.add(account);
+      } else if (!account.suspended()) {
+        addSource.add(account);
       }
     } else if (isUsable(entry)) {
-      if (account.canBeReactivated(now)) {
-        reactivate.add(account);
+      if (account.canEndSuspension(now)) {
+        (account.hasSeveralSources() ? removeSource : reactivate).add(account);
       }
       // An address that an administrator gave to the account stays, unless another entry has it.
       String email = account.email();

@@ -8,6 +8,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.AccountNames;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.Usernames;
@@ -38,8 +39,7 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
   private static final Sql RELINK_USERS = Sql.of("relink_users");
   private static final Sql MARK_EMAIL = Sql.of("mark_email");
   private static final Sql UPDATE_USER = Sql.of("update_user");
-  private static final Sql SET_SUSPENDED = Sql.of("set_suspended");
-  private static final Sql REACTIVATE_USERS = Sql.of("reactivate_users");
+  private static final Sql CLEAR_SUSPENDED = Sql.of("clear_suspended");
 
   private static final int BATCH_SIZE = 250;
   private static final String AUDIT_DETAIL = "ldap";
@@ -52,8 +52,10 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
   void apply(UserPlan plan) {
     plan.clearFallback.forEach(user -> new LdapAccountStore(database).setFallbackHash(user, null));
     inBatches(plan.deactivate, this::deactivate);
+    inBatches(plan.addSource, this::deactivate);
     inBatches(plan.relink, this::relink);
     inBatches(plan.reactivate, this::reactivate);
+    inBatches(plan.removeSource, this::reactivate);
     updateAll(plan);
     inBatches(
         plan.markEmail,
@@ -99,32 +101,16 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
   }
 
   private void deactivate(Connection connection, List<LinkedAccount> accounts) throws SQLException {
-    List<UserId> users =
-        AccountDeactivation.deactivateAll(
-            connection,
-            accounts.stream().map(LinkedAccount::id).toList(),
-            by,
-            AUDIT_DETAIL,
-            clock.instant());
-    SET_SUSPENDED
-        .on(connection)
-        .set("suspended", true)
-        .setLongs("user_ids", users, UserId::value)
-        .update();
+    List<UserId> users = accounts.stream().map(LinkedAccount::id).toList();
+    AccountDeactivation.deactivateAll(
+        connection, users, DeactivationSource.LDAP, by, AUDIT_DETAIL, clock.instant());
   }
 
   private void reactivate(Connection connection, List<LinkedAccount> accounts) throws SQLException {
-    List<UserId> users =
-        REACTIVATE_USERS
-            .on(connection)
-            .setLongs("user_ids", accounts, account -> account.id().value())
-            .all(row -> new UserId(row.getLong(1)));
-    SET_SUSPENDED
-        .on(connection)
-        .set("suspended", false)
-        .setLongs("user_ids", users, UserId::value)
-        .update();
-    audit(connection, Action.USER_REACTIVATED, users);
+    List<UserId> users = accounts.stream().map(LinkedAccount::id).toList();
+    AccountDeactivation.reactivateAll(
+        connection, users, DeactivationSource.LDAP, by, AUDIT_DETAIL, clock.instant());
+    CLEAR_SUSPENDED.on(connection).setLongs("user_ids", users, UserId::value).update();
   }
 
   private void update(Connection connection, List<Match> matches, Set<UserId> clearEmail)

@@ -18,9 +18,8 @@ WHERE u.user_id = e.user_id RETURNING u.user_id
 
 -- name: update_user
 WITH updated AS (
-  UPDATE users SET email = CASE WHEN NOT :clear_email THEN coalesce(:email, email) END WHERE user_id = :user_id AND NOT former RETURNING user_id, deactivated)
-UPDATE ldap_users l SET login = :login, has_email = :email::text IS NOT NULL,
-  suspended = l.suspended AND u.deactivated FROM updated u WHERE l.user_id = u.user_id
+  UPDATE users SET email = CASE WHEN NOT :clear_email THEN coalesce(:email, email) END WHERE user_id = :user_id AND NOT former RETURNING user_id)
+UPDATE ldap_users l SET login = :login, has_email = :email::text IS NOT NULL FROM updated u WHERE l.user_id = u.user_id
 
 -- name: relink_users
 UPDATE ldap_users l SET external_id = e.external_id, fallback_hash = NULL
@@ -31,10 +30,6 @@ RETURNING l.user_id
 -- name: mark_email
 UPDATE ldap_users SET has_email = true WHERE user_id = ANY (:user_ids)
 
--- name: set_suspended
-UPDATE ldap_users SET suspended = :suspended WHERE user_id = ANY (:user_ids)
-
--- name: reactivate_users
--- A new shown_at makes the gateways publish the change in a `people` frame.
-UPDATE users SET deactivated = false, shown_at = clock_timestamp()
-WHERE user_id = ANY (:user_ids) AND deactivated AND NOT former RETURNING user_id
+-- name: clear_suspended
+-- Otherwise a server of 0.4.0 would undo the account's next deactivation.
+UPDATE ldap_users SET suspended = false WHERE user_id = ANY (:user_ids) AND suspended

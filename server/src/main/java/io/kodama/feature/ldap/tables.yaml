@@ -3,13 +3,15 @@
 ldap_users:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted account
+  archive: included. In `ldap.json`.
   export: omitted
   expiry: limited. One per user.
 
 ldap_sync:
   erasure: cleared. The reports keep only their counts.
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. One row.

@@ -3,7 +3,8 @@
 link_images:
   erasure: optional
   retention: deleted
-  hold: none
+  hold: omitted images
+  archive: omitted images
   export: omitted
   expiry: limited. Three per message.
 

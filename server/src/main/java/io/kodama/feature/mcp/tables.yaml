@@ -3,7 +3,8 @@
 assistant_tokens:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: included. In `sign-ins.json`.
   export: omitted
   expiry: limited. 20 per user.
 
@@ -17,13 +18,15 @@ oauth_clients:
 oauth_grants:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted credentials
   export: omitted
   expiry: follows assistant_tokens
 
 oauth_tokens:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: omitted credentials
   export: omitted
   expiry: follows oauth_grants

@@ -27,6 +27,7 @@ CREATE TABLE reports (
 );
 CREATE INDEX reports_by_state ON reports (state, report_id);
 CREATE INDEX reports_of_deleted_rooms ON reports (accepted_at) WHERE room_deleted AND content IS NOT NULL;
+-- Trigger report_change_held: feature.compliance
 -- Trigger report_snapshot_erased: feature.moderation
 -- Trigger reports_erased_under_hold: feature.compliance
 

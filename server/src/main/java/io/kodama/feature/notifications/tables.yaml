@@ -3,21 +3,24 @@
 notification_settings:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted preferences
+  archive: included. In `sign-ins.json`.
   export: omitted
   expiry: limited. One per user.
 
 notification_options:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted preferences
+  archive: included. In `sign-ins.json`.
   export: omitted
   expiry: limited. One per user.
 
 push_devices:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted credentials
+  archive: included. In `sign-ins.json`.
   export: omitted
   expiry: limited. 20 per user.
 
@@ -31,42 +34,48 @@ followers:
 push_notices:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job push-dispatch
 
 direct_pushes:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job notification-cleanup
 
 push_log:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job notification-cleanup. After 3 days.
 
 notification_rule_history:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job notification-cleanup. After 3 days.
 
 email_recipients:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted preferences
+  archive: included. In `sign-ins.json`.
   export: partial. Only the preference.
   expiry: limited. One per user.
 
 missed_messages:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job missed-message-email
 

@@ -3,6 +3,7 @@
 saved_messages:
   erasure: deleted
   retention: deleted
-  hold: none
+  hold: omitted preferences
+  archive: included. In `saved.json`.
   export: exported
   expiry: limited. One per message and user.

@@ -27,6 +27,8 @@ CREATE INDEX scheduled_messages_due ON scheduled_messages (due_at) WHERE due_at 
 CREATE INDEX scheduled_messages_of_user ON scheduled_messages (user_id, send_at, scheduled_id) WHERE body IS NOT NULL;
 -- Trigger log_scheduled_messages: feature.scheduled
 -- Trigger log_state_scheduled: feature.scheduled
+-- Trigger scheduled_change_held: feature.compliance
+-- Trigger scheduled_deletion_held: feature.compliance
 -- Trigger scheduled_files_released: feature.attachments
 -- Trigger scheduled_files_retained: feature.attachments
 

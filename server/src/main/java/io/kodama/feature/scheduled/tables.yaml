@@ -3,6 +3,7 @@
 scheduled_messages:
   erasure: deleted
   retention: none. It applies once the message is sent.
-  hold: none
+  hold: preserved. In `held_texts`.
+  archive: included. In `scheduled.json`.
   export: partial. No files, forwards, buttons or blocks.
   expiry: job data-expiry. Sent and cancelled ones 30 days after `send_at`. A user can have 500 others.

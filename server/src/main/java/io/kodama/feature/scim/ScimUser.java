@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.protocol.Timestamps;
+import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.StatusChange;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.UserId;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +31,25 @@ record ScimUser(
     String username,
     ObjectNode attributes,
     boolean managed,
-    boolean active,
+    Set<DeactivationSource> deactivatedBy,
     @Nullable Instant expiresAt,
     Instant createdAt,
     Instant modifiedAt) {
 
+  boolean active() {
+    return deactivatedBy.isEmpty();
+  }
+
+  /**
+   * Returns the status without other parties' deactivations, which an update must neither end nor
+   * adopt.
+   */
+  boolean activeAtProvider() {
+    return !deactivatedBy.contains(DeactivationSource.SCIM);
+  }
+
   ObjectNode toResource() {
-    ObjectNode resource = ScimJson.resource("User", id.value(), createdAt).put("active", active);
+    ObjectNode resource = ScimJson.resource("User", id.value(), createdAt).put("active", active());
     resource.setAll(attributes);
     resource.withObjectProperty("meta").put("lastModified", Timestamps.format(modifiedAt));
     if (resource.has(ScimSchema.ENTERPRISE.name())) {
@@ -58,14 +73,16 @@ record ScimUser(
 
   /** Returns the account changes. Fields whose attributes did not change keep their local edits. */
   UserAdminStore.Update changesTo(JsonNode resource, Instant now) {
-    boolean activate = resource.path("active").asBoolean(active);
+    boolean activate = resource.path("active").asBoolean(activeAtProvider());
     boolean expired = expiresAt != null && !expiresAt.isAfter(now);
     return new UserAdminStore.Update(
         displayName(resource).filter(name -> !name.equals(displayName(attributes).orElse(""))),
         Optional.of(email(resource))
             .filter(email -> !email.equals(email(attributes)) && (managed || !email.isEmpty())),
         Optional.empty(),
-        activate == active || (activate && expired) ? Optional.empty() : Optional.of(!activate));
+        activate == activeAtProvider() || (activate && expired)
+            ? Optional.empty()
+            : Optional.of(new StatusChange(DeactivationSource.SCIM, !activate)));
   }
 
   static Optional<String> displayName(JsonNode resource) {

@@ -8,6 +8,7 @@ import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.AccountNames;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.groups.Group;
@@ -130,7 +131,7 @@ record ScimUserStore(
         row.getString("username"),
         attributes,
         stored != null,
-        !row.getBoolean("deactivated"),
+        DeactivationSource.read(row),
         SqlValues.instantOrNull(row, "expires_at"),
         SqlValues.instant(row, "created_at"),
         SqlValues.instant(row, "modified_at"));
@@ -183,7 +184,8 @@ record ScimUserStore(
             "change SCIM user " + id,
             connection -> {
               ScimUser user = lock(connection, id);
-              ObjectNode resource = edit.apply(user.toResource());
+              ObjectNode resource =
+                  edit.apply(user.toResource().put("active", user.activeAtProvider()));
               String userName = ScimJson.requireName(resource, "userName");
               if (!user.managed() || !userName.equals(user.userName())) {
                 requireUnique(connection, userName, id);
@@ -254,9 +256,7 @@ record ScimUserStore(
     }
     String json = attributes.toString();
     UserAdminStore.Update change = user.changesTo(resource, now);
-    if (!user.managed()
-        || change.deactivated().isPresent()
-        || !attributes.equals(user.attributes())) {
+    if (!user.managed() || change.status().isPresent() || !attributes.equals(user.attributes())) {
       updateAccount(connection, user, change, by);
       JsonNode search = schema().fold(attributes.put("id", user.id().toString()));
       SAVE_USER
@@ -268,7 +268,7 @@ record ScimUserStore(
           .set("now", now)
           .update();
     }
-    return new Saved(user.id().value(), change.deactivated().isPresent());
+    return new Saved(user.id().value(), change.status().isPresent());
   }
 
   private void updateAccount(

@@ -1,6 +1,6 @@
 -- name: find_users
 -- Includes accounts that no SCIM client has written yet, but not those that one has deleted.
-SELECT {budgeted} u.user_id, u.username, u.display_name, u.email, u.deactivated, u.expires_at, u.created_at, s.attributes::text,
+SELECT {budgeted} u.user_id, u.username, u.display_name, u.email, u.deactivated, u.deactivated_by, u.expires_at, u.created_at, s.attributes::text,
   coalesce(s.modified_at, u.created_at) AS modified_at
 FROM users u LEFT JOIN scim_users s USING (user_id)
 WHERE u.user_id = ANY (:user_ids) AND NOT u.former AND NOT u.is_bot AND (s.user_id IS NULL OR s.attributes IS NOT NULL)

@@ -3,6 +3,7 @@
 scim_users:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted account
+  archive: included. In `scim.json`.
   export: omitted
   expiry: limited. One per user.

@@ -3,6 +3,7 @@
 sidebars:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted preferences
+  archive: included. In `sidebar.json`.
   export: exported
   expiry: limited. One per user.

@@ -16,6 +16,8 @@ CREATE TABLE agent_threads (
   CONSTRAINT agent_threads_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );
 CREATE INDEX agent_threads_by_user ON agent_threads (user_id);
+-- Trigger thread_change_held: feature.compliance
+-- Trigger thread_deletion_held: feature.compliance
 
 -- Slack events that a bot has not acknowledged, without message text.
 CREATE TABLE bot_events (

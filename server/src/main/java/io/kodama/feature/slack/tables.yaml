@@ -3,42 +3,48 @@
 slack_channels:
   erasure: kept. Only the user ID.
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: omitted integrations
   export: omitted
   expiry: follows rooms
 
 agent_threads:
   erasure: deleted. Those of a bot. A title is also deleted with the first message of its thread.
   retention: deleted
-  hold: none
+  hold: preserved. In `held_texts`.
+  archive: omitted integrations
   export: omitted
   expiry: follows rooms
 
 slack_unsupported_methods:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. 100 per bot.
 
 bot_subscriptions:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: follows bots
 
 bot_events:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job slack-cleanup. After 1 day.
 
 bot_views:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted integrations
+  archive: omitted integrations
   export: omitted
   expiry: job data-expiry. Modals after 7 days. A Home tab stays until the bot replaces it.
 
@@ -52,6 +58,7 @@ bot_socket_tickets:
 bot_socket_calls:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job slack-cleanup

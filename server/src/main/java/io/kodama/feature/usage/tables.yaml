@@ -15,6 +15,7 @@ usage_days:
 user_activity:
   erasure: deleted
   retention: none
-  hold: none
+  hold: omitted account
+  archive: included. In `usage.json`.
   export: omitted
   expiry: limited. One per user, with the last 400 days.

@@ -12,6 +12,8 @@ import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.ParticipationErasure;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
+import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.StatusChange;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.users.UserSummary.AccountRole;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** User administration. Each write is one transaction. */
@@ -54,7 +57,7 @@ public record UserAdminStore(ChatDatabase database) {
         UserStore.readUser(row),
         UserSummary.read(row),
         row.getString("email"),
-        row.getBoolean("deactivated"),
+        DeactivationSource.read(row),
         SqlValues.instantOrNull(row, "last_used_at"),
         row.getBoolean("is_bot"),
         AccountAccess.read(row),
@@ -101,7 +104,7 @@ public record UserAdminStore(ChatDatabase database) {
   public static UpdateResult update(
       Connection connection, UserId user, Update change, Actor by, Instant now)
       throws SQLException {
-    boolean affectsAccess = change.admin().isPresent() || change.deactivated().isPresent();
+    boolean affectsAccess = change.admin().isPresent() || change.status().isPresent();
     List<UserId> admins = affectsAccess ? AccountDeactivation.lockAdmins(connection) : List.of();
     Optional<UserDetails> found = lock(connection, user);
     if (found.isEmpty()) {
@@ -109,12 +112,24 @@ public record UserAdminStore(ChatDatabase database) {
     }
     UserDetails before = found.get();
     boolean admin = change.admin().orElse(before.user().admin());
-    boolean deactivated = change.deactivated().orElse(before.deactivated());
+    Set<DeactivationSource> sources =
+        change
+            .status()
+            .map(status -> status.applyTo(before.deactivatedBy()))
+            .orElse(before.deactivatedBy());
+    boolean deactivated = !sources.isEmpty();
+    // A directory reports its own state. A user manager expects an active account, or an error.
+    if (deactivated
+        && change
+            .status()
+            .equals(Optional.of(new StatusChange(DeactivationSource.USER_MANAGER, false)))) {
+      return new UpdateResult.DeactivatedByOthers();
+    }
     boolean userManager = change.userManager().orElse(before.userManager());
     if (before.bot() && (admin || userManager)) {
       return new UpdateResult.IsBot();
     }
-    AccountAccess access = change.accessAfter(before, now);
+    AccountAccess access = change.accessAfter(before, deactivated, now);
     if (access.guest() && (admin || change.userManager().orElse(false))) {
       return new UpdateResult.IsGuest();
     }
@@ -125,7 +140,7 @@ public record UserAdminStore(ChatDatabase database) {
         change.email().isEmpty()
             ? before.email()
             : change.email().filter(text -> !text.isEmpty()).orElse(null);
-    write(connection, user, email, admin, userManager, deactivated, access);
+    write(connection, user, email, admin, userManager, sources, access);
     if (change.displayName().isPresent()) {
       UserStore.rename(connection, user, change.displayName().get());
     }
@@ -225,7 +240,7 @@ public record UserAdminStore(ChatDatabase database) {
       @Nullable String email,
       boolean admin,
       boolean userManager,
-      boolean deactivated,
+      Set<DeactivationSource> sources,
       AccountAccess access)
       throws SQLException {
     UPDATE_USER
@@ -233,7 +248,8 @@ public record UserAdminStore(ChatDatabase database) {
         .set("email", email)
         .set("is_admin", admin)
         .set("is_user_manager", userManager)
-        .set("deactivated", deactivated)
+        .set("deactivated", !sources.isEmpty())
+        .setTexts("sources", sources, SqlValues::toColumnValue)
         .set("is_guest", access.guest())
         .set("expires_at", access.expiresAt())
         .set("user_id", user)
@@ -246,6 +262,14 @@ public record UserAdminStore(ChatDatabase database) {
     AuditEvent changed = Action.USER_CHANGED.on(user);
     if (before.deactivated() != after.deactivated()) {
       log.add(after.deactivated() ? Action.USER_DEACTIVATED : Action.USER_REACTIVATED, user);
+    } else if (!before.deactivatedBy().equals(after.deactivatedBy())) {
+      log.add(
+          changed
+              .withDetail("deactivated_by")
+              .changed(
+                  "deactivated_by",
+                  String.join(",", before.deactivationNames()),
+                  String.join(",", after.deactivationNames())));
     }
     if (before.user().admin() != after.user().admin()) {
       log.add(after.user().admin() ? Action.ADMIN_NAMED : Action.ADMIN_ENDED, user);
@@ -299,11 +323,21 @@ public record UserAdminStore(ChatDatabase database) {
       User user,
       UserSummary summary,
       @Nullable String email,
-      boolean deactivated,
+      Set<DeactivationSource> deactivatedBy,
       @Nullable Instant lastUsedAt,
       boolean bot,
       AccountAccess access,
-      boolean userManager) {}
+      boolean userManager) {
+
+    public boolean deactivated() {
+      return !deactivatedBy.isEmpty();
+    }
+
+    /** Returns the sources of the deactivation as the API names them. */
+    public List<String> deactivationNames() {
+      return deactivatedBy.stream().map(SqlValues::toColumnValue).toList();
+    }
+  }
 
   /**
    * The fields to update.
@@ -314,7 +348,7 @@ public record UserAdminStore(ChatDatabase database) {
       Optional<String> displayName,
       Optional<String> email,
       Optional<Boolean> admin,
-      Optional<Boolean> deactivated,
+      Optional<StatusChange> status,
       Optional<Boolean> guest,
       Optional<Expiry> expiry,
       Optional<Boolean> userManager) {
@@ -324,10 +358,10 @@ public record UserAdminStore(ChatDatabase database) {
         Optional<String> displayName,
         Optional<String> email,
         Optional<Boolean> admin,
-        Optional<Boolean> deactivated,
+        Optional<StatusChange> status,
         Optional<Boolean> guest,
         Optional<Expiry> expiry) {
-      this(displayName, email, admin, deactivated, guest, expiry, Optional.empty());
+      this(displayName, email, admin, status, guest, expiry, Optional.empty());
     }
 
     /** An update that keeps the account's restrictions. */
@@ -335,8 +369,8 @@ public record UserAdminStore(ChatDatabase database) {
         Optional<String> displayName,
         Optional<String> email,
         Optional<Boolean> admin,
-        Optional<Boolean> deactivated) {
-      this(displayName, email, admin, deactivated, Optional.empty(), Optional.empty());
+        Optional<StatusChange> status) {
+      this(displayName, email, admin, status, Optional.empty(), Optional.empty());
     }
 
     /** Returns an update that only grants or revokes the user manager role. */
@@ -352,9 +386,12 @@ public record UserAdminStore(ChatDatabase database) {
     }
 
     /** Returns an update that deactivates or reactivates the account. */
-    public static Update ofDeactivated(boolean deactivated) {
+    public static Update ofDeactivated(DeactivationSource party, boolean deactivated) {
       return new Update(
-          Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(deactivated));
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(new StatusChange(party, deactivated)));
     }
 
     /** Returns an update that grants one role and removes the others. */
@@ -370,12 +407,12 @@ public record UserAdminStore(ChatDatabase database) {
     }
 
     /** Reactivation removes a past expiry, which would deactivate the account again. */
-    private AccountAccess accessAfter(UserDetails before, Instant now) {
+    private AccountAccess accessAfter(UserDetails before, boolean deactivated, Instant now) {
       Instant expiresAt = before.access().expiresAt();
       if (expiry.isPresent()) {
         expiresAt = expiry.get().at();
       } else if (before.deactivated()
-          && !deactivated.orElse(true)
+          && !deactivated
           && expiresAt != null
           && !expiresAt.isAfter(now)) {
         expiresAt = null;
@@ -400,6 +437,9 @@ public record UserAdminStore(ChatDatabase database) {
 
     /** A guest cannot be an administrator or a user manager; nothing was changed. */
     record IsGuest() implements UpdateResult {}
+
+    /** A user manager cannot end this deactivation; nothing was changed. */
+    record DeactivatedByOthers() implements UpdateResult {}
 
     record Unknown() implements UpdateResult {}
   }

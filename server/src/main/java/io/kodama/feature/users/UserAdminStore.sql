@@ -1,5 +1,5 @@
 -- name: find_users
-SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
+SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated, u.deactivated_by,
   s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
 FROM users u JOIN user_summaries s USING (user_id)
 WHERE u.user_id = ANY (:user_ids) AND NOT u.former ORDER BY array_position(:user_ids, u.user_id)
@@ -14,13 +14,13 @@ SELECT lower(email), true FROM users WHERE lower(email) = ANY (:emails) AND NOT 
 ORDER BY 2
 
 -- name: lock_user_details
-SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated,
+SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated, u.deactivated_by,
   s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
 FROM users u JOIN user_summaries s USING (user_id) WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
 -- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.
-UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated,
+UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated, deactivated_by = CASE WHEN :deactivated THEN :sources::text[] END,
   is_guest = :is_guest, expires_at = :expires_at, is_user_manager = :is_user_manager,
   standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
   shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END

@@ -3,6 +3,7 @@
 user_erasures:
   erasure: expires
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job user-erasure

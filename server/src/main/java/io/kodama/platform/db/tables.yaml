@@ -3,7 +3,8 @@
 installation:
   erasure: kept. Only the user ID.
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: limited. A nightly backup that you move or delete yourself leaves one row.
 
@@ -17,6 +18,7 @@ flyway_schema_history:
 change_log:
   erasure: kept. Only IDs, until the rows expire.
   retention: none
-  hold: none
+  hold: omitted internal
+  archive: omitted internal
   export: internal
   expiry: job change-log-cleanup. After 5 to 10 minutes.

@@ -8,6 +8,7 @@ import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Profile.Status;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Update;
 import io.kodama.feature.users.UserAdminStore;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +39,7 @@ class ProfileChangePollerIT {
 
   private static void setDeactivated(UserId user, boolean deactivated) {
     UserAdminStore.Update change =
-        new UserAdminStore.Update(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(deactivated));
+        UserAdminStore.Update.ofDeactivated(DeactivationSource.CLI, deactivated);
     new UserAdminStore(FIXTURE.database).update(user, change, Actor.OPERATOR, Instant.now());
   }
 

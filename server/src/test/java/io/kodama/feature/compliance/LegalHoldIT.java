@@ -56,7 +56,7 @@ class LegalHoldIT {
   void release() {
     api.admin().delete(hold);
     while (api.database.transact("sweep", LegalHoldStore::sweep)) {}
-    for (String table : List.of("held_messages", "held_responses", "held_members")) {
+    for (String table : List.of("held_messages", "held_responses", "held_members", "held_texts")) {
       assertThat(has(table + " WHERE room_id = " + room)).as(table).isFalse();
     }
   }
@@ -193,8 +193,64 @@ class LegalHoldIT {
     assertThat(archive.json("people.json").findValuesAsText("username")).contains(first.username());
   }
 
+  @Test
+  void shouldKeepOnlyTheTextsThatAHoldOnAUserCovers() {
+    sendPoll(false);
+    api.database
+        .query(
+            Sql.parse(
+                "INSERT INTO agent_threads (room_id, thread_seq, user_id, title) VALUES (%1$s, 1, %2$s, 'Own thread'), (%1$s, 2, %2$s, 'Other thread')"
+                    .formatted(room, owner.id())))
+        .update();
+    author.delete(schedule(author, "Before the hold"));
+    hold(author);
+    author.patch(schedule(author, "Earlier"), Map.of("content", "Current"));
+    owner.patch(schedule(owner, "Not held"), Map.of("content", "Not held either"));
+    author.delete(message);
+
+    DownloadedArchive archive = download();
+    JsonNode scheduled = archive.json("scheduled.json");
+    assertThat(scheduled.findValuesAsText("content")).containsExactly("Current", "Earlier");
+    assertThat(scheduled)
+        .map(version -> version.hasNonNull("replaced_at"))
+        .containsExactly(false, true);
+    assertThat(archive.json("threads.json").findValuesAsText("title"))
+        .containsExactly("Own thread");
+    assertThat(has("held_texts WHERE kind = 'scheduled' AND user_id = " + owner.id())).isFalse();
+  }
+
+  @Test
+  void shouldListACallThatTheUserOnlyJoined() {
+    send(
+        MessageExtras.NONE.withCall(
+            new MessageExtras.Call(90, List.of(author.userId(), first.userId()), false)));
+    hold(first);
+
+    assertThat(download().json("calls.json").findValuesAsText("duration_s")).containsExactly("90");
+    assertThat(DownloadedArchive.download(first, "/users/me/archive").json("calls.json"))
+        .hasSize(1);
+    assertThat(DownloadedArchive.download(owner, "/users/me/archive").json("calls.json")).isEmpty();
+  }
+
+  private String schedule(ApiUser user, String content) {
+    Map<String, String> body =
+        Map.of(
+            "room_id",
+            room.toString(),
+            "client_id",
+            UUID.randomUUID().toString(),
+            "content",
+            content,
+            "send_at",
+            ApiFixture.now().plus(Duration.ofDays(1)).toString());
+    return "/scheduled/" + user.post("/scheduled", body).text("scheduled_id");
+  }
+
   private void send(SendOptions options) {
-    MessageExtras extras = options.toExtras().withSource("{\"text\":\"blocks\"}");
+    send(options.toExtras().withSource("{\"text\":\"blocks\"}"));
+  }
+
+  private void send(MessageExtras extras) {
     api.messages.append(
         List.of(
             new Draft(

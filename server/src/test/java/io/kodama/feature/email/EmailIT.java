@@ -265,6 +265,42 @@ class EmailIT {
   }
 
   @Test
+  void shouldCheckTheDomainAgainWhenARegistrationLinkIsUsed() {
+    String name = api.newUsername();
+    String address = name + "@old.example";
+    api.serve(restrictedToDomains("old.example"))
+        .call(null, "POST", "/auth/register/email", Map.of("email", address));
+    Map<String, String> account =
+        Map.of(
+            "username",
+            name,
+            "password",
+            ApiFixture.PASSWORD,
+            "invite",
+            code(awaitEmailTo(address)));
+
+    assertThat(
+            api.serve(restrictedToDomains("new.example"))
+                .call(null, "POST", "/auth/register", account)
+                .status())
+        .isEqualTo(403);
+  }
+
+  @Test
+  void shouldCheckTheDomainAgainWhenAnAddressIsVerified() {
+    ApiUser ann = api.registerUser();
+    String address = ann.username() + "@outside.example";
+    ann.put("/users/me/email", Map.of("email", address, "password", ApiFixture.PASSWORD));
+    Map<String, String> code =
+        Map.of("code", awaitEmailTo(address).text().replaceFirst("(?s).*verify=(\\w+).*", "$1"));
+    ApiUser restricted = ann.withClient(api.serve(restrictedToDomains("office.example")));
+
+    assertThat(restricted.post("/users/me/email/verify", code).status()).isEqualTo(422);
+    assertThat(ann.get("/users/me/email").json().has("email")).isFalse();
+    assertThat(ann.post("/users/me/email/verify", code).text("email")).isEqualTo(address);
+  }
+
+  @Test
   void shouldRevokeSelfRegistrationWhenPolicyChanges() {
     ValidatingApiClient server = api.serve(restrictedToDomains("rules.example"));
     String address = api.newUsername() + "@rules.example";

@@ -92,7 +92,16 @@ class GuestAccountsIT {
     expireAt(end);
 
     assertThat(user.get("/users/me").status()).isEqualTo(401);
+    assertThat(patch(Map.of("guest", true)).json().at("/deactivated_by/0").asText())
+        .isEqualTo("expiry");
     assertThat(patch(Map.of("deactivated", false)).json().has("expires_at")).isFalse();
+
+    patch(Map.of("expires_at", end.toString()));
+    expireAt(end);
+    ApiUser manager = api.createUser();
+    api.updateUser(manager, "user_manager", true);
+    assertThat(manager.patch("/admin/users/" + user.id(), Map.of("deactivated", false)).status())
+        .isEqualTo(200);
   }
 
   @Test

@@ -17,6 +17,8 @@ import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.uploads.TestUploadPolicy;
 import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.AccountAccess;
+import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.StatusChange;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.BlobStores;
@@ -151,7 +153,12 @@ final class TestTeam implements AutoCloseable {
 
   private void setAccountStatus(
       UserId user, Optional<String> email, Optional<Boolean> admin, Optional<Boolean> off) {
-    UserAdminStore.Update change = new UserAdminStore.Update(Optional.empty(), email, admin, off);
+    UserAdminStore.Update change =
+        new UserAdminStore.Update(
+            Optional.empty(),
+            email,
+            admin,
+            off.map(value -> new StatusChange(DeactivationSource.CLI, value)));
     new UserAdminStore(stores.database()).update(user, change, Actor.OPERATOR, now());
   }
 

@@ -68,7 +68,8 @@ class PostgresInviteStoreIT {
               register(
                   new RegistrationGrant.Invited(
                       CODE,
-                      new InvitationPolicy(_ -> Set.of(TeamPermission.values()), _ -> false))));
+                      new InvitationPolicy(
+                          _ -> Set.of(TeamPermission.values()), _ -> false, _ -> true))));
     }
     int created = 0;
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -9,12 +9,14 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.ldap.SyncReport.GroupCounts;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncReport.UserCounts;
+import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -150,6 +152,35 @@ class DirectorySyncIT {
         .isEqualTo(new UserCounts(1, 1, 3, 0));
     assertThat(sync().changes()).containsExactly("Reactivate user back");
     assertThat(activeUsers()).containsExactlyInAnyOrder("root", "married", "replaced-2", "back");
+  }
+
+  @Test
+  void shouldAddAndRemoveOnlyItsOwnSourceOfADeactivation() throws Exception {
+    for (String login : List.of("stays", "before", "after", "back", "old")) {
+      ldap.addUser(login);
+    }
+    sync();
+    setDeactivated("before", DeactivationSource.USER_MANAGER, true);
+    // The statements of 0.4.0.
+    update("old", "deactivated = true");
+    query("UPDATE ldap_users SET suspended = true WHERE login = 'old' RETURNING 1");
+    sync("ldap.users.filter", "(uid=stays)");
+    setDeactivated("after", DeactivationSource.ADMIN, true);
+    setDeactivated("before", DeactivationSource.USER_MANAGER, false);
+    assertThat(activeUsers()).containsExactlyInAnyOrder("root", "stays");
+    String epoch = "SELECT credential_epoch FROM users WHERE username = 'back'";
+    List<String> whileDeactivated = query(epoch);
+
+    assertThat(sync().users()).isEqualTo(new UserCounts(0, 0, 0, 2));
+    assertThat(query("SELECT username || deactivated_by::text FROM users WHERE deactivated"))
+        .containsExactlyInAnyOrder("before{user_manager}", "after{admin}");
+    assertThat(query(epoch)).as("revokes tokens issued meanwhile").isNotEqualTo(whileDeactivated);
+  }
+
+  private void setDeactivated(String username, DeactivationSource party, boolean deactivated) {
+    UserId user = new UserStore(database).findCredentials(username).orElseThrow().user().userId();
+    new UserAdminStore(database)
+        .update(user, UserAdminStore.Update.ofDeactivated(party, deactivated), Actor.OPERATOR, now);
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.StatusChange;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
 import io.kodama.model.UserId;
@@ -28,7 +30,9 @@ class PostgresUserAdminStoreIT {
   }
 
   private UpdateResult change(UserId user, Optional<Boolean> admin, Optional<Boolean> deactivated) {
-    Update change = new Update(Optional.empty(), Optional.empty(), admin, deactivated);
+    Optional<StatusChange> status =
+        deactivated.map(on -> new StatusChange(DeactivationSource.CLI, on));
+    Update change = new Update(Optional.empty(), Optional.empty(), admin, status);
     return userAdmin.update(user, change, Actor.OPERATOR, NOW);
   }
 

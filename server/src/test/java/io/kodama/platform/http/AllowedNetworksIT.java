@@ -153,6 +153,8 @@ class AllowedNetworksIT {
     "network.scim, GET /scim/v2/Users, kdm_x",
     "network.webhooks, POST /api/v1/webhooks/x, x",
     "network.bots, GET /api/v1/rooms, kdb_x",
+    "network.bots, GET /api/v1/files/1, kdb_x",
+    "network.api-keys, GET /api/v1/files/1?width=320, kdm_x",
     "network.bots, POST /slack/api/auth.test, x",
     "network.mcp, POST /api/v1/mcp, x",
     "network.mcp, POST /oauth/token, x"
@@ -178,7 +180,11 @@ class AllowedNetworksIT {
                         !isRefused(
                             OUTSIDE, endpoint.method() + " " + Api.BASE + endpoint.path(), "kdm_x"))
                 .map(Endpoint::name))
-        .containsExactlyInAnyOrder("POST /webhooks/:secret", "POST /mcp");
+        .containsExactlyInAnyOrder("POST /webhooks/:secret", "POST /mcp", "GET /files/:file_id");
+    assertThat(send(OUTSIDE, "GET /api/v1/files/1", "kdb_x", "").statusCode()).isEqualTo(401);
+    assertThat(List.of("key=x", "KEY=x", "%6bey=x", "width=320;key=x"))
+        .as("download links")
+        .allMatch(query -> isRefused(OUTSIDE, "GET /api/v1/files/1?" + query, "kdb_x"));
     assertThat(
             List.of(
                 "GET /api/v1/rooms",

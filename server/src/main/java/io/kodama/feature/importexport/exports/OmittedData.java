@@ -38,7 +38,7 @@ enum OmittedData {
   REPORTS("Reports of messages", "reports"),
   HOLDS(
       "Legal holds and the data that only they preserve",
-      "legal_holds held_messages held_responses held_files held_members held_people"),
+      "legal_holds held_messages held_texts held_responses held_files held_members held_people"),
   VOTERS("The voters of anonymous polls", "message_responses"),
   LINK_IMAGES("The images of link previews", "link_images"),
   AGENT_THREADS("The thread titles and suggested prompts of bots", "agent_threads"),

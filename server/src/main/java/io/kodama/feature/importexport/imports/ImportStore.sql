@@ -32,7 +32,7 @@ WITH d AS (
   managed AS (
     INSERT INTO bots (user_id, rights, commands, created_at) SELECT id, '{}', '[]', created_at FROM d WHERE is_managed)
 UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at,
-  is_guest = d.is_guest, expires_at = d.expires_at
+  is_guest = d.is_guest, expires_at = d.expires_at, deactivated_by = CASE WHEN d.deactivated THEN ARRAY['import'] END
 FROM d WHERE u.user_id = d.id
 
 -- name: has_messages_outside

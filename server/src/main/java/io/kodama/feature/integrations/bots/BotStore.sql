@@ -56,7 +56,7 @@ DELETE FROM bots WHERE user_id = :user_id
 -- name: release_bot_username
 -- Releases the username of a deleted bot for reuse.
 UPDATE users SET username = left(username, 40) || '-' || user_id, username_key = left(username_key, 40) || '-' || user_id,
-  deactivated = true
+  deactivated = true, deactivated_by = ARRAY['admin']
 WHERE user_id = :user_id
 
 -- name: delete_revoked_tokens

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * Outgoing webhooks and their delivery checkpoints.
  *
  * <p>A webhook is paused in the transaction in which its owner leaves the room, is removed, stops
- * being a room admin, or is deactivated or deleted. Only {@link #confirm} resumes it. Thread-safe;
- * calls block.
+ * being a room admin, becomes a guest, or is deactivated or deleted. Only {@link #confirm} resumes
+ * it. Thread-safe; calls block.
  */
 public record OutgoingWebhookStore(ChatDatabase database) {
 

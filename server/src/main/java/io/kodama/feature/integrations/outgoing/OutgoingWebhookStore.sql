@@ -2,7 +2,7 @@
 -- Returns a row for an active admin of the room. A concurrent loss of access waits for the locks, and then pauses the webhook.
 -- The room is locked before the membership, as in the deletion of a room.
 SELECT FROM users u JOIN room_members m ON m.user_id = u.user_id JOIN rooms r ON r.room_id = m.room_id
-WHERE u.user_id = :user_id AND NOT u.deactivated AND m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'member'
+WHERE u.user_id = :user_id AND NOT u.deactivated AND NOT u.is_guest AND m.room_id = :room_id AND m.left_at IS NULL AND m.role <> 'member'
 FOR SHARE OF u FOR KEY SHARE OF r FOR SHARE OF m
 
 -- name: insert_webhook

@@ -75,6 +75,14 @@ class WebhookMigrationsIT {
         Statement sql = connection.createStatement()) {
       sql.execute(RELEASE_2);
 
+      migrate("74");
+      sql.execute(
+          """
+          INSERT INTO users (user_id, username, username_key, display_name, display_key, created_at, is_guest)
+          VALUES (12, 'guest', 'guest', 'guest', 'guest', now(), true);
+          INSERT INTO listeners (listener_id, room_id, url, secret, made_by, created_at, done_seq, done_rev, due_at)
+          VALUES (12, 1, 'u', 's', 12, now(), 0, 0, now())
+          """);
       migrate("latest");
       assertThat(column(sql, ACTIVE)).containsExactly("1", "7");
       assertThat(column(sql, OWNERS)).isEmpty();

@@ -62,6 +62,7 @@ class OutgoingWebhooksIT {
     LEAVES,
     IS_REMOVED,
     IS_DEMOTED,
+    BECOMES_GUEST,
     IS_DEACTIVATED,
     IS_DELETED
   }
@@ -77,11 +78,12 @@ class OutgoingWebhooksIT {
           case IS_REMOVED -> owner.delete(membership);
           case IS_DEMOTED -> owner.put(membership, Map.of("role", "member"));
           case IS_DEACTIVATED -> api.admin().patch(account, Map.of("deactivated", true));
+          case BECOMES_GUEST -> api.admin().patch(account, Map.of("guest", true));
           case IS_DELETED -> api.admin().delete(account);
         };
     assertThat(lost.status()).as(lost.body()).isIn(200, 204);
     if (loss != Loss.IS_DELETED) {
-      api.admin().patch(account, Map.of("deactivated", false));
+      api.admin().patch(account, Map.of("deactivated", false, "guest", false));
       setRole("admin");
     }
     assertThat(state().path("paused").asText()).isEqualTo("owner_lost_access");
