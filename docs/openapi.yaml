@@ -161,8 +161,8 @@ info:
     they did not exist: lists omit them, and their IDs return 404 in a path and 422 in a body. Changes apply within a second. The rule also
     applies to an API key that acts for a guest with `Kodama-User`.
 
-    A guest cannot create a group room, channel, invitation, webhook or custom emoji, or list user groups (403). A guest cannot manage a room,
-    even as its owner or a room admin.
+    A guest cannot create a group room, channel, invitation, webhook or custom emoji, add members or list user groups (403), even as a room
+    admin. An owner who is a guest has only the rights of a room admin.
 
     ## Rate and size limits
 

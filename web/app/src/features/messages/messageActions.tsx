@@ -103,7 +103,7 @@ export function messageActions(
   const isOwn = message.userId === chat.client.userId;
   const leads = room.role === "admin" || room.role === "owner";
   const { blocked, self, members } = chat.store.getState();
-  const moderates = leads && !self.guest && !isDirectMessage(room);
+  const moderates = leads && !isDirectMessage(room);
   const isBlocked = blocked.has(message.userId);
   const list = members.get(room.roomId);
   // A guest cannot block a former member, who is hidden from them.

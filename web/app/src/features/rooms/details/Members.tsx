@@ -108,7 +108,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {(edits || (isGroupMessage(room) && !isGuest)) && (
+        {(edits || isGroupMessage(room)) && !isGuest && (
           <Button size="small" onClick={() => onChoose({ kind: "invite" })}>
             {t("members.invite")}
           </Button>

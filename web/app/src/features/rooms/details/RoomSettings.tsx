@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { useChat, usePermission } from "../../../chat/context";
+import { useChat, useIsGuest, usePermission } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { useAction } from "../../../requests/useAction";
 import { Button } from "../../../ui/Button";
@@ -27,6 +27,7 @@ export function RoomSettings({
   const mayExport = usePermission("export_rooms");
   const chat = useChat();
   const { owns, manages, edits } = useRoomRights(room);
+  const managesWebhooks = !useIsGuest() && manages;
   const archiving = useAction();
   const toggleArchived = () =>
     room.archived
@@ -39,8 +40,8 @@ export function RoomSettings({
       {manages && edits && <SlowModeSetting room={room} />}
       {owns && <MakePrivate room={room} />}
       <RoomRetention room={room} />
-      {manages && <IncomingWebhooks room={room} />}
-      {manages && <OutgoingWebhooks room={room} />}
+      {managesWebhooks && <IncomingWebhooks room={room} />}
+      {managesWebhooks && <OutgoingWebhooks room={room} />}
       {mayExport && <RoomArchiveButton room={room} />}
       {manages && (
         <div className="flex flex-wrap gap-1 px-2.5 pt-3">

@@ -1,15 +1,14 @@
 import type { Room } from "@kodama/client";
 import { useIsGuest } from "../../../chat/context";
 
-/** Returns what the user may change in a room. The role of a guest has no effect. */
+/** Returns what the user may change in a room. A guest has at most the rights of a room admin. */
 export function useRoomRights(room: Room) {
   const isGuest = useIsGuest();
-  const owns = !isGuest && room.role === "owner";
-  const manages = owns || (!isGuest && room.role === "admin");
+  const manages = room.role === "owner" || room.role === "admin";
   return {
-    owns,
+    owns: room.role === "owner" && !isGuest,
     manages,
-    /** Whether the user can set the name and the topic, and add members. */
+    /** Whether the user can set the name and the topic. All but guests can then also add members. */
     edits: !room.archived && (manages || (!isGuest && !!room.equalRights)),
   };
 }

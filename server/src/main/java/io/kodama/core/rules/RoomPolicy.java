@@ -35,7 +35,7 @@ public final class RoomPolicy {
       List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, BLOCKED_WORD, SLOW_MODE);
   private static final List<Rule> REPLYING =
       List.of(ARCHIVED, BLOCKED_ROOM, BLOCKED_WORD, SLOW_MODE);
-  private static final List<Rule> MANAGING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST);
+  private static final List<Rule> MANAGING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY);
   private static final List<Rule> OWNING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, OWNER_ONLY, GUEST);
 
   private RoomPolicy() {}
@@ -68,6 +68,7 @@ public final class RoomPolicy {
   static boolean needsUserFacts(RoomAction action, ActingAs actor) {
     List<Rule> rules = rulesFor(action);
     return actor == ActingAs.MANAGING_BOT
+        || rules.contains(ADMINS_ONLY)
         || rules.contains(GUEST)
         || rules.contains(BLOCKED_USER)
         || rules.contains(BANNED);
@@ -103,11 +104,12 @@ public final class RoomPolicy {
             case ADMIN -> OWNING;
             case OWNER -> List.of(OWNER_PROTECTED);
           };
-      case RoomAction.SetDirectSource(boolean on) -> on ? MANAGING : List.of(DIRECT_ROOM, GUEST);
-      case RoomAction.Describe _ ->
-          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_WORD);
-      case RoomAction.Configure(), RoomAction.Moderate(), RoomAction.Invite() ->
-          List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST, ARCHIVED);
+      case RoomAction.SetDirectSource(boolean on) ->
+          on ? List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST) : List.of(DIRECT_ROOM, GUEST);
+      case RoomAction.Describe _ -> List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
+      case RoomAction.Configure(), RoomAction.Moderate() ->
+          List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, ARCHIVED);
+      case RoomAction.Invite() -> List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST, ARCHIVED);
       case RoomAction.AddWebhook _ ->
           List.of(
               DIRECT_ROOM,
@@ -134,7 +136,7 @@ public final class RoomPolicy {
       case EQUAL_RIGHTS -> facts.users().equalRights();
       case ADMINS_ONLY ->
           facts.users().equalRights()
-              ? facts.users().bot()
+              ? facts.users().bot() || facts.users().guest()
               : !facts.isAdmin() && !botManages(facts);
       case OWNER_ONLY -> facts.actor() != ActingAs.OWNER && !botManages(facts);
       case OWNER_PROTECTED -> true;

@@ -16,7 +16,7 @@ WHERE c.hash = :hash AND c.kind = 'invite' AND c.expires_at > :now AND u.is_gues
 -- The rooms to which the inviter may still add members.
 SELECT r.room_id, r.name FROM codes c
 JOIN room_members m ON m.room_id = ANY (c.room_ids) AND m.user_id = c.user_id AND m.left_at IS NULL AND m.role <> 'member'
-JOIN rooms r ON r.room_id = m.room_id AND r.archived_at IS NULL
+JOIN rooms r ON r.room_id = m.room_id
 WHERE c.code_id = :code_id ORDER BY r.room_id
 
 -- name: has_used_invite

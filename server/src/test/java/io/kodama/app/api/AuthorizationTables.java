@@ -426,30 +426,14 @@ final class AuthorizationTables {
       GET /users/{user_id}/presence | 404
       PUT /blocks/{user_id} | 404
       DELETE /blocks/{user_id} | 404
-      PATCH / | 403
       PUT /members/STRANGER member | 403
       PUT /members/FORMER member | 403
-      PUT /members/OTHER_MEMBER member | 403
-      DELETE /members/OTHER_MEMBER | 403
-      DELETE /members/MEMBER | 403
-      DELETE /members/STRANGER | 403
       PUT /direct-members/OTHER_MEMBER | 403
       DELETE /direct-members/OTHER_MEMBER | 403
-      DELETE /messages/{seq} | 403
-      POST /messages/{seq}/poll/close | 403
-      GET /webhooks | 403
+      PUT /bans/STRANGER | 404
       POST /webhooks | 403
-      DELETE /webhooks/{webhook_id} | 403
-      GET /outgoing-webhooks | 403
       POST /outgoing-webhooks | 403
       POST /outgoing-webhooks/{listener_id}/confirm | 403
-      DELETE /outgoing-webhooks/{listener_id} | 403
-      GET /outgoing-webhooks/{listener_id}/failed-deliveries | 403
-      POST /outgoing-webhooks/{listener_id}/failed-deliveries | 403
-      GET /bans | 403
-      PUT /bans/OTHER_MEMBER | 403
-      PUT /bans/STRANGER | 403
-      DELETE /bans/OTHER_MEMBER | 403
       """);
 
   private AuthorizationTables() {}

@@ -125,12 +125,9 @@ class RoomRulesReferenceTest {
   }
 
   @Test
-  void shouldDenyGuestsEveryManagementAction() {
+  void shouldDenyGuestsEveryActionOfTheOwner() {
     assertThat(ROWS)
-        .filteredOn(
-            row ->
-                restricts(Rule.ADMINS_ONLY, row.action())
-                    || restricts(Rule.OWNER_ONLY, row.action()))
+        .filteredOn(row -> restricts(Rule.OWNER_ONLY, row.action()))
         .isNotEmpty()
         .allMatch(row -> restricts(Rule.GUEST, row.action()));
   }

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,29 @@ class GuestAccountsIT {
     assertThat(
             api.admin().patch("/admin/users/" + api.admin().id(), Map.of("guest", true)).status())
         .isEqualTo(422);
+  }
+
+  @Test
+  void shouldLimitAnOwnerWhoBecameAGuestToTheRightsOfARoomAdmin() {
+    ApiUser member = api.createUser();
+    String id = api.createChannel(api.newUsername(), user, member).toString();
+    String room = "/rooms/" + id;
+    Supplier<List<TestResponse>> actAsOwner =
+        () ->
+            List.of(
+                user.put(room + "/members/" + member.id(), Map.of("role", "admin")),
+                user.patch(room, Map.of("make_private", true)),
+                user.patch(room, Map.of("archived", true)),
+                user.delete(room));
+
+    patch(Map.of("guest", true));
+
+    assertThat(actAsOwner.get()).extracting(TestResponse::status).containsOnly(403);
+    assertThat(user.patch(room, Map.of("topic", "Lunch")).status()).isEqualTo(200);
+    assertThat(api.admin().get("/admin/rooms?state=ownerless").fieldValues("rooms", "room_id"))
+        .contains(id);
+    patch(Map.of("guest", false));
+    assertThat(actAsOwner.get()).allMatch(response -> response.status() < 300);
   }
 
   @Test

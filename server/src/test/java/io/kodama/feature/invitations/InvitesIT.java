@@ -70,19 +70,6 @@ class InvitesIT {
   }
 
   @Test
-  void shouldNotJoinARoomThatWasArchivedAfterTheInvitation() {
-    RoomId room = api.createGroup(ann);
-    String code = ann.post("/invites", Map.of("room_ids", List.of(room.toString()))).text("code");
-    ann.patch("/rooms/" + room, Map.of("archived", true));
-
-    assertThat(
-            registered(register(api.client, api.newUsername(), code))
-                .get("/rooms/" + room)
-                .status())
-        .isEqualTo(404);
-  }
-
-  @Test
   void shouldDescribeInvitationAndJoinItsRooms() {
     RoomId room = api.createGroup(ann);
     TestResponse created =

@@ -86,8 +86,8 @@ class BansIT extends ModerationScenario {
     owner.put(ban, Map.of());
     api.updateUser(owner, "guest", true);
 
-    expect(403, owner.get(room + "/bans"));
-    expect(403, owner.delete(ban));
+    assertThat(owner.get(room + "/bans").fieldValues("bans", "user_id")).isEmpty();
+    expect(404, owner.delete(ban));
   }
 
   @Test

@@ -140,24 +140,4 @@ class DirectMessageRulesIT {
     assertThat(edit(ann, room)).extracting(TestResponse::status).containsOnly(403);
     assertThat(manage(ken, room)).allMatch(response -> response.status() < 300);
   }
-
-  @Test
-  void shouldSuspendTheRoleOfAnOwnerOrRoomAdminWhoBecameAGuest() {
-    RoomId id = api.createChannel(api.newUsername(), ken, ann, mei);
-    String room = "/rooms/" + id;
-    ApiFixture.sendMessages(ann, id, 1);
-    ken.put(room + "/members/" + mei.id(), Map.of("role", "admin"));
-
-    for (ApiUser guest : List.of(ken, mei)) {
-      api.updateUser(guest, "guest", true);
-      assertThat(edit(guest, room)).extracting(TestResponse::status).containsOnly(403);
-      assertThat(manage(guest, room)).extracting(TestResponse::status).containsOnly(403);
-    }
-
-    assertThat(api.admin().get("/admin/rooms?state=ownerless").fieldValues("rooms", "room_id"))
-        .contains(id.toString());
-    assertThat(mei.delete(room + "/members/" + mei.id()).status()).isEqualTo(204);
-    api.updateUser(ken, "guest", false);
-    assertThat(manage(ken, room)).allMatch(response -> response.status() < 300);
-  }
 }
