@@ -1,5 +1,5 @@
 ALTER TABLE users ADD COLUMN deactivated_by text[];
-COMMENT ON COLUMN users.deactivated_by IS 'The sources of the deactivation. Null for an active account, and if 0.4.0 or earlier deactivated it.';
+COMMENT ON COLUMN users.deactivated_by IS 'The sources of the deactivation. Null for an active account, and for an unknown source in 0.4.0 or earlier.';
 COMMENT ON COLUMN ldap_users.suspended IS 'Whether a sync of 0.4.0 or earlier deactivated the account. Later releases use users.deactivated_by.';
 
 CREATE FUNCTION clear_deactivation_sources() RETURNS trigger LANGUAGE plpgsql AS $$

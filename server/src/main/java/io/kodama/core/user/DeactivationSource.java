@@ -21,7 +21,7 @@ public enum DeactivationSource {
   EXPIRY,
   /** The account was deactivated on the server that it was imported from. */
   IMPORT,
-  /** Kodama 0.4.0 and earlier recorded no source, so it may have been an administrator. */
+  /** Kodama 0.4.0 or earlier deactivated the account, possibly for an administrator. */
   UNKNOWN;
 
   /**
