@@ -239,7 +239,7 @@ CREATE TABLE users (
   is_user_manager boolean NOT NULL DEFAULT false,
   -- The user made the last change of the username, so nothing links the account by that name.
   self_renamed boolean NOT NULL DEFAULT false,
-  -- The sources of the deactivation. Null for an active account, and if 0.4.0 or earlier deactivated it.
+  -- The sources of the deactivation. Null for an active account, and for an unknown source in 0.4.0 or earlier.
   deactivated_by text[],
   CONSTRAINT users_pkey PRIMARY KEY (user_id),
   CONSTRAINT guest_is_not_admin CHECK (NOT (is_guest AND is_admin))
