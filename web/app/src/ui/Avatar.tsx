@@ -1,8 +1,8 @@
 import { useState } from "react";
 import { useT } from "../i18n/i18n";
+import { initials } from "../text/initials";
 import { useAvatarUrl } from "./avatars";
 import { cx } from "./classes";
-import { initials } from "./initials";
 import { userColor } from "./userColor";
 
 const SIZES = {

@@ -1,5 +1,5 @@
+import { isNavigating } from "../browser/inputMode";
 import { isComposing } from "./composing";
-import { isNavigating } from "./inputMode";
 
 /**
  * The keyboard shortcuts, used by both the key handlers and the shortcuts dialog. `Mod` is Ctrl, or

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { member, room, SELF } from "../../../test/values";
 import { translator } from "../../i18n/i18n";
-import { initials } from "../../ui/initials";
+import { initials } from "../../text/initials";
 import { NO_MEMBERS, withMembers } from "./members";
 import { isMuted } from "./muted";
 import { nameOf, roomName } from "./names";

@@ -1,6 +1,6 @@
+import { FIELDS, isNavigating, isWithin, lastClicked, OVERLAYS } from "../../browser/inputMode";
 import { isComposing } from "../../ui/composing";
 import { hasKeyboard } from "../../ui/focus";
-import { FIELDS, isNavigating, isWithin, lastClicked, OVERLAYS } from "../../ui/inputMode";
 import { IS_APPLE, isShortcut } from "../../ui/shortcuts";
 
 /** Whether the user has typed with an input method (IME) on this page. */

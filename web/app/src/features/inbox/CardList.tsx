@@ -8,11 +8,11 @@ import {
   useState,
 } from "react";
 import { useStore } from "zustand";
+import { startNavigating } from "../../browser/inputMode";
 import { useChat, useChatState } from "../../chat/context";
 import { markRead } from "../../chat/store/markAsRead";
 import { useT } from "../../i18n/i18n";
 import { useLoad } from "../../requests/useLoad";
-import { startNavigating } from "../../ui/inputMode";
 import type { CardSlots } from "./CardMessages";
 import { type CardAction, CardView, cardElement } from "./CardView";
 import { type Card, inSeenOrder, isUnread, positionsOf, withHeld } from "./cards";

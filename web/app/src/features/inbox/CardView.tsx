@@ -3,6 +3,7 @@ import { type KeyboardEvent, memo, Suspense, useEffect, useRef, useSyncExternalS
 import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { shallow } from "zustand/vanilla/shallow";
+import { isNavigating, lastClicked } from "../../browser/inputMode";
 import { useChat } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useServerList } from "../../chat/store/serverList";
@@ -15,7 +16,6 @@ import type { LoadState } from "../../requests/useLoad";
 import { Button, IconButton } from "../../ui/Button";
 import { cx } from "../../ui/classes";
 import { isComposing } from "../../ui/composing";
-import { isNavigating, lastClicked } from "../../ui/inputMode";
 import { Link } from "../../ui/Link";
 import { lazyComponent } from "../../ui/lazy";
 import { isShortcut, keyComboOf } from "../../ui/shortcuts";

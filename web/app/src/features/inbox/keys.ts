@@ -1,5 +1,5 @@
 import { useEffectEvent, useLayoutEffect, useState } from "react";
-import { continuesTyping, isNavigating } from "../../ui/inputMode";
+import { continuesTyping, isNavigating } from "../../browser/inputMode";
 import { onShortcuts } from "../../ui/shortcuts";
 
 type Actions = Parameters<typeof onShortcuts<"inInbox">>[0];

@@ -13,7 +13,7 @@ import { useLoad } from "../../../requests/useLoad";
 import { ErrorNotice } from "../../../ui/Notice";
 import { SettingsForm } from "../SettingsForm";
 
-interface FormState {
+export interface FormState {
   readonly settings: readonly ConfigSetting[];
   readonly publicUrl: string | undefined;
   /** The unsaved values. */
@@ -62,12 +62,15 @@ export function useConfigValue(key: string, fallback = "") {
 export function ConfigForm({
   label,
   actionsSlot,
+  onSubmit = ({ save, changes }) => save(changes),
   onSaved,
   children,
 }: {
   readonly label: string;
   /** Shown between the fields and the Save bar. */
   readonly actionsSlot?: ReactNode;
+  /** Replaces the action of the Save button, for example to ask first. */
+  readonly onSubmit?: (form: FormState) => unknown;
   readonly onSaved?: (config: ServerConfig) => void;
   readonly children: ReactNode;
 }) {
@@ -114,11 +117,10 @@ export function ConfigForm({
       onSaved?.(result);
     });
   const problems = [...new Set(settings.flatMap(({ problem }) => problem?.split("\n") ?? []))];
+  const form = { settings, publicUrl, changes, rejections, busy: action.busy, change, run, save };
 
   return (
-    <FormContext
-      value={{ settings, publicUrl, changes, rejections, busy: action.busy, change, run, save }}
-    >
+    <FormContext value={form}>
       <SettingsForm
         label={label}
         isChanged={Object.keys(changes).length > 0}
@@ -131,7 +133,7 @@ export function ConfigForm({
             action.error !== null && <ErrorNotice>{action.error}</ErrorNotice>
           )
         }
-        onSave={() => void save(changes)}
+        onSave={() => void onSubmit(form)}
         onDiscard={() => {
           setChanges({});
           setRejections([]);

@@ -3,7 +3,7 @@ import { AllowedNetworks } from "../access/AllowedNetworks";
 import { ConfigSelect, ConfigSwitch, ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 import { EmergencyAdmins } from "./EmergencyAdmins";
-import { LockoutConfirmation } from "./LockoutConfirmation";
+import { useLockoutConfirmation } from "./useLockoutConfirmation";
 
 /** The sign-in policy and the allowed networks. */
 export default function SignInPolicySection() {
@@ -17,8 +17,9 @@ export default function SignInPolicySection() {
 
 function PolicyForm() {
   const t = useT();
+  const { submit, dialogSlot } = useLockoutConfirmation();
   return (
-    <ConfigForm label={t("section.sign-in")}>
+    <ConfigForm label={t("section.sign-in")} onSubmit={submit}>
       <h2 className="text-base font-bold">{t("signInPolicy.sso")}</h2>
       <ConfigSwitch
         name="sign-in.sso-only"
@@ -31,7 +32,7 @@ function PolicyForm() {
         hint={t("signInPolicy.guests.hint")}
       />
       <EmergencyAdmins />
-      <LockoutConfirmation />
+      {dialogSlot}
       <ConfigSwitch
         name="sign-in.sso-registration"
         label={t("signInPolicy.registration")}

@@ -61,7 +61,7 @@ export function UserCells({
         <>
           <td>{role}</td>
           <td className={cx(user.deactivated && "text-danger")}>
-            {status}
+            <span>{status}</span>
             {deactivatedBy.map((party) => (
               <p key={party} className="text-fine text-ink-soft">
                 {party}

@@ -1,65 +1,52 @@
 import type { SignInPreview } from "@kodama/client";
-import { useLayoutEffect, useRef, useState } from "react";
+import { useState } from "react";
 import { useChat } from "../../../chat/context";
 import { useT } from "../../../i18n/i18n";
 import { Button } from "../../../ui/Button";
 import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { useConfigForm } from "../config/ConfigForm";
+import type { FormState } from "../config/ConfigForm";
 
 const KEYS = ["sign-in.sso-only", "sign-in.exempt-guests", "sign-in.emergency-admins"];
 
-/** Intercepts the enclosing form's submission, and asks first if users would lose their last sign-in method. */
-export function LockoutConfirmation() {
+/** Saves the sign-in policy, but asks first if users would lose their last sign-in method. */
+export function useLockoutConfirmation() {
   const t = useT();
   const { config } = useChat().client.api.admin;
-  const { changes, run, save } = useConfigForm();
-  const anchor = useRef<HTMLSpanElement>(null);
   const [question, setQuestion] = useState<SignInPreview & { readonly confirm: () => unknown }>();
-  useLayoutEffect(() => {
-    if (!KEYS.some((key) => key in changes)) {
-      return;
-    }
-    const submit = async (event: SubmitEvent) => {
-      event.preventDefault();
-      event.stopPropagation();
-      let isHarmless = false;
+  const submit = async ({ changes, run, save }: FormState) => {
+    let isHarmless = !KEYS.some((key) => key in changes);
+    if (!isHarmless) {
       await run(async () => {
         const preview = await config.previewSignIn(changes);
         isHarmless = preview.lockedOut + preview.awaitingLink === 0;
         setQuestion(isHarmless ? undefined : { ...preview, confirm: () => save(changes) });
       });
-      if (isHarmless) {
-        await save(changes);
-      }
-    };
-    const form = anchor.current?.closest("form");
-    form?.addEventListener("submit", submit);
-    return () => form?.removeEventListener("submit", submit);
-  });
+    }
+    if (isHarmless) {
+      await save(changes);
+    }
+  };
   const close = () => setQuestion(undefined);
-  return (
-    <span ref={anchor} hidden>
-      {question && (
-        <Dialog open onClose={close} title={t("signInPolicy.affected")}>
-          <DialogBody isText>
-            <AffectedUsers {...question} />
-          </DialogBody>
-          <DialogActions>
-            <Button onClick={close}>{t("app.cancel")}</Button>
-            <Button
-              kind="danger"
-              onClick={() => {
-                close();
-                question.confirm();
-              }}
-            >
-              {t("signInPolicy.affected.save")}
-            </Button>
-          </DialogActions>
-        </Dialog>
-      )}
-    </span>
+  const dialogSlot = question && (
+    <Dialog open onClose={close} title={t("signInPolicy.affected")}>
+      <DialogBody isText>
+        <AffectedUsers {...question} />
+      </DialogBody>
+      <DialogActions>
+        <Button onClick={close}>{t("app.cancel")}</Button>
+        <Button
+          kind="danger"
+          onClick={() => {
+            close();
+            question.confirm();
+          }}
+        >
+          {t("signInPolicy.affected.save")}
+        </Button>
+      </DialogActions>
+    </Dialog>
   );
+  return { submit, dialogSlot };
 }
 
 function AffectedUsers({ lockedOut, awaitingLink, users }: SignInPreview) {
