@@ -85,7 +85,9 @@ test.for([
 
     await sendMany(url, ken, roomId, ["Found it"]);
     const found = `main[data-message-tools] article[data-seq="${history.length + 3}"]`;
-    await fill(found, "t");
+    await browser.find(found);
+    await fill(`main article[data-seq="${history.length + 2}"]`, KEYS.down);
+    await browser.type(found, "t");
     await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
     await browser.focus(found);

@@ -127,9 +127,14 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   expect(await composer(member).inputValue()).toBe("Second");
   await checkScreen(member, "slow-countdown");
 
-  // A fresh page learns the remaining time from the rejection.
+  // A fresh page continues the countdown.
   const fresh = await open(ken, path);
+  await fresh.getByText("you can send again in").waitFor();
   await expect.poll(() => composer(fresh).inputValue()).toBe("Second");
+
+  // A page whose clock is ahead learns the remaining time from the rejection.
+  await fresh.clock.setSystemTime(Date.now() + 3_600_000);
+  await fresh.getByText("you can send again in").waitFor({ state: "detached" });
   await composer(fresh).press("Enter");
   await message(fresh, "Second").getByText("Slow mode is on.").waitFor();
   await fresh.getByText("you can send again in").waitFor();

@@ -2,7 +2,7 @@ import { vi } from "vitest";
 
 const TIMEOUT_MS = 60_000;
 /** WebDriver's codes for keys without a character. */
-export const KEYS = { enter: "\uE007", escape: "\uE00C" } as const;
+export const KEYS = { enter: "\uE007", escape: "\uE00C", down: "\uE015" } as const;
 
 /** A tab in a browser that Playwright cannot control. Input goes through WebDriver actions. */
 export abstract class Engine {

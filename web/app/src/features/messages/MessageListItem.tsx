@@ -48,9 +48,7 @@ export function MessageListItem({
             {name}
           </bdi>
           <AccountBadge userId={userId} />
-          <span className="truncate text-fine text-ink-faint">
-            {room && <RoomTitle room={room} />}
-          </span>
+          {room && <RoomTitle room={room} />}
           <time
             dateTime={timestamp}
             title={dates.full(at)}
@@ -88,5 +86,5 @@ export function MessageListItem({
 }
 
 function RoomTitle({ room }: { readonly room: Room }) {
-  return useRoomTitle(room);
+  return <span className="truncate text-fine text-ink-faint">{useRoomTitle(room)}</span>;
 }
