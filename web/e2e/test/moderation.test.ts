@@ -8,6 +8,7 @@ import {
   composer,
   message,
   messageToolsReady,
+  NEW_CONTEXT,
   openMenu,
   selectDetailsTab,
   sendMessage,
@@ -128,7 +129,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await checkScreen(member, "slow-countdown");
 
   // A fresh page continues the countdown.
-  const fresh = await open(ken, path);
+  const fresh = await open(ken, path, NEW_CONTEXT);
   await fresh.getByText("you can send again in").waitFor();
   await expect.poll(() => composer(fresh).inputValue()).toBe("Second");
 
