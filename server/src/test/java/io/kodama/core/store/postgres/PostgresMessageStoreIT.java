@@ -82,10 +82,12 @@ class PostgresMessageStoreIT extends MessageStoreContractTest {
 
   @Test
   void shouldTerminateTransactionOfStalledWorker() throws InterruptedException {
-    assertThat(
-            store.count(
-                "SELECT setting::bigint FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'"))
-        .isEqualTo(5_000);
+    try (StoreFixture defaults = new StoreFixture(TestPostgres.withoutRemote())) {
+      assertThat(
+              defaults.count(
+                  "SELECT setting::bigint FROM pg_settings WHERE name = 'idle_in_transaction_session_timeout'"))
+          .isEqualTo(5_000);
+    }
     CountDownLatch locked = new CountDownLatch(1);
     CountDownLatch proceed = new CountDownLatch(1);
     FutureTask<Boolean> worker =

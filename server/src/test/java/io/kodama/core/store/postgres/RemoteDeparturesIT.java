@@ -29,7 +29,7 @@ class RemoteDeparturesIT {
 
   private final MemoryRemoteMessageStore remote = new MemoryRemoteMessageStore();
   private final FailingRemoteMessageStore failing = new FailingRemoteMessageStore(remote);
-  private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture store = new StoreFixture(TestPostgres.withLongTransactions());
   private final UserId ann = store.user();
   private final RoomId room = store.group(List.of(ann));
 

@@ -73,7 +73,7 @@ public class RemoteDifferenceIT {
 
   private final Random random = new Random(SEED);
   private final StoreFixture postgresOnly = new StoreFixture(TestPostgres.withoutRemote());
-  private final StoreFixture tiered = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture tiered = new StoreFixture(TestPostgres.withLongTransactions());
   private final List<Draft> drafts = new ArrayList<>();
   private List<UserId> users;
   private RoomId room;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the guest rule and group mentions for messages that have left the database. */
 class RemoteGuestsAndGroupsIT {
-  private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture store = new StoreFixture(TestPostgres.withLongTransactions());
   private final UserId ann = store.user();
   private final UserId ben = store.user();
 

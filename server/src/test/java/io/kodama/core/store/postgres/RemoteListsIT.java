@@ -30,7 +30,7 @@ class RemoteListsIT {
 
   private final FailingRemoteMessageStore remote =
       new FailingRemoteMessageStore(new MemoryRemoteMessageStore());
-  private final StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
+  private final StoreFixture store = new StoreFixture(TestPostgres.withLongTransactions());
   private final UserId ann = store.user();
   private final UserId ben = store.user();
   private final RoomId keptRoom = store.group(List.of(ann, ben));

@@ -78,7 +78,7 @@ public final class StoreFixture implements ChangeStoreContractTest.Stores, AutoC
    * each call of a contract test.
    */
   public static StoreFixture withRemote(RemoteMessageStore remote) {
-    StoreFixture store = new StoreFixture(TestPostgres.withoutRemote());
+    StoreFixture store = new StoreFixture(TestPostgres.withLongTransactions());
     store.database.useRemoteStore(remote, true, Duration.ZERO);
     return store;
   }
