@@ -68,6 +68,7 @@ CREATE TABLE files (
 );
 CREATE INDEX files_of_room ON files (room_id, seq DESC, file_id DESC) WHERE seq IS NOT NULL;
 CREATE INDEX files_waiting ON files (created_at) WHERE seq IS NULL;
+-- Trigger file_room_changed: feature.attachments
 -- Trigger files_come: feature.attachments
 -- Trigger files_go: feature.attachments
 -- Trigger files_of_scheduled_held: feature.compliance
@@ -190,6 +191,22 @@ CREATE TRIGGER log_storage_usage AFTER INSERT ON file_moves
 CREATE TRIGGER log_thumbnail_jobs AFTER INSERT OR DELETE OR UPDATE ON thumbnail_jobs
   FOR EACH ROW
   EXECUTE FUNCTION log_change('thumbnail_jobs');
+
+-- Moves the storage usage of a file to its new room.
+CREATE FUNCTION move_file_usage()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO file_moves (room_id, user_id, files, bytes) VALUES (OLD.room_id, OLD.user_id, -1, -OLD.size), (NEW.room_id, NEW.user_id, 1, NEW.size);
+  RETURN NULL;
+END
+$function$;
+
+-- Keeps the storage usage of each room equal to its files. Purpose: invariant.
+CREATE TRIGGER file_room_changed AFTER UPDATE OF room_id ON files
+  FOR EACH ROW WHEN (old.room_id <> new.room_id)
+  EXECUTE FUNCTION move_file_usage();
 
 CREATE FUNCTION note_file_moves()
  RETURNS trigger

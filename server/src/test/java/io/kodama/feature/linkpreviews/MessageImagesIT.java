@@ -2,11 +2,13 @@ package io.kodama.feature.linkpreviews;
 
 import static io.kodama.feature.slack.SlackBot.imageBlock;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.store.MessageChangeStore;
+import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.messages.SlackAudience;
@@ -27,6 +29,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -82,6 +85,25 @@ class MessageImagesIT {
     bot.user().patch("/rooms/" + room + "/messages/1", Map.of("content", "Withdrawn"));
     assertThat(fileNames(1)).isEmpty();
     assertThat(ann.get("/rooms/" + room + "/files").json().get("files")).isEmpty();
+  }
+
+  @Test
+  void shouldCountAnUploadForTheRoomThatShowsIt() {
+    Supplier<Long> roomFiles =
+        () -> {
+          new StorageUsageStore(api.database).aggregate();
+          return api.admin()
+              .patch("/admin/rooms/" + room, Map.of("archived", false))
+              .json()
+              .path("files_count")
+              .asLong();
+        };
+
+    show("chat.postMessage", chart);
+    await().until(roomFiles::get, files -> files == 1);
+
+    ann.delete("/rooms/" + room + "/messages/2");
+    await().until(roomFiles::get, files -> files == 0);
   }
 
   @Test
