@@ -27,6 +27,7 @@
     <module>bench</module>
     <module>bench/jmh</module>
     <module>verify</module>
+    <module>api-client</module>
   </modules>
 
   <properties>
@@ -91,7 +92,7 @@
     <tests.excluded>system | long</tests.excluded>
     <!-- *Test: no I/O. *ContractTest, *IT: real services that the tests start. -->
     <tests.classes>**/*Test.java,**/*IT.java</tests.classes>
-    <!-- For cassandra, bench and verify. The default tier leaves them out, so the system tier also runs their untagged tests. -->
+    <!-- For cassandra, bench, verify and api-client. The default tier leaves them out, so the system tier also runs their untagged tests. -->
     <tool.tests.included/>
     <!-- The server's tests can be skipped separately, so that a second Maven process can run the other modules in parallel. -->
     <skipTests>false</skipTests>
@@ -371,7 +372,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Test tiers: see CONTRIBUTING.md. -->
+    <!-- Test tiers: see docs/contribute/testing.md. -->
     <profile>
       <id>system-tier</id>
       <properties>
@@ -426,8 +427,68 @@
         <maven.resources.skip>true</maven.resources.skip>
         <maven.main.skip>true</maven.main.skip>
         <mdep.skip>true</mdep.skip>
+        <codegen.skip>true</codegen.skip>
         <maven.test.failure.ignore>true</maven.test.failure.ignore>
       </properties>
+    </profile>
+    <!-- Builds the artifacts that users of the Java clients need. Used by ./kodama package. -->
+    <profile>
+      <id>publish</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.7.3</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Quality gates, active unless -Dquick is given: formatting, dependency convergence, and javac, Error Prone and NullAway
          warnings as errors. -Dquick also skips the tests. -->

@@ -8,7 +8,7 @@ updates:
       maven:
         update-types: [minor, patch]
   - package-ecosystem: npm
-    directories: [/, /web, /examples/slack, /examples/live/document]
+    directories: [/, /web, /site, /examples/slack, /examples/live/document]
     schedule:
       interval: weekly
     groups:

@@ -116,6 +116,33 @@ info:
     status or other profile field. The frame contains the complete new profiles. After a reconnect, reload the profiles that the client
     displays.
 
+    If `hello` also lists `profiles` in `features`, the connection receives only the changes of its own user and of watched users:
+    those in its last `watch_presence` frame, and those added with `watch_profiles`. Watch every user whose profile the client keeps.
+
+    - After each `welcome`, fetch the earlier changes with `GET /profile-changes`, and send both lists again.
+    - If a newly watched user has changed since the connection opened, the server sends that profile at once. A profile can therefore
+      be fetched first and watched later.
+    - If the server has forgotten those changes, or there are more than 200, it sends `state` with `"changed": "profiles"` instead.
+
+    ## Mentions of many users
+
+    A new message with `@all` is an unread mention for each recipient who is not its author and has not blocked its author. The text does
+    not show whom `@here`, a group or an edited `@all` mentions. If `hello` lists `mentions` in `features`, a `mention` frame reports
+    that, so that a room's clients need no request. It precedes:
+
+    - a `message` frame with `group_mentions`, and
+    - a `changes` frame that edits a message with `@all` or `group_mentions`. If the edit removes them, the frame may be missing.
+
+    Other changes of such a message leave its status unchanged, and a deletion ends the mention. Responses to `sync` and `sync_changes`
+    have no `mention` frames. If `hello` also set `people`, a `people` frame with the author precedes each new `@all` and
+    each `mention` frame.
+
+    ## Typing in large rooms
+
+    In a room with more than 100 members, a connection receives the `typing` frames of at most three users at a time. A user keeps
+    that slot until five seconds after their last `"is_typing": true`. The server forwards the stop of each user whom it has shown, and
+    sends one itself when another user takes the slot. Clients must still clear an indicator that is not repeated.
+
     ## Unread state and settings
 
     If `hello` lists `state` in `features`, the connection receives a `state` frame when its user changes private state on any device:
@@ -223,7 +250,7 @@ info:
     |---|---|
     | `send` | 100 per second, with a burst of 500 |
     | `read`, `delivered`, `focus`, `ping`, `hello` and malformed frames, combined | 100 per second, with a burst of 500 |
-    | `typing` and `watch_presence`, combined | 20 per second |
+    | `typing`, `watch_presence` and `watch_profiles`, combined | 20 per second |
     | `event` | 50 per second, with a burst of 50 |
     | `event`, from all clients to one room | 200 per second |
     | `signal` | 256 KiB of `data` per second, with a burst of 2 MiB. Each signal is rounded up to a whole KiB. |
@@ -301,6 +328,7 @@ channels:
       typing: {$ref: "#/components/messages/typing"}
       focus: {$ref: "#/components/messages/focus"}
       watch_presence: {$ref: "#/components/messages/watch_presence"}
+      watch_profiles: {$ref: "#/components/messages/watch_profiles"}
       watch: {$ref: "#/components/messages/watch"}
       event: {$ref: "#/components/messages/event"}
       signal: {$ref: "#/components/messages/signal"}
@@ -316,6 +344,7 @@ channels:
       typing_told: {$ref: "#/components/messages/typing_told"}
       presence: {$ref: "#/components/messages/presence"}
       people: {$ref: "#/components/messages/people"}
+      mention: {$ref: "#/components/messages/mention"}
       state: {$ref: "#/components/messages/state"}
       ephemeral: {$ref: "#/components/messages/ephemeral"}
       head: {$ref: "#/components/messages/head"}
@@ -392,6 +421,11 @@ operations:
     reply:
       channel: {$ref: "#/channels/live"}
       messages: [{$ref: "#/channels/live/messages/presence"}, {$ref: "#/channels/live/messages/error"}]
+  watchProfiles:
+    action: receive
+    channel: {$ref: "#/channels/live"}
+    summary: Subscribe to the profile changes of users. Not acknowledged.
+    messages: [{$ref: "#/channels/live/messages/watch_profiles"}]
   watchEvents:
     action: receive
     channel: {$ref: "#/channels/live"}
@@ -430,6 +464,7 @@ operations:
       - $ref: "#/channels/live/messages/typing_told"
       - $ref: "#/channels/live/messages/presence"
       - $ref: "#/channels/live/messages/people"
+      - $ref: "#/channels/live/messages/mention"
       - $ref: "#/channels/live/messages/state"
       - $ref: "#/channels/live/messages/ephemeral"
       - $ref: "#/channels/live/messages/head"
@@ -469,7 +504,8 @@ components:
             type: [array, "null"]
             items: {type: string}
             description: |
-              The optional features to use: `state`, `focus`, `head`, `ephemeral`, `sidebar` and `calls`. Unknown values are ignored. Only the first `hello` sets this field.
+              The optional features to use: `state`, `focus`, `head`, `ephemeral`, `sidebar`, `calls`, `profiles` and `mentions`.
+              Unknown values are ignored. Only the first `hello` sets this field.
           epoch:
             type: [string, "null"]
             description: The last epoch that the client received, or `"0"`. Enables the detection of restores. Only the first `hello` sets this field.
@@ -519,6 +555,9 @@ components:
             description: Whether to ask the members to confirm the message. It then has `confirmations`.
           forward:
             oneOf: [{$ref: "openapi.yaml#/components/schemas/ForwardSource"}, {type: "null"}]
+          data:
+            description: Any other value is ignored, as releases before 0.5.0 ignore the field.
+            oneOf: [{$ref: "openapi.yaml#/components/schemas/ApplicationData"}, {type: "null"}]
       examples:
         - payload:
             type: send
@@ -639,6 +678,26 @@ components:
       examples:
         - payload: {type: watch_presence, user_ids: ["18236051738624", "18236051738625"]}
         - payload: {type: watch_presence, user_ids: []}
+    watch_profiles:
+      summary: |
+        Adds users whose profile changes the connection receives. It can watch up to 5,000 in this way. A frame that exceeds a limit, or
+        a connection without the `profiles` feature, produces `bad_request` and changes nothing.
+      payload:
+        type: object
+        required: [type, user_ids]
+        properties:
+          type: {const: watch_profiles}
+          user_ids:
+            type: array
+            maxItems: 1000
+            items: {$ref: "openapi.yaml#/components/schemas/Id"}
+          replace:
+            type: [boolean, "null"]
+            default: false
+            description: Whether to stop watching the users of earlier `watch_profiles` frames.
+      examples:
+        - payload: {type: watch_profiles, user_ids: ["18236051738624", "18236051738625"]}
+        - payload: {type: watch_profiles, user_ids: [], replace: true}
     watch:
       summary: |
         Subscribes to the live events of these rooms. A connection receives no live events until it sends this frame. A list that is too
@@ -823,6 +882,7 @@ components:
           confirmations: {$ref: "openapi.yaml#/components/schemas/Confirmations"}
           forwarded: {$ref: "openapi.yaml#/components/schemas/Forwarded"}
           call: {$ref: "openapi.yaml#/components/schemas/CallSummary"}
+          data: {$ref: "openapi.yaml#/components/schemas/ApplicationData"}
           streaming: {$ref: "openapi.yaml#/components/schemas/Message/properties/streaming"}
           interrupted: {$ref: "openapi.yaml#/components/schemas/Message/properties/interrupted"}
           links: {$ref: "openapi.yaml#/components/schemas/LinkPreviews"}
@@ -934,9 +994,28 @@ components:
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |
               | `all` | All of the above, because the server may have lost frames |
+              | `profiles` | `GET /profile-changes`. Sent only with the `profiles` feature. |
           room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
       examples:
         - payload: {type: state, changed: mentions, room_id: "18236051738700"}
+    mention:
+      summary: Reports whether a message with `@all`, `@here` or a group's handle mentions this user. Requires the `mentions` feature.
+      payload:
+        type: object
+        required: [type, room_id, seq, user_id, status]
+        properties:
+          type: {const: mention}
+          room_id: {$ref: "openapi.yaml#/components/schemas/Id"}
+          seq: {$ref: "openapi.yaml#/components/schemas/Seq"}
+          user_id:
+            $ref: "openapi.yaml#/components/schemas/Id"
+            description: The author.
+          thread_seq: {$ref: "openapi.yaml#/components/schemas/Message/properties/thread_seq"}
+          status:
+            enum: [none, read, unread]
+            description: With `read` and `unread`, `GET /mentions` lists the message. With `unread`, the room's `mentions` do too.
+      examples:
+        - payload: {type: mention, room_id: "18236051738700", seq: 12, user_id: "18236051738625", status: unread}
     ephemeral:
       summary: |
         Delivers a bot's message that only this user sees. Sent at most once to the user's open connections that requested the
@@ -1092,7 +1171,7 @@ components:
       examples:
         - payload: {type: signal, call_id: "18236051738900", from: "kodama-1-5f3a9c1e:17", data: {type: offer, sdp: v=0}}
     typing_told:
-      summary: Reports that a member started or stopped typing. Sent to the room's other members, subject to `focus`, but not to that member's own devices.
+      summary: Reports that a member started or stopped typing. Sent to the room's other members, subject to `focus` and the limit of large rooms, but not to that member's own devices.
       payload:
         type: object
         required: [type, room_id, user_id, is_typing]
@@ -1146,6 +1225,8 @@ components:
                 bot: {const: true, description: True for a bot. Otherwise absent.}
                 guest: {const: true, description: True for a guest. Otherwise absent.}
                 reading: {type: string, minLength: 1, maxLength: 64}
+                job_title: {type: string, minLength: 1, maxLength: 128}
+                department: {type: string, minLength: 1, maxLength: 128}
                 picture_url: {type: string, pattern: "^/"}
                 status:
                   type: object

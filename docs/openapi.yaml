@@ -1,3 +1,4 @@
+# Generated from docs/openapi by `npm run generate --prefix web`. Do not edit.
 openapi: 3.1.0
 info:
   title: Kodama HTTP API
@@ -728,6 +729,179 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/password:
+    put:
+      operationId: changePassword
+      x-permission: user_write
+      tags: [accounts]
+      summary: Change the password
+      description: |
+        Requires the current password and returns 403 if it is incorrect. Revokes all other credentials, like `DELETE /auth/sign-ins`.
+        Attempts are rate-limited like sign-ins.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/NewPassword"}
+            examples:
+              change:
+                value: {password: correct horse battery, new_password: staple in the rain}
+      responses:
+        "204": {description: The password is changed.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/WrongPassword"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Managed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/reset:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    post:
+      operationId: makeReset
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Create a password reset link
+      description: |
+        Use this operation for a user who has forgotten their password or never had one. The link is valid for one use within a day. The
+        code and link are returned only once. If email is configured and the user has an email address, the server also emails them a
+        separate link.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: language
+          in: query
+          description: The language of the email, unless one of the user's devices specifies another. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks.
+          schema: {type: string, default: en}
+      responses:
+        "200":
+          description: The password reset link.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ResetLink"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/sign-ins:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: listSignInsOfUser
+      x-permission: accounts_read
+      tags: [administration]
+      summary: List a user's sessions
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: Up to 200 active sessions, most recently used first. `current` is always false.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SignInsOfUser"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: endSignInsOfUser
+      x-permission: accounts_manage
+      tags: [administration]
+      summary: Revoke all of a user's sessions
+      description: |
+        Revokes all of the user's sessions, tokens, links, invitations and sign-in tickets, and the tokens and password reset links
+        that the user issued as an administrator. Takes effect on all servers within a second.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The user's credentials are revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/sign-ins/{sign_in_id}:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+      - name: sign_in_id
+        in: path
+        required: true
+        schema: {type: string, example: "18236051738800"}
+    delete:
+      operationId: endSignInOfUser
+      x-permission: accounts_manage
+      tags: [administration]
+      summary: Revoke a user's session
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The session is revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/credentials:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: listCredentials
+      x-permission: admin_read
+      tags: [administration]
+      summary: List a user's credentials
+      description: |
+        Returns the user's sessions, access tokens, MCP tokens, bot token, invitations and password reset links, and the webhooks that
+        the user created. Secrets are not included. Credentials are sorted newest first, with password reset links last. A page can be
+        short even if another page follows.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of credentials.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/CredentialPage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/credentials/{credential_id}:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+      - name: credential_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    delete:
+      operationId: revokeCredential
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Revoke a credential
+      description: Takes effect on all servers within a second. Revoking a webhook deletes it.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: The credential is revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /auth/passkeys/options:
     post:
       operationId: getPasskeyOptions
@@ -1225,6 +1399,36 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/two-factor:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    delete: &disableUserTwoFactor
+      operationId: disableUserTwoFactor
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Disable a user's two-factor authentication
+      description: |
+        Use this operation for a user who has lost both the authenticator app and the recovery codes.
+        If the sign-in policy requires a second factor of the user, it also removes the passkeys, and the user enrolls at the next sign-in.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "204": {description: Two-factor authentication is disabled.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/OnlyWayIn"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/second-step:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    delete:
+      <<: *disableUserTwoFactor
+      operationId: takeSecondStepAway
+      deprecated: true
+      description: Deprecated alias of `DELETE /admin/users/{user_id}/two-factor`.
   /auth/providers:
     get:
       operationId: listProviders
@@ -1460,281 +1664,122 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/assistants:
+  /admin/users/{user_id}/identities:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
     get:
-      operationId: listAssistants
-      x-permission: user_read
-      tags: [accounts]
-      summary: List MCP tokens
-      description: Returns the AI assistants that the caller has authorized with a token or OAuth. The token values are not included.
+      operationId: listIdentitiesOfUser
+      x-permission: admin_read
+      tags: [administration]
+      summary: List a user's external identities
+      security: [{access_token: []}, {api_key: []}]
       responses:
         "200":
-          description: The authorized assistants.
+          description: The linked identities, followed by pending links.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/Assistants"}
+              schema: {$ref: "#/components/schemas/Identities"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
     post:
-      operationId: addAssistant
-      x-permission: user_read_write
-      tags: [accounts]
-      summary: Create an MCP token
+      operationId: expectIdentity
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Add a pending identity link
       description: |
-        Authorizes an AI assistant by creating a token that acts for the caller at `POST /mcp` only. The token is returned only once. A
-        user can have at most 20.
+        Specify either `subject` or `email`. The first identity from this provider that signs in with that value is linked to the user.
+        An email address matches only if the provider has verified it, and only for the first sign-in. After that, the identity is
+        recognized by its subject.
 
-        The token is valid until it is revoked, by itself or with all of the user's credentials. If it was created with an API key or
-        with a token from `POST /admin/tokens`, it also becomes invalid when that key is revoked or that token expires.
+        The operation is idempotent. Returns 409 if the identity is linked or assigned to another account, which `detail` names.
+      security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/WantedAssistant"}
+            schema: {$ref: "#/components/schemas/ExpectedIdentity"}
             examples:
-              desk:
-                value: {name: Desk}
+              email:
+                value: {provider_id: company, email: hanako@morino.example}
       responses:
         "201":
-          description: The assistant, with its token.
+          description: All of the user's linked and pending identities.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/AddedAssistant"}
+              schema: {$ref: "#/components/schemas/Identities"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/IdentityTaken"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /auth/assistants/{assistant_id}:
+  /admin/users/{user_id}/identities/{identity_id}:
     parameters:
-      - name: assistant_id
+      - $ref: "#/components/parameters/UserId"
+      - name: identity_id
         in: path
         required: true
-        schema: {$ref: "#/components/schemas/Id"}
+        schema: {type: string, example: "18236051738800"}
     delete:
-      operationId: removeAssistant
-      x-permission: user_write
-      tags: [accounts]
-      summary: Revoke an MCP token
-      description: Removes the AI assistant and invalidates its token.
-      responses:
-        "204": {description: The token is revoked.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /auth/consents/{request}:
-    parameters:
-      - name: request
-        in: path
-        required: true
-        description: The last path segment of the consent page to which `GET /oauth/authorize` redirects.
-        schema: {type: string}
-    get:
-      operationId: getMcpConsent
-      x-permission: user_read
-      tags: [accounts]
-      summary: Get an OAuth authorization request
+      operationId: endIdentityOfUser
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Unlink a user's external identity
       description: |
-        Returns the details that the consent page shows. Returns 404, with the reason in `detail`, if the client or its redirect URI
-        cannot be verified.
+        Existing sessions stay valid. To revoke them, use `DELETE /admin/users/{user_id}/sign-ins`. Returns 409 if the identity is the
+        user's only sign-in method. The server revokes what the identity's groups granted.
+      security: [{access_token: []}, {api_key: []}]
       responses:
-        "200":
-          description: The request.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/McpConsent"}
+        "204": {description: The identity is unlinked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/OnlyWayIn"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/sso/test:
     post:
-      operationId: approveMcpConsent
-      x-permission: user_read_write
-      tags: [accounts]
-      summary: Approve an OAuth authorization request
+      operationId: testSso
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test an identity provider
       description: |
-        Creates a grant, which is listed and revoked like an MCP token and counts towards the same limit. Returns 422 if the request
-        has an `error`, the scope is wider than requested, or the limit is reached.
+        Fetches the discovery document and the keys, and presents the client's credentials with an invalid authorization code.
+        `values` are validated and applied as in `PATCH /admin/config`, but not stored. A failed test also returns 200.
+      security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
         content:
           application/json:
             schema:
               type: object
-              required: [scope]
+              required: [provider, values]
               properties:
-                scope: {$ref: "#/components/schemas/McpScope"}
+                provider: {type: string, description: "The ID in the keys `openid.ID.*`."}
+                values: {$ref: "#/components/schemas/ConfigValues"}
             examples:
-              read:
-                value: {scope: read}
-      responses:
-        "201":
-          description: The grant is created.
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [redirect_url]
-                properties:
-                  redirect_url: {type: string, description: The client's redirect URI with the authorization code.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /mcp:
-    post:
-      operationId: askAsAssistant
-      x-permission: public
-      tags: [messages]
-      summary: Send an MCP request
-      description: |
-        Implements the Model Context Protocol (MCP) over streamable HTTP. The server supports the stateless revision 2026-07-28, and
-        revisions 2024-11-05 through 2025-11-25 without sessions.
-
-        The tools search and read messages, list conversations and users, and send messages. Each tool behaves like the corresponding
-        operation of this API and has the permissions of the token's user.
-
-        Send an OAuth access token or a token from `POST /auth/assistants` in `Authorization: Bearer`. The `WWW-Authenticate` header
-        of a 401 response links to the OAuth metadata. A tool that the token's scope does not allow returns 403, as does an `Origin`
-        that `http.allowed-origins` does not allow.
-      security: []
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {type: object}
-            examples:
-              tools:
-                value: {jsonrpc: "2.0", id: 1, method: tools/list}
+              unsaved:
+                value: {provider: company, values: {openid.company.client-id: kodama}}
       responses:
         "200":
-          description: A JSON-RPC response.
+          description: The result of each step.
           content:
             application/json:
-              schema: {type: object}
-        "202": {description: The message is accepted and needs no response.}
-        "400":
-          description: A JSON-RPC error for a malformed message, or for headers that contradict the body.
-          content:
-            application/json:
-              schema: {type: object}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404":
-          description: The JSON-RPC method does not exist.
-          content:
-            application/json:
-              schema: {type: object}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /auth/password:
-    put:
-      operationId: changePassword
-      x-permission: user_write
-      tags: [accounts]
-      summary: Change the password
-      description: |
-        Requires the current password and returns 403 if it is incorrect. Revokes all other credentials, like `DELETE /auth/sign-ins`.
-        Attempts are rate-limited like sign-ins.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/NewPassword"}
-            examples:
-              change:
-                value: {password: correct horse battery, new_password: staple in the rain}
-      responses:
-        "204": {description: The password is changed.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/WrongPassword"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/Managed"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-
-  /users/me:
-    get:
-      operationId: getSelf
-      x-permission: read
-      tags: [users]
-      summary: Get the current user
-      description: Returns 401 `unauthenticated` if the token's user has been deleted.
-      responses:
-        "200":
-          description: The current user, including private fields.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Self"}
-              examples:
-                self: {$ref: "#/components/examples/Self"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    patch:
-      operationId: changeSelf
-      x-permission: write
-      tags: [users]
-      summary: Update the current user
-      description: |
-        Updates the caller's names and profile. Omitted fields are unchanged. Leading and
-        trailing whitespace is trimmed. Send an empty string to clear `reading`, or an empty object to clear `status` or
-        `working_hours`. A status is cleared automatically when it expires.
-
-        A new `username` requires a session, and a user can choose three in 30 days (403). The old name stays reserved and still mentions
-        the user. To change the email address, use `PUT /users/me/email`.
-
-        The server sends the change to all online users. The rate limit is one update every two seconds, with a burst of 30.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/SelfChange"}
-            examples:
-              name:
-                value: {display_name: さくら🌸}
-              status:
-                value: {status: {emoji: 🍱, text: 昼休み, until: "2026-05-01T04:00:00.000Z"}}
-      responses:
-        "200":
-          description: The updated user.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Self"}
-              examples:
-                self: {$ref: "#/components/examples/Self"}
+              schema: {$ref: "#/components/schemas/ConnectionReport"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/AccountConflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1842,52 +1887,65 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /users/me/sidebar:
+  /users/me:
     get:
-      operationId: getSidebar
-      x-permission: user_read
-      tags: [rooms]
-      summary: Get the sidebar
-      description: |
-        Returns the caller's favorites and sidebar sections.
+      operationId: getSelf
+      x-permission: read
+      tags: [users]
+      summary: Get the current user
+      description: Returns 401 `unauthenticated` if the token's user has been deleted.
       responses:
         "200":
-          description: The sidebar.
+          description: The current user, including private fields.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/Sidebar"}
+              schema: {$ref: "#/components/schemas/Self"}
+              examples:
+                self: {$ref: "#/components/examples/Self"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    put:
-      operationId: replaceSidebar
-      x-permission: user_write
-      tags: [rooms]
-      summary: Replace the sidebar
+    patch:
+      operationId: changeSelf
+      x-permission: write
+      tags: [users]
+      summary: Update the current user
       description: |
-        Send the current `rev`. The server increments it, drops rooms that the caller is not a member of, and sends a `sidebar` frame to
-        the caller's connections.
+        Updates the caller's names and profile. Omitted fields are unchanged. Leading and
+        trailing whitespace is trimmed. Send an empty string to clear `reading`, or an empty object to clear `status` or
+        `working_hours`. A status is cleared automatically when it expires.
+
+        Changing a `job_title`, `department` or `phone` that LDAP or SCIM supplies returns 409 `managed`.
+
+        A new `username` requires a session, and a user can choose three in 30 days (403). The old name stays reserved and still mentions
+        the user. To change the email address, use `PUT /users/me/email`.
+
+        The server sends the change to all online users. The rate limit is one update every two seconds, with a burst of 30.
       requestBody:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/Sidebar"}
+            schema: {$ref: "#/components/schemas/SelfChange"}
             examples:
-              typical:
-                value: {rev: 0, sections: [{name: Projects, room_ids: ["18236051738700"]}], favorites: []}
+              name:
+                value: {display_name: さくら🌸}
+              status:
+                value: {status: {emoji: 🍱, text: 昼休み, until: "2026-05-01T04:00:00.000Z"}}
       responses:
         "200":
-          description: The stored sidebar.
+          description: The updated user.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/Sidebar"}
+              schema: {$ref: "#/components/schemas/Self"}
+              examples:
+                self: {$ref: "#/components/examples/Self"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/SidebarChanged"}
+        "409": {$ref: "#/components/responses/AccountConflict"}
         "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
@@ -1943,25 +2001,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /users/me/files:
-    get:
-      operationId: countOwnFiles
-      x-permission: user_read
-      tags: [users]
-      summary: Get the current user's storage usage
-      description: Counts the files that the caller has uploaded to all rooms.
-      responses:
-        "200":
-          description: The current storage usage.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/StoredFiles"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
   /pictures/{picture_id}:
     parameters:
       - name: picture_id
@@ -1994,38 +2033,6 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /users/me/archive:
-    get:
-      operationId: getArchive
-      x-permission: user_read
-      tags: [users]
-      summary: Export the current user's data
-      description: |
-        Returns a ZIP archive that contains:
-
-        - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
-        - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
-          not anonymous), `calls.json`, `saved.json` and `scheduled.json`, each with one item per line.
-        - `sidebar.json` and, if the caller has such data, `usage.json`, `drafts.json`, `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
-        - `files/`, with the files that the caller uploaded.
-
-        The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
-        beyond that. A room that the caller has left appears under its name at that time, and its messages have no `reactions`,
-        `replies` or `pinned_at`.
-      responses:
-        "200":
-          description: The ZIP archive. If the connection closes early, the archive is incomplete.
-          headers:
-            Content-Disposition: {schema: {type: string}}
-          content:
-            application/zip:
-              schema: {type: string, format: binary}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /users/me/state:
@@ -2101,6 +2108,10 @@ paths:
           description: 1 to 100 user IDs, separated by commas. Cannot be combined with `query`.
           schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
           example: "18236051738624,18236051738625"
+        - name: room_id
+          in: query
+          description: Returns the members of this room first, for mention suggestions. Has no effect with `ids`, or unless the caller is a member.
+          schema: {$ref: "#/components/schemas/Id"}
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 100, default: 20}
@@ -2153,6 +2164,73 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /users/{user_id}/profile:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: getUserProfile
+      x-permission: read
+      tags: [users]
+      summary: Get a user's complete profile
+      description: |
+        Like `GET /users/{user_id}`, with the phone number and the UTC offset. A guest receives neither another user's phone number nor the
+        offset of that user's device.
+      responses:
+        "200":
+          description: The profile.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UserProfile"}
+              examples:
+                profile:
+                  value: {user_id: "18236051738624", username: alice, display_name: Alice, job_title: Buyer, phone: "+81 3-5550-1234", utc_offset_s: 32400}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /directory:
+    get:
+      operationId: listDirectory
+      x-permission: read
+      tags: [users]
+      summary: List or search the user directory
+      description: |
+        Returns the users that the caller may see, sorted by display name. A name that starts with a Han character is sorted by `reading`, or
+        else by username. Without a query, bots and deactivated users are omitted.
+
+        Each word of the query must occur in the username, display name, `reading`, `job_title` or `department`. Matching is as in `GET /users`.
+      parameters:
+        - $ref: "#/components/parameters/Query"
+        - $ref: "#/components/parameters/Cursor"
+        - name: limit
+          in: query
+          schema: {type: integer, minimum: 1, maximum: 100, default: 50}
+      responses:
+        "200":
+          description: A page of users.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [users]
+                properties:
+                  users:
+                    type: array
+                    maxItems: 100
+                    items: {$ref: "#/components/schemas/User"}
+                  next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+              examples:
+                page:
+                  value: {users: [{user_id: "18236051738624", username: alice, display_name: Alice, department: Sales}]}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /users/{user_id}/presence:
     parameters:
       - $ref: "#/components/parameters/UserId"
@@ -2182,7 +2260,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /invites:
     post:
       operationId: invite
@@ -2356,7 +2433,41 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
+  /admin/people/preview:
+    post:
+      operationId: previewPeople
+      x-permission: accounts_manage
+      tags: [administration]
+      summary: Preview a user list
+      description: |
+        Parses a CSV file of users to invite, without changing anything. The file can be encoded in UTF-8, UTF-16 or CP932, and
+        delimited by commas, semicolons or tabs. The header row must have an email column, a name column or both. Title rows and empty
+        rows around the header are allowed. The limits are 1,000 users and 1 MiB.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: encoding
+          in: query
+          description: The character encoding. Detected automatically by default.
+          schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
+      requestBody:
+        required: true
+        content:
+          text/csv:
+            schema: {type: string}
+      responses:
+        "200":
+          description: The users, in file order.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/PeoplePreview"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms:
     post:
       operationId: createRoom
@@ -2653,45 +2764,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
-  /rooms/{room_id}/members:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: listMembers
-      x-permission: read
-      tags: [members]
-      summary: List room members
-      description: Members are sorted by user ID, which is the order in which the accounts were created.
-      parameters:
-        - name: limit
-          in: query
-          schema: {type: integer, minimum: 1, maximum: 500, default: 100}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of members.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/MemberPage"}
-              examples:
-                page:
-                  value:
-                    members:
-                      - user_id: "18236051738624"
-                        username: alice
-                        display_name: Alice
-                        role: owner
-                        joined_at: "2026-04-30T08:15:00.000Z"
-                        read_seq: 12
-                    next_cursor: "18236051738624"
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/events:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -2743,6 +2815,95 @@ paths:
                         name: 花見
                         timestamp: "2026-05-01T12:01:00.000Z"
                     has_more: false
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/sidebar:
+    get:
+      operationId: getSidebar
+      x-permission: user_read
+      tags: [rooms]
+      summary: Get the sidebar
+      description: |
+        Returns the caller's favorites and sidebar sections.
+      responses:
+        "200":
+          description: The sidebar.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Sidebar"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: replaceSidebar
+      x-permission: user_write
+      tags: [rooms]
+      summary: Replace the sidebar
+      description: |
+        Send the current `rev`. The server increments it, drops rooms that the caller is not a member of, and sends a `sidebar` frame to
+        the caller's connections.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/Sidebar"}
+            examples:
+              typical:
+                value: {rev: 0, sections: [{name: Projects, room_ids: ["18236051738700"]}], favorites: []}
+      responses:
+        "200":
+          description: The stored sidebar.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Sidebar"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/SidebarChanged"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/members:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: listMembers
+      x-permission: read
+      tags: [members]
+      summary: List room members
+      description: Members are sorted by user ID, which is the order in which the accounts were created.
+      parameters:
+        - name: limit
+          in: query
+          schema: {type: integer, minimum: 1, maximum: 500, default: 100}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of members.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/MemberPage"}
+              examples:
+                page:
+                  value:
+                    members:
+                      - user_id: "18236051738624"
+                        username: alice
+                        display_name: Alice
+                        role: owner
+                        joined_at: "2026-04-30T08:15:00.000Z"
+                        read_seq: 12
+                    next_cursor: "18236051738624"
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -2840,7 +3001,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /rooms/{room_id}/messages:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3187,127 +3347,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/buttons/{button_id}:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
-      - name: button_id
-        in: path
-        required: true
-        schema: {type: string}
-    post:
-      operationId: pressButton
-      x-permission: write
-      tags: [messages]
-      summary: Press a message button
-      description: |
-        Sends a request to the bot or integration that posted the message, in the same way as for a slash command. Each press sends a
-        separate request with this body:
-
-        `{"type": "button", "timestamp", "data": {room_id, seq, message_id, button, label, content, user_id, username, display_name}}`
-
-        The integration responds with an empty body or with `{text?, message?: {content?, buttons?}}`. `text` is shown only to the
-        caller. `message` updates the original message: the text is kept if `content` is omitted, and buttons that are not listed are
-        removed.
-
-        Returns 404 if the button no longer exists.
-      parameters:
-        - $ref: "#/components/parameters/ExpectedMessageId"
-        - $ref: "#/components/parameters/AskConfirmation"
-        - $ref: "#/components/parameters/InteractionTab"
-      responses:
-        "200":
-          description: The integration's reply to the caller.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotAnswer"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/ephemeral-messages:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    post:
-      operationId: sendEphemeralMessage
-      x-permission: write
-      tags: [messages]
-      summary: Send an ephemeral message
-      description: |
-        Sends a message to the open connections of one member, as an `ephemeral` frame. It is not stored, so a member who is offline
-        never receives it. It counts toward the sender's message rate limit.
-
-        Returns 403 unless the caller is a bot, and 404 if the recipient is not a member of the room.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/EphemeralMessageRequest"}
-            examples:
-              text:
-                value: {user_id: "18236051738624", content: Your build failed.}
-      responses:
-        "200":
-          description: The message was published.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/SentEphemeralMessage"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/ephemeral-messages/buttons:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    post:
-      operationId: pressEphemeralButton
-      x-permission: write
-      tags: [messages]
-      summary: Press a button of an ephemeral message
-      description: |
-        Calls the bot as for a stored message, with `ephemeral_id` instead of `seq`, `message_id` and `content`. A `message` in the
-        bot's response replaces the ephemeral message, or removes it if `content` is omitted.
-
-        Returns 404 if the caller is not the recipient, the message is more than 24 hours old, the bot has left the room, or its token
-        was replaced.
-      parameters:
-        - $ref: "#/components/parameters/AskConfirmation"
-        - $ref: "#/components/parameters/InteractionTab"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/EphemeralButtonPress"}
-            examples:
-              press:
-                value: {button_token: token-from-the-frame, button_id: retry}
-      responses:
-        "200":
-          description: The integration's reply to the caller.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotAnswer"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/messages/{seq}/pin:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3351,28 +3390,25 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/readers:
+  /rooms/{room_id}/pins:
     parameters:
       - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
     get:
-      operationId: listReaders
+      operationId: listPins
       x-permission: read
       tags: [messages]
-      summary: List who has read or confirmed a message
-      description: |
-        Returns the room's current members in the given state, except the author and bots. A member who marks the message as unread still
-        counts as having read it.
+      summary: List pinned messages
       parameters:
-        - {name: state, in: query, schema: {enum: [read, unread, confirmed, unconfirmed], default: read}}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
-          description: A page of members.
+          description: The pinned messages, most recently pinned first.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/ReaderPage"}
+              schema: {$ref: "#/components/schemas/Pins"}
+              examples:
+                none:
+                  value: {messages: []}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3498,7 +3534,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /rooms/{room_id}/messages/{seq}/poll/close:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -3565,100 +3600,28 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /block-images/{token}:
-    parameters:
-      - {name: token, in: path, required: true, description: The signed token from the `url` of an image element., schema: {type: string}}
-    get:
-      operationId: getBlockImage
-      x-permission: public
-      tags: [messages]
-      summary: Get an image of a block
-      description: |
-        Returns an image for use in an `img` element, for as long as its message or view shows it. No access token is required, except for a
-        message's file after a reader of the message has lost access. Prefer `POST /files/links` for those files. The server downloads and
-        re-encodes an external image on demand, and returns 404 if that fails.
-      security: []
-      responses:
-        "200":
-          description: A PNG, JPEG, GIF or WebP image.
-          content:
-            image/png:
-              schema: {type: string, format: binary}
-            image/jpeg:
-              schema: {type: string, format: binary}
-            image/gif:
-              schema: {type: string, format: binary}
-            image/webp:
-              schema: {type: string, format: binary}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/pins:
+  /rooms/{room_id}/messages/{seq}/readers:
     parameters:
       - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
     get:
-      operationId: listPins
+      operationId: listReaders
       x-permission: read
       tags: [messages]
-      summary: List pinned messages
-      parameters:
-        - $ref: "#/components/parameters/Preview"
-      responses:
-        "200":
-          description: The pinned messages, most recently pinned first.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Pins"}
-              examples:
-                none:
-                  value: {messages: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/changes:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: listChanges
-      x-permission: read
-      tags: [sync]
-      summary: List message changes
+      summary: List who has read or confirmed a message
       description: |
-        Each room has a revision number, `rev`, that increases whenever a message changes. A client that has messages at one `rev` and
-        applies all later changes gets the same result as a fresh read.
-
-        Returns 422 `unknown_rev` if the room has not reached that revision. This happens after a backup is restored, and the client
-        must reload the room.
+        Returns the room's current members in the given state, except the author and bots. A member who marks the message as unread still
+        counts as having read it.
       parameters:
-        - name: after_rev
-          in: query
-          required: true
-          schema: {$ref: "#/components/schemas/Seq"}
-        - name: min_seq
-          in: query
-          description: Excludes messages with a lower `seq`.
-          schema: {$ref: "#/components/schemas/Seq"}
-        - name: limit
-          in: query
-          schema: {type: integer, minimum: 1, maximum: 200, default: 50}
-        - $ref: "#/components/parameters/Preview"
+        - {name: state, in: query, schema: {enum: [read, unread, confirmed, unconfirmed], default: read}}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
       responses:
         "200":
-          description: The current state of each changed message, in ascending `rev` order.
+          description: A page of members.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/ChangePage"}
-              examples:
-                none:
-                  value: {messages: [], rev: 4, has_more: false}
+              schema: {$ref: "#/components/schemas/ReaderPage"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -3757,6 +3720,601 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /mentions:
+    get:
+      operationId: listMentions
+      x-permission: read
+      tags: [messages]
+      summary: List mentions
+      description: |
+        Returns messages in the caller's rooms that mention the caller, newest first. This includes `@all` mentions by other users. A
+        message leaves the list as soon as an edit or deletion removes the mention. Messages that match the caller's keywords are listed too.
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of messages in their current state.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/MessageList"}
+              examples:
+                none:
+                  value: {messages: []}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/thread/read:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: markThreadRead
+      x-permission: write
+      tags: [messages]
+      summary: Mark a thread as read
+      description: |
+        Moves the caller's read marker in the thread forward to the given reply. The marker never moves back. The path can identify the
+        thread's root message or any reply.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ReadMark"}
+            examples:
+              read:
+                value: {seq: 14}
+      responses:
+        "204": {description: The thread's read marker is at or past this reply.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/thread/unread:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: markThreadUnread
+      x-permission: write
+      tags: [messages]
+      summary: Mark a thread as unread
+      description: |
+        Moves the caller's read marker in the thread back to just before this reply, and follows the thread. Given the root message, all
+        replies become unread. The room's read marker and the caller's mentions do not change. Idempotent.
+      responses:
+        "204": {description: The thread's read marker is before this reply.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/follow:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    put:
+      operationId: followThread
+      x-permission: write
+      tags: [messages]
+      summary: Follow a thread
+      description: |
+        The path can identify the thread's root message or any reply. Users automatically follow threads that they reply to. The author
+        of the root message follows the thread from its first reply.
+      responses:
+        "204": {description: The caller follows the thread.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: unfollowThread
+      x-permission: write
+      tags: [messages]
+      summary: Unfollow a thread
+      responses:
+        "204": {description: The caller no longer follows the thread.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /threads:
+    get:
+      operationId: listThreads
+      x-permission: read
+      tags: [messages]
+      summary: List followed threads
+      description: |
+        Threads are sorted by latest reply, newest first. Threads without replies and threads in rooms that the caller has left are
+        omitted.
+      parameters:
+        - name: room_id
+          in: query
+          description: Only threads of this room. The list is empty if the caller is not a member.
+          schema: {$ref: "#/components/schemas/Id"}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of threads.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ThreadPage"}
+              examples:
+                none:
+                  value: {threads: []}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /inbox/messages:
+    get:
+      operationId: listInboxMessages
+      x-permission: read
+      tags: [messages]
+      summary: Get messages of several rooms and threads
+      description: |
+        Returns the first messages after each given position, single messages, and their authors. Take the positions from `read_seq` and
+        `mentions` in `GET /rooms`, and from `GET /threads`. Nothing is marked as read. Ranges skip expired messages.
+
+        The pages share 256 KiB, but each has at least one message if its range does. The single messages are cut off after another
+        256 KiB. Rooms of which the caller is not a member yield no messages.
+      parameters:
+        - name: ranges
+          in: query
+          description: Up to 20 items `ROOM_ID.THREAD_SEQ.AFTER_SEQ`, separated by commas. `THREAD_SEQ` is 0 for the main timeline.
+          schema: {type: string}
+          example: "18236051738700.0.11,18236051738700.3.9"
+        - name: messages
+          in: query
+          description: Up to 60 items `ROOM_ID.SEQ`, separated by commas.
+          schema: {type: string}
+          example: "18236051738700.15"
+        - {name: limit, in: query, description: The number of messages per range., schema: {type: integer, minimum: 1, maximum: 20, default: 5}}
+      responses:
+        "200":
+          description: The messages.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/InboxMessages"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /inbox/read:
+    post:
+      operationId: markInboxRead
+      x-permission: write
+      tags: [messages]
+      summary: Mark many rooms, threads and mentions as read
+      description: |
+        Moves read markers forward and marks mentions as read, in one transaction. Send the positions that the client knows, so that later
+        messages stay unread. Unknown threads, and rooms of which the caller is not a member, are ignored. The body can have 1 MiB.
+        A request with several rooms counts against the rate limit for message changes.
+
+        Each room marker that moves causes a `read` frame. The caller's devices also receive `state` frames: `threads` and `mentions` for
+        each room, or one `all` if more than three rooms changed.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/InboxRead"}
+            examples:
+              everything:
+                value: {rooms: [{room_id: "18236051738700", seq: 20, all_threads: true, all_mentions: true}]}
+      responses:
+        "200":
+          description: The previous markers and the newly read mentions of each room that changed. To undo, send this to `POST /inbox/unread`.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ReadPositionList"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /inbox/unread:
+    post:
+      operationId: markInboxUnread
+      x-permission: write
+      tags: [messages]
+      summary: Mark many rooms, threads and mentions as unread
+      description: |
+        Moves read markers back to the given positions, never forward, and marks the given mentions as unread. Other members keep seeing
+        the furthest marker. Limits and frames are those of `POST /inbox/read`, with `unread` in place of `read`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ReadPositionList"}
+            examples:
+              undo:
+                value: {rooms: [{room_id: "18236051738700", seq: 11, mentions: [15]}]}
+      responses:
+        "204": {description: The positions are restored.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /search:
+    get:
+      operationId: searchMessages
+      x-permission: read
+      tags: [messages]
+      summary: Search messages
+      description: |
+        Searches the rooms that the caller is currently a member of. A message matches if every word occurs in its text or in the name
+        of an attached file. In scripts that separate words with spaces, matches start at the beginning of a word. In other scripts,
+        they can start anywhere. Poll options and the text and file names of a forward are searched too, but have no `matches`.
+
+        | Syntax | Matches |
+        |---|---|
+        | `"exact phrase"` | The exact phrase, as whole words |
+        | `-word` | Messages without the word. `--force` is a word, not an exclusion. |
+        | `from:name` | Messages from the user with this username or display name |
+        | `in:name`, `in:"spring party"` | Messages in this room. For an unnamed group, list the other members: `in:"Ken, Mei"`. |
+        | `before:2026-12-01` | Messages before this day |
+        | `after:2026-12-01` | Messages on or after this day |
+        | `has:file`, `has:image`, `has:link` | Messages with a file, an image or a link |
+        | `from:me` | The caller's messages, unless a user whom the caller can see is named exactly "me" |
+        | `is:pinned`, `is:saved` | Pinned messages, or messages that the caller has saved |
+        | `is:thread` | Replies, and first messages that have replies |
+
+        Prefix a filter with `-` to negate it. Several filters of the same kind match any of their names. An unknown filter is treated
+        as a word.
+
+        A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
+        `NullPointerException`. A word of four or more Latin letters also matches inside a compound word. Umlauts can be spelled out,
+        and the Arabic article is optional.
+
+        A message also matches if it contains the query exactly as typed, starting at the beginning of a word: `tar -xzf seeds.tgz`
+        finds that command. Filters before and after such text still apply. `sort=best` returns these messages first.
+
+        Matching ignores case, character width, accents, the difference between hiragana and katakana, and old and new kanji forms.
+        Inside quotes, accents and kana must match.
+
+        `sort=newest` orders by `timestamp`, then `message_id`, so imported messages appear at their original time.
+
+        With `close=true`, the response also has `close_matches`. They cover word forms, typos, spelling variants, questions in which
+        only some words match, and words that are spread over a thread's first message and a reply. They also cover the first 262,144
+        characters of PDF, Office Open XML, OpenDocument, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
+
+        A message is searchable within two seconds of being acknowledged. Deleted messages are never returned.
+      parameters:
+        - {name: q, in: query, required: true, description: "The search query, at most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
+        - {name: sort, in: query, schema: {type: string, enum: [newest, best], default: newest}}
+        - name: time_zone
+          in: query
+          description: The IANA time zone used for date filters.
+          schema: {type: string, default: UTC}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+        - name: preview
+          in: query
+          description: |
+            Also searches the public channels that the caller has not joined, up to the 10,000 most recently active. Guests and bots
+            search only their own rooms, and channels that have banned the caller are excluded.
+          schema: {type: boolean, default: false}
+        - name: close
+          in: query
+          description: Also returns `close_matches` and `threads`. A server before 0.5.0 ignores this parameter.
+          schema: {type: boolean, default: false}
+      responses:
+        "200":
+          description: A page of messages in their current state.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/FoundMessages"}
+              examples:
+                none:
+                  value: {messages: []}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /drafts:
+    get:
+      operationId: listDrafts
+      x-permission: user_read
+      tags: [messages]
+      summary: List drafts
+      description: |
+        Returns all of the caller's drafts, most recently changed first. A draft stays when the caller leaves its room or the room is deleted.
+      responses:
+        "200":
+          description: The drafts.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/DraftList"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: saveDraft
+      x-permission: user_read_write
+      tags: [messages]
+      summary: Save or delete a draft
+      description: |
+        Replaces the draft of a room or thread, and sends a `state` frame with `drafts` to the caller's connections. An empty `content`
+        without options, poll or files deletes the draft. Sending a message does not delete it.
+
+        A user can have 500 drafts of 1 MiB in total. The rules for messages and rooms apply only when the message is sent.
+
+        To retry safely, send `device_id` and `write_seq`. If the server has already accepted this or a higher `write_seq` from the device
+        for this draft, it changes nothing and returns the current draft. It remembers 20 devices for each draft, also for the user's
+        last 1,000 deleted drafts.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              description: A new version of the draft with the revision `rev`.
+              required: [room_id, rev, content]
+              properties:
+                room_id: {$ref: "#/components/schemas/Id"}
+                thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The root message of the thread.}
+                rev: {type: integer, format: int64, minimum: 0, description: "The current revision, or 0 if there is no draft."}
+                content: {type: string}
+                quote_seq: {type: [integer, "null"], format: int64, minimum: 1}
+                in_room: {type: [boolean, "null"], default: false}
+                confirm: {type: [boolean, "null"], default: false}
+                poll:
+                  type: [object, "null"]
+                  required: [options, multiple, anonymous]
+                  properties:
+                    question: {type: [string, "null"]}
+                    options: {type: array, maxItems: 100, items: {type: string}}
+                    multiple: {type: boolean}
+                    anonymous: {type: boolean}
+                file_ids:
+                  type: [array, "null"]
+                  maxItems: 20
+                  description: The caller's unsent files in this room. They do not expire while the draft has them. Other IDs are dropped.
+                  items: {$ref: "#/components/schemas/Id"}
+                device_id: {type: [string, "null"], description: Identifies the writer. It has the format of a session's device ID.}
+                write_seq: {type: [integer, "null"], format: int64, minimum: 0, description: Increases with each write of the device.}
+            examples:
+              typical:
+                value: {room_id: "18236051738700", rev: 0, content: The office is closed on, device_id: laptop, write_seq: 1}
+      responses:
+        "200":
+          description: The current draft. If there is none, it is empty and `rev` is 0.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Draft"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/DraftChanged"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /scheduled:
+    post:
+      operationId: scheduleMessage
+      x-permission: write
+      tags: [messages]
+      summary: Schedule a message
+      description: |
+        The server sends the message exactly once, under its `client_id`, within 5 seconds after `send_at` or after the server is
+        available again. The message is validated now, and again with the sender's rights at the time of sending. Its files are kept until
+        then.
+
+        A user can have at most 500 waiting or failed messages (422).
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ScheduledMessageRequest"}
+            examples:
+              typical:
+                value: {room_id: "18236051738700", client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: Good morning, send_at: "2027-05-01T00:00:00.000Z"}
+      responses:
+        "200":
+          description: This `client_id` was already scheduled in this room. Nothing is changed.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "201":
+          description: The message is scheduled.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    get:
+      operationId: listScheduledMessages
+      x-permission: read
+      tags: [messages]
+      summary: List scheduled messages
+      description: |
+        Returns the caller's waiting and failed messages, soonest first.
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of scheduled messages.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessagePage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /scheduled/{scheduled_id}:
+    parameters:
+      - {name: scheduled_id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
+    patch:
+      operationId: updateScheduledMessage
+      x-permission: write
+      tags: [messages]
+      summary: Update a scheduled message
+      description: |
+        Omitted fields are unchanged. A failed message becomes `waiting` again. Without a new `send_at`, it is retried immediately.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ScheduledMessageUpdate"}
+            examples:
+              typical:
+                value: {content: Good afternoon}
+      responses:
+        "200":
+          description: The updated message.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ScheduledMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/AlreadySent"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: cancelScheduledMessage
+      x-permission: write
+      tags: [messages]
+      summary: Cancel a scheduled message
+      description: |
+        Its files can then be attached to another message. Its `client_id` cannot be scheduled again.
+      responses:
+        "204": {description: The message will not be sent.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/AlreadySent"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /saved:
+    get:
+      operationId: listSaved
+      x-permission: read
+      tags: [messages]
+      summary: List saved messages
+      description: |
+        Returns the caller's saved messages, most recently saved first. Deleted messages and messages in rooms that the caller has left
+        are omitted.
+      parameters:
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
+        - $ref: "#/components/parameters/Cursor"
+      responses:
+        "200":
+          description: A page of messages in their current state.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SavedMessageList"}
+              examples:
+                none:
+                  value: {messages: []}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /saved/{message_id}:
+    parameters:
+      - $ref: "#/components/parameters/MessageId"
+    put:
+      operationId: saveMessage
+      x-permission: write
+      tags: [messages]
+      summary: Save a message
+      description: |
+        Saved messages are private to the caller. Saving a message again does not change its position in the list. Returns 409 `deleted`
+        if the message has been deleted.
+
+        With `remind_at`, the server sends one push notification within 5 seconds of that time. It then replaces `remind_at` with
+        `reminded_at` and moves the message to the top of the list.
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/SaveRequest"}
+            examples:
+              typical:
+                value: {remind_at: "2027-05-01T00:00:00.000Z"}
+      responses:
+        "204": {description: The message is saved.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/Changed"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: unsaveMessage
+      x-permission: write
+      tags: [messages]
+      summary: Remove a saved message
+      responses:
+        "204": {description: The message is no longer saved.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -3946,6 +4504,520 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/buttons/{button_id}:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+      - name: button_id
+        in: path
+        required: true
+        schema: {type: string}
+    post:
+      operationId: pressButton
+      x-permission: write
+      tags: [messages]
+      summary: Press a message button
+      description: |
+        Sends a request to the bot or integration that posted the message, in the same way as for a slash command. Each press sends a
+        separate request with this body:
+
+        `{"type": "button", "timestamp", "data": {room_id, seq, message_id, button, label, content, user_id, username, display_name}}`
+
+        The integration responds with an empty body or with `{text?, message?: {content?, buttons?}}`. `text` is shown only to the
+        caller. `message` updates the original message: the text is kept if `content` is omitted, and buttons that are not listed are
+        removed.
+
+        Returns 404 if the button no longer exists.
+      parameters:
+        - $ref: "#/components/parameters/ExpectedMessageId"
+        - $ref: "#/components/parameters/AskConfirmation"
+        - $ref: "#/components/parameters/InteractionTab"
+      responses:
+        "200":
+          description: The integration's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: sendEphemeralMessage
+      x-permission: write
+      tags: [messages]
+      summary: Send an ephemeral message
+      description: |
+        Sends a message to the open connections of one member, as an `ephemeral` frame. It is not stored, so a member who is offline
+        never receives it. It counts toward the sender's message rate limit.
+
+        Returns 403 unless the caller is a bot, and 404 if the recipient is not a member of the room.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralMessageRequest"}
+            examples:
+              text:
+                value: {user_id: "18236051738624", content: Your build failed.}
+      responses:
+        "200":
+          description: The message was published.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/SentEphemeralMessage"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages/buttons:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: pressEphemeralButton
+      x-permission: write
+      tags: [messages]
+      summary: Press a button of an ephemeral message
+      description: |
+        Calls the bot as for a stored message, with `ephemeral_id` instead of `seq`, `message_id` and `content`. A `message` in the
+        bot's response replaces the ephemeral message, or removes it if `content` is omitted.
+
+        Returns 404 if the caller is not the recipient, the message is more than 24 hours old, the bot has left the room, or its token
+        was replaced.
+      parameters:
+        - $ref: "#/components/parameters/AskConfirmation"
+        - $ref: "#/components/parameters/InteractionTab"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralButtonPress"}
+            examples:
+              press:
+                value: {button_token: token-from-the-frame, button_id: retry}
+      responses:
+        "200":
+          description: The integration's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /block-images/{token}:
+    parameters:
+      - {name: token, in: path, required: true, description: The signed token from the `url` of an image element., schema: {type: string}}
+    get:
+      operationId: getBlockImage
+      x-permission: public
+      tags: [messages]
+      summary: Get an image of a block
+      description: |
+        Returns an image for use in an `img` element, for as long as its message or view shows it. No access token is required, except for a
+        message's file after a reader of the message has lost access. Prefer `POST /files/links` for those files. The server downloads and
+        re-encodes an external image on demand, and returns 404 if that fails.
+      security: []
+      responses:
+        "200":
+          description: A PNG, JPEG, GIF or WebP image.
+          content:
+            image/png:
+              schema: {type: string, format: binary}
+            image/jpeg:
+              schema: {type: string, format: binary}
+            image/gif:
+              schema: {type: string, format: binary}
+            image/webp:
+              schema: {type: string, format: binary}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/messages/{seq}/actions:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+      - $ref: "#/components/parameters/MessageSeq"
+    post:
+      operationId: sendAction
+      x-permission: write
+      tags: [messages]
+      summary: Use a control of a message
+      description: |
+        Sends the use of a control in `blocks` to the message's bot, with the limits of a slash command. Show the control's `confirm`
+        dialog first. Returns 404 if the control no longer exists, and 422 for values that it does not offer.
+      parameters:
+        - $ref: "#/components/parameters/ExpectedMessageId"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BlockAction"}
+            examples:
+              example:
+                value: {control_id: c1, values: [o2]}
+      responses:
+        "200":
+          description: The bot's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/ephemeral-messages/actions:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    post:
+      operationId: sendEphemeralAction
+      x-permission: write
+      tags: [messages]
+      summary: Use a control of an ephemeral message
+      description: Works as for a stored message. Returns 404 if the caller is not the recipient or the message is more than 24 hours old.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/EphemeralBlockAction"}
+            examples:
+              example:
+                value: {button_token: token-from-the-frame, control_id: c1}
+      responses:
+        "200":
+          description: The bot's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /shortcuts:
+    get:
+      operationId: listShortcuts
+      x-permission: user_read
+      tags: [messages]
+      summary: List bot shortcuts
+      description: Returns the shortcuts of the active Slack bots that the caller has not blocked. A guest needs a room in common with the bot.
+      responses:
+        "200":
+          description: The shortcuts.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Shortcuts"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /bots/{user_id}/shortcuts:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    post:
+      operationId: runShortcut
+      x-permission: user_read_write
+      tags: [messages]
+      summary: Run a bot shortcut
+      description: |
+        Calls the bot, with the limits of a slash command. A message shortcut sends that message to the bot, even if the bot is not a
+        member of the room. The caller must be one.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ShortcutRun"}
+            examples:
+              example:
+                value: {callback_id: new_ticket}
+      responses:
+        "204":
+          description: The bot has acknowledged the shortcut.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/commands:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: listCommands
+      x-permission: read
+      tags: [rooms]
+      summary: List slash commands
+      description: Returns the commands of the room's bots, followed by those that Slack bots offer in every conversation.
+      responses:
+        "200":
+          description: The commands.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Commands"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: runCommand
+      x-permission: user_write
+      tags: [rooms]
+      summary: Run a slash command
+      description: |
+        Immediately sends a request to the bot's `url`, signed according to [Standard Webhooks](https://www.standardwebhooks.com), with
+        this body:
+
+        `{"type": "command", "timestamp", "data": {room_id, user_id, username, display_name, command, text}}`
+
+        The bot must respond within 5 seconds with a 2xx status and either an empty body or `{text?, to?, buttons?}`. Any other result
+        returns 502. By default, `text` is shown only to the caller and is not stored. With `"to": "room"`, it is posted as a message
+        from the bot and can have `buttons`.
+
+        A user can trigger 5 requests to bots and integrations per second, with a burst of 30. Each server allows at most 8 pending
+        requests per user and 24 per bot, and returns 503 beyond that.
+      parameters:
+        - $ref: "#/components/parameters/InteractionTab"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/CommandRequest"}
+            examples:
+              deploy:
+                value: {name: deploy, text: staging}
+      responses:
+        "200":
+          description: The bot's reply to the caller.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotAnswer"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /views:
+    get:
+      operationId: listViews
+      x-permission: user_read
+      tags: [messages]
+      summary: List open modals
+      description: |
+        Returns the views that Slack bots have opened for the caller, oldest first. Show the last one. Fetch them again after a `state`
+        frame with `views`.
+      parameters:
+        - name: tab_id
+          in: query
+          description: The `tab_id` of the interactions that opened the modals. Omit it if they had none.
+          schema: {type: string}
+      responses:
+        "200":
+          description: At most 12 views.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ViewList"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /views/{view_id}/actions:
+    parameters:
+      - $ref: "#/components/parameters/ViewId"
+    post:
+      operationId: sendViewAction
+      x-permission: user_write
+      tags: [messages]
+      summary: Use a control in a view
+      description: |
+        Sends `block_actions` to the bot of a modal or Home tab, and waits up to 5 seconds for its acknowledgment.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/BlockAction"}
+            examples:
+              example:
+                value: {control_id: c1}
+      responses:
+        "204":
+          description: The bot acknowledged the action.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /views/{view_id}/submit:
+    parameters:
+      - $ref: "#/components/parameters/ViewId"
+    post:
+      operationId: submitView
+      x-permission: user_write
+      tags: [messages]
+      summary: Submit a modal
+      description: |
+        Checks the values, sends `view_submission` to the bot, and applies its response, which can close, replace or add a view.
+        After an error, the view stays open.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ViewSubmission"}
+            examples:
+              example:
+                value: {version: 1, state: {c1: [The disk is full]}}
+      responses:
+        "200":
+          description: The validation errors of the server or the bot, if any.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/ViewSubmissionResult"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/ViewChanged"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "502": {$ref: "#/components/responses/BotFailed"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /views/{view_id}/close:
+    parameters:
+      - $ref: "#/components/parameters/ViewId"
+    post:
+      operationId: closeView
+      x-permission: user_write
+      tags: [messages]
+      summary: Close a modal
+      description: |
+        Closes a view, even if its bot is offline. Sends `view_closed` if the bot requested it.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ViewClosing"}
+            examples:
+              example:
+                value: {all: true}
+      responses:
+        "204":
+          description: The view is closed.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /bots/{user_id}/home:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: getBotHome
+      x-permission: user_read
+      tags: [messages]
+      summary: Get a bot's Home tab
+      description: |
+        All flags are false unless the account is a Slack bot that the caller may use. Fetch it again after a `state` frame with `home`.
+      responses:
+        "200":
+          description: The bot's tabs, and the caller's Home view if the bot has published one.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/BotHome"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: openBotTab
+      x-permission: user_write
+      tags: [messages]
+      summary: Open a bot's tab
+      description: |
+        Queues `app_home_opened` for a Slack bot. Returns 404 if the caller has no direct room with it. Creating that room reports the
+        Messages tab, so `messages` is ignored for the first 5 seconds.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/OpenedBotTab"}
+            examples:
+              example:
+                value: {tab: home}
+      responses:
+        "204":
+          description: The event is queued if the bot subscribes to it.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/call:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -4092,6 +5164,25 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/CallRelay"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/files:
+    get:
+      operationId: countOwnFiles
+      x-permission: user_read
+      tags: [users]
+      summary: Get the current user's storage usage
+      description: Counts the files that the caller has uploaded to all rooms.
+      responses:
+        "200":
+          description: The current storage usage.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/StoredFiles"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
@@ -4410,7 +5501,7 @@ paths:
                       required: [file_id, url, expires_at]
                       properties:
                         file_id: {$ref: "#/components/schemas/Id"}
-                        url: {type: string}
+                        url: {type: string, description: A path on the server or an absolute URL.}
                         preview_url: {type: string, description: The URL of the smallest thumbnail. Its `preview` parameter can be changed to any width in the file's `preview` list.}
                         expires_at: {$ref: "#/components/schemas/Timestamp"}
               examples:
@@ -4509,6 +5600,62 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/uploads/test:
+    post:
+      operationId: testVirusScanner
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Test the virus scanner
+      description: Scans harmless data with the current `uploads.*` settings, overridden by `values`. Stores nothing.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ConfigChange"}
+            examples:
+              saved:
+                value: {values: {}}
+      responses:
+        "200":
+          description: The result of the test.
+          content:
+            application/json:
+              schema:
+                type: object
+                description: The result of a test of the virus scanner.
+                required: [ok, detail, reports_limits]
+                properties:
+                  ok: {type: boolean, description: Whether the scan succeeded.}
+                  detail: {type: string, description: What failed and what to check. Empty on success.}
+                  reports_limits: {type: boolean, description: "Whether clamd reports files that exceed its limits (`AlertExceedsMax`), instead of passing them."}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/files:
+    get:
+      operationId: countFiles
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get the server's storage usage
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The current storage usage.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/StoredFiles"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /emoji:
     get:
       operationId: listEmoji
@@ -4529,6 +5676,7 @@ paths:
                 properties:
                   emoji:
                     type: array
+                    description: Sorted by name.
                     items: {$ref: "#/components/schemas/Emoji"}
                   may_add: {type: boolean, x-const: true, description: Present if the caller can add custom emoji.}
               examples:
@@ -4619,458 +5767,42 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /mentions:
-    get:
-      operationId: listMentions
-      x-permission: read
-      tags: [messages]
-      summary: List mentions
-      description: |
-        Returns messages in the caller's rooms that mention the caller, newest first. This includes `@all` mentions by other users. A
-        message leaves the list as soon as an edit or deletion removes the mention. Messages that match the caller's keywords are listed too.
-      parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of messages in their current state.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/MessageList"}
-              examples:
-                none:
-                  value: {messages: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /search:
-    get:
-      operationId: searchMessages
-      x-permission: read
-      tags: [messages]
-      summary: Search messages
-      description: |
-        Searches the rooms that the caller is currently a member of. A message matches if every word occurs in its text or in the name
-        of an attached file. In scripts that separate words with spaces, matches start at the beginning of a word. In other scripts,
-        they can start anywhere. Poll options and the text and file names of a forward are searched too, but have no `matches`.
-
-        | Syntax | Matches |
-        |---|---|
-        | `"exact phrase"` | The exact phrase, as whole words |
-        | `-word` | Messages without the word. `--force` is a word, not an exclusion. |
-        | `from:name` | Messages from the user with this username or display name |
-        | `in:name`, `in:"spring party"` | Messages in this room. For an unnamed group, list the other members: `in:"Ken, Mei"`. |
-        | `before:2026-12-01` | Messages before this day |
-        | `after:2026-12-01` | Messages on or after this day |
-        | `has:file`, `has:image`, `has:link` | Messages with a file, an image or a link |
-
-        Prefix a filter with `-` to negate it. Several filters of the same kind match any of their names. An unknown filter is treated
-        as a word.
-
-        A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
-        `NullPointerException`. A word of four or more Latin letters also matches inside a compound word. Umlauts can be spelled out,
-        and the Arabic article is optional.
-
-        A message also matches if it contains the query exactly as typed, starting at the beginning of a word: `tar -xzf seeds.tgz`
-        finds that command. Filters before and after such text still apply. `sort=best` returns these messages first.
-
-        Matching ignores case, character width, accents, the difference between hiragana and katakana, and old and new kanji forms.
-        Inside quotes, accents and kana must match.
-
-        `sort=newest` orders by `timestamp`, then `message_id`, so imported messages appear at their original time.
-
-        A message is searchable within two seconds of being acknowledged. Deleted messages are never returned.
-      parameters:
-        - {name: q, in: query, required: true, description: "The search query, at most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
-        - {name: sort, in: query, schema: {type: string, enum: [newest, best], default: newest}}
-        - name: time_zone
-          in: query
-          description: The IANA time zone used for date filters.
-          schema: {type: string, default: UTC}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-        - name: preview
-          in: query
-          description: |
-            Also searches the public channels that the caller has not joined, up to the 10,000 most recently active. Guests and bots
-            search only their own rooms, and channels that have banned the caller are excluded.
-          schema: {type: boolean, default: false}
-      responses:
-        "200":
-          description: A page of messages in their current state.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/FoundMessages"}
-              examples:
-                none:
-                  value: {messages: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/thread/read:
+  /rooms/{room_id}/changes:
     parameters:
       - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
-    post:
-      operationId: markThreadRead
-      x-permission: write
-      tags: [messages]
-      summary: Mark a thread as read
-      description: |
-        Moves the caller's read marker in the thread forward to the given reply. The marker never moves back. The path can identify the
-        thread's root message or any reply.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ReadMark"}
-            examples:
-              read:
-                value: {seq: 14}
-      responses:
-        "204": {description: The thread's read marker is at or past this reply.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/thread/unread:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
-    post:
-      operationId: markThreadUnread
-      x-permission: write
-      tags: [messages]
-      summary: Mark a thread as unread
-      description: |
-        Moves the caller's read marker in the thread back to just before this reply, and follows the thread. Given the root message, all
-        replies become unread. The room's read marker and the caller's mentions do not change. Idempotent.
-      responses:
-        "204": {description: The thread's read marker is before this reply.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/follow:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
-    put:
-      operationId: followThread
-      x-permission: write
-      tags: [messages]
-      summary: Follow a thread
-      description: |
-        The path can identify the thread's root message or any reply. Users automatically follow threads that they reply to. The author
-        of the root message follows the thread from its first reply.
-      responses:
-        "204": {description: The caller follows the thread.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: unfollowThread
-      x-permission: write
-      tags: [messages]
-      summary: Unfollow a thread
-      responses:
-        "204": {description: The caller no longer follows the thread.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /inbox/messages:
     get:
-      operationId: listInboxMessages
+      operationId: listChanges
       x-permission: read
-      tags: [messages]
-      summary: Get messages of several rooms and threads
+      tags: [sync]
+      summary: List message changes
       description: |
-        Returns the first messages after each given position, single messages, and their authors. Take the positions from `read_seq` and
-        `mentions` in `GET /rooms`, and from `GET /threads`. Nothing is marked as read. Ranges skip expired messages.
+        Each room has a revision number, `rev`, that increases whenever a message changes. A client that has messages at one `rev` and
+        applies all later changes gets the same result as a fresh read.
 
-        The pages share 256 KiB, but each has at least one message if its range does. The single messages are cut off after another
-        256 KiB. Rooms of which the caller is not a member yield no messages.
+        Returns 422 `unknown_rev` if the room has not reached that revision. This happens after a backup is restored, and the client
+        must reload the room.
       parameters:
-        - name: ranges
+        - name: after_rev
           in: query
-          description: Up to 20 items `ROOM_ID.THREAD_SEQ.AFTER_SEQ`, separated by commas. `THREAD_SEQ` is 0 for the main timeline.
-          schema: {type: string}
-          example: "18236051738700.0.11,18236051738700.3.9"
-        - name: messages
+          required: true
+          schema: {$ref: "#/components/schemas/Seq"}
+        - name: min_seq
           in: query
-          description: Up to 60 items `ROOM_ID.SEQ`, separated by commas.
-          schema: {type: string}
-          example: "18236051738700.15"
-        - {name: limit, in: query, description: The number of messages per range., schema: {type: integer, minimum: 1, maximum: 20, default: 5}}
+          description: Excludes messages with a lower `seq`.
+          schema: {$ref: "#/components/schemas/Seq"}
+        - name: limit
+          in: query
+          schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+        - $ref: "#/components/parameters/Preview"
       responses:
         "200":
-          description: The messages.
+          description: The current state of each changed message, in ascending `rev` order.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/InboxMessages"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /inbox/read:
-    post:
-      operationId: markInboxRead
-      x-permission: write
-      tags: [messages]
-      summary: Mark many rooms, threads and mentions as read
-      description: |
-        Moves read markers forward and marks mentions as read, in one transaction. Send the positions that the client knows, so that later
-        messages stay unread. Unknown threads, and rooms of which the caller is not a member, are ignored. The body can have 1 MiB.
-        A request with several rooms counts against the rate limit for message changes.
-
-        Each room marker that moves causes a `read` frame. The caller's devices also receive `state` frames: `threads` and `mentions` for
-        each room, or one `all` if more than three rooms changed.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/InboxRead"}
-            examples:
-              everything:
-                value: {rooms: [{room_id: "18236051738700", seq: 20, all_threads: true, all_mentions: true}]}
-      responses:
-        "200":
-          description: The previous markers and the newly read mentions of each room that changed. To undo, send this to `POST /inbox/unread`.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ReadPositionList"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /inbox/unread:
-    post:
-      operationId: markInboxUnread
-      x-permission: write
-      tags: [messages]
-      summary: Mark many rooms, threads and mentions as unread
-      description: |
-        Moves read markers back to the given positions, never forward, and marks the given mentions as unread. Other members keep seeing
-        the furthest marker. Limits and frames are those of `POST /inbox/read`, with `unread` in place of `read`.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ReadPositionList"}
-            examples:
-              undo:
-                value: {rooms: [{room_id: "18236051738700", seq: 11, mentions: [15]}]}
-      responses:
-        "204": {description: The positions are restored.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /threads:
-    get:
-      operationId: listThreads
-      x-permission: read
-      tags: [messages]
-      summary: List followed threads
-      description: |
-        Threads are sorted by latest reply, newest first. Threads without replies and threads in rooms that the caller has left are
-        omitted.
-      parameters:
-        - name: room_id
-          in: query
-          description: Only threads of this room. The list is empty if the caller is not a member.
-          schema: {$ref: "#/components/schemas/Id"}
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of threads.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ThreadPage"}
+              schema: {$ref: "#/components/schemas/ChangePage"}
               examples:
                 none:
-                  value: {threads: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /views:
-    get:
-      operationId: listViews
-      x-permission: user_read
-      tags: [messages]
-      summary: List open modals
-      description: |
-        Returns the views that Slack bots have opened for the caller, oldest first. Show the last one. Fetch them again after a `state`
-        frame with `views`.
-      parameters:
-        - name: tab_id
-          in: query
-          description: The `tab_id` of the interactions that opened the modals. Omit it if they had none.
-          schema: {type: string}
-      responses:
-        "200":
-          description: At most 12 views.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ViewList"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /views/{view_id}/actions:
-    parameters:
-      - $ref: "#/components/parameters/ViewId"
-    post:
-      operationId: sendViewAction
-      x-permission: user_write
-      tags: [messages]
-      summary: Use a control in a view
-      description: |
-        Sends `block_actions` to the bot of a modal or Home tab, and waits up to 5 seconds for its acknowledgment.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/BlockAction"}
-            examples:
-              example:
-                value: {control_id: c1}
-      responses:
-        "204":
-          description: The bot acknowledged the action.
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /views/{view_id}/submit:
-    parameters:
-      - $ref: "#/components/parameters/ViewId"
-    post:
-      operationId: submitView
-      x-permission: user_write
-      tags: [messages]
-      summary: Submit a modal
-      description: |
-        Checks the values, sends `view_submission` to the bot, and applies its response, which can close, replace or add a view.
-        After an error, the view stays open.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ViewSubmission"}
-            examples:
-              example:
-                value: {version: 1, state: {c1: [The disk is full]}}
-      responses:
-        "200":
-          description: The validation errors of the server or the bot, if any.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ViewSubmissionResult"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/ViewChanged"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /views/{view_id}/close:
-    parameters:
-      - $ref: "#/components/parameters/ViewId"
-    post:
-      operationId: closeView
-      x-permission: user_write
-      tags: [messages]
-      summary: Close a modal
-      description: |
-        Closes a view, even if its bot is offline. Sends `view_closed` if the bot requested it.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ViewClosing"}
-            examples:
-              example:
-                value: {all: true}
-      responses:
-        "204":
-          description: The view is closed.
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /bots/{user_id}/home:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    get:
-      operationId: getBotHome
-      x-permission: user_read
-      tags: [messages]
-      summary: Get a bot's Home tab
-      description: |
-        All flags are false unless the account is a Slack bot that the caller may use. Fetch it again after a `state` frame with `home`.
-      responses:
-        "200":
-          description: The bot's tabs, and the caller's Home view if the bot has published one.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotHome"}
+                  value: {messages: [], rev: 4, has_more: false}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -5078,305 +5810,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: openBotTab
-      x-permission: user_write
-      tags: [messages]
-      summary: Open a bot's tab
-      description: |
-        Queues `app_home_opened` for a Slack bot. Returns 404 if the caller has no direct room with it. Creating that room reports the
-        Messages tab, so `messages` is ignored for the first 5 seconds.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/OpenedBotTab"}
-            examples:
-              example:
-                value: {tab: home}
-      responses:
-        "204":
-          description: The event is queued if the bot subscribes to it.
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /drafts:
-    get:
-      operationId: listDrafts
-      x-permission: user_read
-      tags: [messages]
-      summary: List drafts
-      description: |
-        Returns all of the caller's drafts, most recently changed first. A draft stays when the caller leaves its room or the room is deleted.
-      responses:
-        "200":
-          description: The drafts.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/DraftList"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    put:
-      operationId: saveDraft
-      x-permission: user_read_write
-      tags: [messages]
-      summary: Save or delete a draft
-      description: |
-        Replaces the draft of a room or thread, and sends a `state` frame with `drafts` to the caller's connections. An empty `content`
-        without options, poll or files deletes the draft. Sending a message does not delete it.
-
-        A user can have 500 drafts of 1 MiB in total. The rules for messages and rooms apply only when the message is sent.
-
-        To retry safely, send `device_id` and `write_seq`. If the server has already accepted this or a higher `write_seq` from the device
-        for this draft, it changes nothing and returns the current draft. It remembers 20 devices for each draft, also for the user's
-        last 1,000 deleted drafts.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              type: object
-              required: [room_id, rev, content]
-              properties:
-                room_id: {$ref: "#/components/schemas/Id"}
-                thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The root message of the thread.}
-                rev: {type: integer, format: int64, minimum: 0, description: "The current revision, or 0 if there is no draft."}
-                content: {type: string}
-                quote_seq: {type: [integer, "null"], format: int64, minimum: 1}
-                in_room: {type: [boolean, "null"], default: false}
-                confirm: {type: [boolean, "null"], default: false}
-                poll:
-                  type: [object, "null"]
-                  required: [options, multiple, anonymous]
-                  properties:
-                    question: {type: [string, "null"]}
-                    options: {type: array, maxItems: 100, items: {type: string}}
-                    multiple: {type: boolean}
-                    anonymous: {type: boolean}
-                file_ids:
-                  type: [array, "null"]
-                  maxItems: 20
-                  description: The caller's unsent files in this room. They do not expire while the draft has them. Other IDs are dropped.
-                  items: {$ref: "#/components/schemas/Id"}
-                device_id: {type: [string, "null"], description: Identifies the writer. It has the format of a session's device ID.}
-                write_seq: {type: [integer, "null"], format: int64, minimum: 0, description: Increases with each write of the device.}
-            examples:
-              typical:
-                value: {room_id: "18236051738700", rev: 0, content: The office is closed on, device_id: laptop, write_seq: 1}
-      responses:
-        "200":
-          description: The current draft. If there is none, it is empty and `rev` is 0.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Draft"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/DraftChanged"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /scheduled:
-    post:
-      operationId: scheduleMessage
-      x-permission: write
-      tags: [messages]
-      summary: Schedule a message
-      description: |
-        The server sends the message exactly once, under its `client_id`, within 5 seconds after `send_at` or after the server is
-        available again. The message is validated now, and again with the sender's rights at the time of sending. Its files are kept until
-        then.
-
-        A user can have at most 500 waiting or failed messages (422).
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ScheduledMessageRequest"}
-            examples:
-              typical:
-                value: {room_id: "18236051738700", client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: Good morning, send_at: "2027-05-01T00:00:00.000Z"}
-      responses:
-        "200":
-          description: This `client_id` was already scheduled in this room. Nothing is changed.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ScheduledMessage"}
-        "201":
-          description: The message is scheduled.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ScheduledMessage"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    get:
-      operationId: listScheduledMessages
-      x-permission: read
-      tags: [messages]
-      summary: List scheduled messages
-      description: |
-        Returns the caller's waiting and failed messages, soonest first.
-      parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of scheduled messages.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ScheduledMessagePage"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /scheduled/{scheduled_id}:
-    parameters:
-      - {name: scheduled_id, in: path, required: true, schema: {$ref: "#/components/schemas/Id"}}
-    patch:
-      operationId: updateScheduledMessage
-      x-permission: write
-      tags: [messages]
-      summary: Update a scheduled message
-      description: |
-        Omitted fields are unchanged. A failed message becomes `waiting` again. Without a new `send_at`, it is retried immediately.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ScheduledMessageUpdate"}
-            examples:
-              typical:
-                value: {content: Good afternoon}
-      responses:
-        "200":
-          description: The updated message.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ScheduledMessage"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/AlreadySent"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: cancelScheduledMessage
-      x-permission: write
-      tags: [messages]
-      summary: Cancel a scheduled message
-      description: |
-        Its files can then be attached to another message. Its `client_id` cannot be scheduled again.
-      responses:
-        "204": {description: The message will not be sent.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "409": {$ref: "#/components/responses/AlreadySent"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /saved:
-    get:
-      operationId: listSaved
-      x-permission: read
-      tags: [messages]
-      summary: List saved messages
-      description: |
-        Returns the caller's saved messages, most recently saved first. Deleted messages and messages in rooms that the caller has left
-        are omitted.
-      parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of messages in their current state.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/SavedMessageList"}
-              examples:
-                none:
-                  value: {messages: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /saved/{message_id}:
-    parameters:
-      - $ref: "#/components/parameters/MessageId"
-    put:
-      operationId: saveMessage
-      x-permission: write
-      tags: [messages]
-      summary: Save a message
-      description: |
-        Saved messages are private to the caller. Saving a message again does not change its position in the list. Returns 409 `deleted`
-        if the message has been deleted.
-
-        With `remind_at`, the server sends one push notification within 5 seconds of that time. It then replaces `remind_at` with
-        `reminded_at` and moves the message to the top of the list.
-      requestBody:
-        required: false
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/SaveRequest"}
-            examples:
-              typical:
-                value: {remind_at: "2027-05-01T00:00:00.000Z"}
-      responses:
-        "204": {description: The message is saved.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/Changed"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: unsaveMessage
-      x-permission: write
-      tags: [messages]
-      summary: Remove a saved message
-      responses:
-        "204": {description: The message is no longer saved.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-
   /sync:
     get:
       operationId: getCursors
@@ -5433,7 +5866,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /push:
     get:
       operationId: getPush
@@ -5457,7 +5889,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /devices:
     get:
       operationId: listDevices
@@ -5483,7 +5914,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /devices/{device_id}/push:
     parameters:
       - $ref: "#/components/parameters/DeviceId"
@@ -5542,7 +5972,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/notifications:
     get:
       operationId: getNotificationSettings
@@ -5587,7 +6016,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /push/test:
     post:
       operationId: sendTestNotification
@@ -5614,7 +6042,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /rooms/{room_id}/messages/{seq}/delivery:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -5642,7 +6069,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /admin/users/{user_id}/deliveries:
     parameters:
       - $ref: "#/components/parameters/UserId"
@@ -5674,7 +6100,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/notifications/keywords:
     put:
       operationId: putNotificationKeywords
@@ -5710,7 +6135,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/notifications/pause:
     put:
       operationId: pauseNotifications
@@ -5755,7 +6179,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/notifications/large-channels:
     put:
       operationId: putLargeChannelLevel
@@ -5787,7 +6210,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/notifications/email:
     get:
       operationId: getEmailNotificationSettings
@@ -5832,7 +6254,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /users/me/locale:
     put:
       operationId: setLocale
@@ -5840,7 +6261,8 @@ paths:
       tags: [users]
       summary: Report the device's language and time zone
       description: |
-        Sets the language of the caller's email. Slack bots read both values in `users.info`; other users do not see them.
+        Sets the language of the caller's email. Slack bots read both values in `users.info`. Other users see only the current UTC offset, in
+        `GET /users/{user_id}/profile`.
         Call it when either value changes.
       requestBody:
         required: true
@@ -5860,7 +6282,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /email/unsubscribe/{token}:
     parameters:
       - {name: token, in: path, required: true, description: The token from the email's unsubscribe link., schema: {type: string}}
@@ -5905,7 +6326,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /rooms/{room_id}/notifications:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -5955,303 +6375,6 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-
-  /rooms/{room_id}/retention:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: getRetention
-      x-permission: user_read
-      tags: [rooms]
-      summary: Get a room's retention policy
-      description: |
-        Available to room members and server administrators.
-
-        Messages older than the retention period are deleted as if their author had deleted them, which can take a few minutes. A
-        placeholder remains, and clients that track changes receive the deletion. Paging backward through the history stops at the
-        expired messages, but `after_seq` and `sync` still return their placeholders.
-      responses:
-        "200":
-          description: The room's retention policy.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Retention"}
-              examples:
-                own:
-                  value: {retention_days: 30, server_retention_days: 365, own: true, may_change: false}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    put:
-      operationId: putRetention
-      x-permission: user_write
-      tags: [rooms]
-      summary: Set a room's retention policy
-      description: |
-        Overrides the server's `retention_days` for this room, with either a longer or a shorter period. Messages that are already
-        deleted are not restored. Requires a server administrator, or the room owner if the `room_retention` setting is `owners`.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/RetentionRule"}
-            examples:
-              month:
-                value: {retention_days: 30}
-      responses:
-        "200":
-          description: The room's updated retention policy.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Retention"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: deleteRetention
-      x-permission: user_write
-      tags: [rooms]
-      summary: Reset a room's retention policy to the server default
-      responses:
-        "200":
-          description: The room's updated retention policy.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Retention"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-
-  /rooms/{room_id}/export:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: exportRoom
-      x-permission: user_read
-      tags: [rooms]
-      summary: Export a room
-      description: |
-        Streams a ZIP archive with all of the room's messages and files. The format is either HTML pages for offline reading, or JSON
-        Lines for import into Mattermost or another Kodama server. The archive contains only data that the caller can see through the
-        API. It has no email addresses, administrator roles or deactivation status.
-      parameters:
-        - {name: format, in: query, schema: {type: string, enum: [html, mattermost, kodama], default: html}}
-      responses:
-        "200":
-          description: The ZIP archive. If the connection closes early, the archive is incomplete.
-          headers:
-            Content-Disposition: {schema: {type: string}}
-          content:
-            application/zip:
-              schema: {type: string, format: binary}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/messages/{seq}/actions:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-      - $ref: "#/components/parameters/MessageSeq"
-    post:
-      operationId: sendAction
-      x-permission: write
-      tags: [messages]
-      summary: Use a control of a message
-      description: |
-        Sends the use of a control in `blocks` to the message's bot, with the limits of a slash command. Show the control's `confirm`
-        dialog first. Returns 404 if the control no longer exists, and 422 for values that it does not offer.
-      parameters:
-        - $ref: "#/components/parameters/ExpectedMessageId"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/BlockAction"}
-            examples:
-              example:
-                value: {control_id: c1, values: [o2]}
-      responses:
-        "200":
-          description: The bot's reply to the caller.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotAnswer"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/ephemeral-messages/actions:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    post:
-      operationId: sendEphemeralAction
-      x-permission: write
-      tags: [messages]
-      summary: Use a control of an ephemeral message
-      description: Works as for a stored message. Returns 404 if the caller is not the recipient or the message is more than 24 hours old.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/EphemeralBlockAction"}
-            examples:
-              example:
-                value: {button_token: token-from-the-frame, control_id: c1}
-      responses:
-        "200":
-          description: The bot's reply to the caller.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotAnswer"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /shortcuts:
-    get:
-      operationId: listShortcuts
-      x-permission: user_read
-      tags: [messages]
-      summary: List bot shortcuts
-      description: Returns the shortcuts of the active Slack bots that the caller has not blocked. A guest needs a room in common with the bot.
-      responses:
-        "200":
-          description: The shortcuts.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Shortcuts"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /bots/{user_id}/shortcuts:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    post:
-      operationId: runShortcut
-      x-permission: user_read_write
-      tags: [messages]
-      summary: Run a bot shortcut
-      description: |
-        Calls the bot, with the limits of a slash command. A message shortcut sends that message to the bot, even if the bot is not a
-        member of the room. The caller must be one.
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ShortcutRun"}
-            examples:
-              example:
-                value: {callback_id: new_ticket}
-      responses:
-        "204":
-          description: The bot has acknowledged the shortcut.
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /rooms/{room_id}/commands:
-    parameters:
-      - $ref: "#/components/parameters/RoomId"
-    get:
-      operationId: listCommands
-      x-permission: read
-      tags: [rooms]
-      summary: List slash commands
-      description: Returns the commands of the room's bots, followed by those that Slack bots offer in every conversation.
-      responses:
-        "200":
-          description: The commands.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Commands"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: runCommand
-      x-permission: user_write
-      tags: [rooms]
-      summary: Run a slash command
-      description: |
-        Immediately sends a request to the bot's `url`, signed according to [Standard Webhooks](https://www.standardwebhooks.com), with
-        this body:
-
-        `{"type": "command", "timestamp", "data": {room_id, user_id, username, display_name, command, text}}`
-
-        The bot must respond within 5 seconds with a 2xx status and either an empty body or `{text?, to?, buttons?}`. Any other result
-        returns 502. By default, `text` is shown only to the caller and is not stored. With `"to": "room"`, it is posted as a message
-        from the bot and can have `buttons`.
-
-        A user can trigger 5 requests to bots and integrations per second, with a burst of 30. Each server allows at most 8 pending
-        requests per user and 24 per bot, and returns 503 beyond that.
-      parameters:
-        - $ref: "#/components/parameters/InteractionTab"
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/CommandRequest"}
-            examples:
-              deploy:
-                value: {name: deploy, text: staging}
-      responses:
-        "200":
-          description: The bot's reply to the caller.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/BotAnswer"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "502": {$ref: "#/components/responses/BotFailed"}
         "503": {$ref: "#/components/responses/Busy"}
   /rooms/{room_id}/outgoing-webhooks:
     parameters:
@@ -6555,7 +6678,8 @@ paths:
         any `Content-Type`. Strings can contain raw line breaks and tabs. The server responds when the messages are durable.
 
         - `text`, `blocks` and `attachments` are converted to the message's `content` and `blocks`. `username` and `icon_emoji` set the
-          sender's name. Other fields, such as `channel`, are ignored. Blocks that exceed Slack's limits result in 422.
+          sender's name. Other fields, such as `channel`, are ignored. Blocks that exceed Slack's limits are posted as Markdown, or
+          result in 422 with `Prefer: handling=strict`.
         - `@name` mentions a user by username, and `<!channel>` mentions all members.
         - Text that is too long for one message is split into several. If one is rejected, resend the whole request within a minute, and
           no message is duplicated.
@@ -6563,6 +6687,9 @@ paths:
           one. Each is identified by its `action_id` or `value`.
         - Each sender name gets a bot account whose username ends with its ID. After 20 names, messages from further names are posted
           under the webhook's own name.
+
+        A request with the header `X-GitHub-Event` and without `text`, `blocks` and `attachments` is a GitHub event. Common events post one
+        message that mentions no one, and other events post nothing. `X-GitHub-Delivery` is the idempotency key.
       security: []
       requestBody:
         required: true
@@ -6593,165 +6720,193 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /stats:
+  /auth/assistants:
     get:
-      operationId: getStats
-      x-permission: admin_read
-      tags: [administration]
-      summary: Get server statistics
-      security: [{access_token: []}, {api_key: []}]
+      operationId: listAssistants
+      x-permission: user_read
+      tags: [accounts]
+      summary: List MCP tokens
+      description: Returns the AI assistants that the caller has authorized with a token or OAuth. The token values are not included.
       responses:
         "200":
-          description: Statistics for the whole installation, except `connections`, which counts only the responding process.
+          description: The authorized assistants.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/Stats"}
-              examples:
-                stats:
-                  value:
-                    service: kodama
-                    version: 0.5.0-SNAPSHOT
-                    total_messages: 1204
-                    active_rooms: 17
-                    online_users: 9
-                    connections: 11
-                    timestamp: "2026-05-01T12:00:00.123Z"
+              schema: {$ref: "#/components/schemas/Assistants"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/health:
+    post:
+      operationId: addAssistant
+      x-permission: user_read_write
+      tags: [accounts]
+      summary: Create an MCP token
+      description: |
+        Authorizes an AI assistant by creating a token that acts for the caller at `POST /mcp` only. The token is returned only once. A
+        user can have at most 20.
+
+        The token is valid until it is revoked, by itself or with all of the user's credentials. If it was created with an API key or
+        with a token from `POST /admin/tokens`, it also becomes invalid when that key is revoked or that token expires.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/WantedAssistant"}
+            examples:
+              desk:
+                value: {name: Desk}
+      responses:
+        "201":
+          description: The assistant, with its token.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/AddedAssistant"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/assistants/{assistant_id}:
+    parameters:
+      - name: assistant_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    delete:
+      operationId: removeAssistant
+      x-permission: user_write
+      tags: [accounts]
+      summary: Revoke an MCP token
+      description: Removes the AI assistant and invalidates its token.
+      responses:
+        "204": {description: The token is revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /auth/consents/{request}:
+    parameters:
+      - name: request
+        in: path
+        required: true
+        description: The last path segment of the consent page to which `GET /oauth/authorize` redirects.
+        schema: {type: string}
     get:
-      operationId: getHealthProblems
-      x-permission: admin_read
-      tags: [administration]
-      summary: List the problems that health checks found
-      description: Every process runs its checks once a minute. The list is empty if all of them pass.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - name: language
-          in: query
-          description: The language of the texts. A BCP 47 tag. The server uses the closest language that it has, or else English.
-          schema: {type: string, default: en}
+      operationId: getMcpConsent
+      x-permission: user_read
+      tags: [accounts]
+      summary: Get an OAuth authorization request
+      description: |
+        Returns the details that the consent page shows. Returns 404, with the reason in `detail`, if the client or its redirect URI
+        cannot be verified.
       responses:
         "200":
-          description: The current problems of all processes, critical ones first.
+          description: The request.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/McpConsent"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    post:
+      operationId: approveMcpConsent
+      x-permission: user_read_write
+      tags: [accounts]
+      summary: Approve an OAuth authorization request
+      description: |
+        Creates a grant, which is listed and revoked like an MCP token and counts towards the same limit. Returns 422 if the request
+        has an `error`, the scope is wider than requested, or the limit is reached.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [scope]
+              properties:
+                scope: {$ref: "#/components/schemas/McpScope"}
+            examples:
+              read:
+                value: {scope: read}
+      responses:
+        "201":
+          description: The grant is created.
           content:
             application/json:
               schema:
                 type: object
-                required: [problems]
+                required: [redirect_url]
                 properties:
-                  problems:
-                    type: array
-                    items:
-                      type: object
-                      required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
-                      properties:
-                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `email`, `directory`, `sso_logout`, `search` or `scanner`. Later releases may add checks."}
-                        code: {type: string, description: "Identifies the problem, such as `disk_low`."}
-                        severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting or loses their messages.}
-                        process_id: {type: string, description: The `server.name` of the process that found it.}
-                        since: {$ref: "#/components/schemas/Timestamp"}
-                        summary: {type: string, description: "The problem, in one line."}
-                        detail: {type: string, description: Figures or names. May be empty.}
-                        cause: {type: string, description: An error message in English. May be empty.}
-                        remedy: {type: string, description: How to fix the problem. Settings and commands are in backticks.}
-              examples:
-                one:
-                  value:
-                    problems:
-                      - check: disk
-                        code: disk_low
-                        severity: warning
-                        process_id: kodama-1
-                        since: "2026-05-01T12:00:00.000Z"
-                        summary: The disk is nearly full
-                        detail: "Free space in /var/lib/kodama: 900 MB / 20,000 MB"
-                        cause: ""
-                        remedy: Free up space or enlarge the disk.
+                  redirect_url: {type: string, description: The client's redirect URI with the authorization code.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/metrics:
-    get:
-      operationId: getOperations
-      x-permission: admin_read
-      tags: [administration]
-      summary: Get process status and recent metrics
+  /mcp:
+    post:
+      operationId: askAsAssistant
+      x-permission: public
+      tags: [messages]
+      summary: Send an MCP request
       description: |
-        Returns one sample for every two seconds of the last 15 minutes, summed over all processes. Percentiles are computed from merged
-        histogram buckets. A sample becomes available four to six seconds after its interval starts. To poll for new samples, pass the
-        `timestamp` of the latest sample as `after`.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - name: after
-          in: query
-          description: Returns only samples after this time. By default, all retained samples are returned.
-          schema: {$ref: "#/components/schemas/Timestamp"}
+        Implements the Model Context Protocol (MCP) over streamable HTTP. The server supports the stateless revision 2026-07-28, and
+        revisions 2024-11-05 through 2025-11-25 without sessions.
+
+        The tools search and read messages, list conversations and users, and send messages. Each tool behaves like the corresponding
+        operation of this API and has the permissions of the token's user.
+
+        Send an OAuth access token or a token from `POST /auth/assistants` in `Authorization: Bearer`. The `WWW-Authenticate` header
+        of a 401 response links to the OAuth metadata. A tool that the token's scope does not allow returns 403, as does an `Origin`
+        that `http.allowed-origins` does not allow.
+      security: []
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object}
+            examples:
+              tools:
+                value: {jsonrpc: "2.0", id: 1, method: tools/list}
       responses:
         "200":
-          description: The running processes, and the samples in chronological order.
+          description: A JSON-RPC response.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/Operations"}
-              examples:
-                one:
-                  value:
-                    timestamp: "2026-05-01T12:00:05.123Z"
-                    interval_ms: 2000
-                    processes:
-                      - process_id: kodama-1
-                        host: chat
-                        roles: [gateway, api, worker, push]
-                        version: 0.5.0-SNAPSHOT
-                        ready: true
-                        failing: []
-                        started_at: "2026-05-01T11:00:00.000Z"
-                        seen_at: "2026-05-01T12:00:04.010Z"
-                        connections: 812
-                        rooms: 340
-                        outbox_bytes: 0
-                        partitions: 8
-                        cpu: 0.12
-                        heap_used_bytes: 104857600
-                        heap_max_bytes: 805306368
-                        disk_free_bytes: 41200000000
-                        disk_total_bytes: 64000000000
-                        certificate_ends_at: null
-                        backup_at: "2026-05-01T03:00:12.000Z"
-                        oldest_backup_at: "2026-04-24T03:00:10.000Z"
-                    samples:
-                      - timestamp: "2026-05-01T12:00:02.000Z"
-                        interval_ms: 2000
-                        accepted: 120
-                        stored: 120
-                        duplicate: 0
-                        delivered: 940
-                        parked: 0
-                        slow_closes: 0
-                        reconciled: 0
-                        refused: {rate_limited: 3}
-                        connections: 812
-                        outbox_bytes: 0
-                        window_depth: 1
-                        queue_depth: 2
-                        queue_oldest_ms: 3
-                        ingest_to_ack: {count: 120, p50_ms: 1.2, p95_ms: 3.4, p99_ms: 8.0}
-                        ack_to_commit: {count: 120, p50_ms: 2.2, p95_ms: 5.4, p99_ms: 9.1}
-                        commit_to_delivery: {count: 120, p50_ms: 0.8, p95_ms: 1.9, p99_ms: 4.0}
-                        commit: null
-                        batch_mean: 9.8
-                        frame_mean: 4.1
+              schema: {type: object}
+        "202": {description: The message is accepted and needs no response.}
+        "400":
+          description: A JSON-RPC error for a malformed message, or for headers that contradict the body.
+          content:
+            application/json:
+              schema: {type: object}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "404":
+          description: The JSON-RPC method does not exist.
+          content:
+            application/json:
+              schema: {type: object}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
   /admin/users:
@@ -6809,7 +6964,9 @@ paths:
         if your users choose their own names**, or one of them can take over another user's account. Even without it, a new
         `external_id` is never assigned to an administrator or a bot (409), or to an account that has a different one (422).
 
-        `guest` and `expires_at` apply only to new users. Change an existing user with `PATCH /admin/users/{user_id}`.
+        With an `external_id`, `username` is optional and defaults to `user-` and the user ID.
+
+        `guest`, `managed` and `expires_at` apply only to new users. Change an existing user with `PATCH /admin/users/{user_id}`.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -6884,36 +7041,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/usage:
-    get:
-      operationId: getUsage
-      x-permission: admin_read
-      tags: [administration]
-      summary: Get daily usage statistics
-      description: |
-        Returns every day of a period that ends today, oldest first. Days are in UTC. A user is active on a day on which they sign in,
-        refresh a session, are connected or send a message. Bots are not counted as users, but their messages are counted.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - {name: days, in: query, schema: {type: integer, minimum: 1, maximum: 366, default: 30}}
-      responses:
-        "200":
-          description: The statistics.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/UsageStatistics"}
-              examples:
-                today:
-                  value:
-                    days: [{date: "2027-03-01", active_users: 42, messages: 1250, file_bytes: 73400320, database_bytes: 52428800}]
-                    active_users: 42
-                    complete: true
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
   /admin/tokens:
     post:
       operationId: issueTokens
@@ -6960,34 +7087,37 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/uploads/test:
+  /admin/admins:
     post:
-      operationId: testVirusScanner
+      operationId: nameAdmins
       x-permission: admin_manage
       tags: [administration]
-      summary: Test the virus scanner
-      description: Scans harmless data with the current `uploads.*` settings, overridden by `values`. Stores nothing.
+      summary: Grant the administrator role
+      description: Takes effect within a second. Unknown usernames are skipped and returned in the response.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
         content:
           application/json:
-            schema: {$ref: "#/components/schemas/ConfigChange"}
+            schema: {$ref: "#/components/schemas/NewAdmins"}
             examples:
-              saved:
-                value: {values: {}}
+              admins:
+                value: {usernames: [alice]}
       responses:
         "200":
-          description: The result of the test.
+          description: The usernames that do not exist.
           content:
             application/json:
               schema:
                 type: object
-                required: [ok, detail, reports_limits]
+                required: [unknown]
                 properties:
-                  ok: {type: boolean, description: Whether the scan succeeded.}
-                  detail: {type: string, description: What failed and what to check. Empty on success.}
-                  reports_limits: {type: boolean, description: "Whether clamd reports files that exceed its limits (`AlertExceedsMax`), instead of passing them."}
+                  unknown:
+                    type: array
+                    items: {$ref: "#/components/schemas/Username"}
+              examples:
+                all:
+                  value: {unknown: []}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -6996,22 +7126,82 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
-  /admin/files:
-    get:
-      operationId: countFiles
-      x-permission: admin_read
+  /admin/users/{user_id}:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    patch:
+      operationId: changePerson
+      x-permission: accounts_manage
       tags: [administration]
-      summary: Get the server's storage usage
+      summary: Update a user
+      description: |
+        Updates a user's details, administrator role or deactivation status. Omitted fields are unchanged.
+
+        A new `email` needs no verification, and revokes the user's password reset links. After a change of `username`, the old name stays
+        reserved and still mentions the user.
+
+        Deactivating a user signs them out. Within a second, their tokens return 401 and their WebSocket connections are closed with
+        code 4401. Sign-in attempts fail as if the password were wrong. Their refresh tokens, notifications, invitations and password
+        reset links are deleted permanently, but their messages are kept. Set `deactivated: false` to let them sign in again.
+
+        Deactivating or demoting the last administrator returns 409 `last_admin`.
+
+        A user manager can change only `display_name`, `job_title`, `department`, `phone`, `deactivated` and `expires_at`.
+        Any other field returns 403. So does a user manager's
+        reactivation if `deactivated_by` has a source other than `user_manager` and `expiry`. An administrator or an API key overrides every source.
       security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/PersonChange"}
+            examples:
+              name:
+                value: {display_name: Alice, email: alice@example.com}
+              leaves:
+                value: {deactivated: true}
       responses:
         "200":
-          description: The current storage usage.
+          description: The updated user.
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/StoredFiles"}
+              schema: {$ref: "#/components/schemas/Person"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "409": {$ref: "#/components/responses/AccountConflict"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: removePerson
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Delete a user
+      description: |
+        Deletes the user's name, email address, password, devices, sessions, and group and channel memberships. Rooms that the user
+        owned pass to other members. The account can no longer sign in, and the username becomes available. `GET /users/{user_id}` then
+        returns the user with `former` set.
+
+        The user's messages are kept by default. With `messages=delete`, each becomes a placeholder with `message_type` set to `deleted`
+        and `content` set to `—`. The user's reactions are then removed too.
+        Deleting many thousands of messages takes a while. Repeat the request to continue.
+
+        Deleting the last administrator returns 409 `last_admin`.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: messages
+          in: query
+          schema: {enum: [keep, delete], default: keep}
+      responses:
+        "204": {description: The user is deleted.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "409": {$ref: "#/components/responses/LastAdmin"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -7030,7 +7220,7 @@ paths:
         - $ref: "#/components/parameters/Query"
         - name: state
           in: query
-          description: Filters by state. `ownerless` returns rooms whose owner is missing, deactivated or a guest.
+          description: Filters by state. `ownerless` returns rooms whose owner is missing, deactivated or a guest, except managed rooms.
           schema: {enum: [live, archived, ownerless]}
         - name: sort
           in: query
@@ -7061,6 +7251,9 @@ paths:
 
         The first listed member owns a group or channel. If that member is a bot, the room has no owner. A channel can be created
         without members. A direct room takes exactly two members, and is returned unchanged if it already exists.
+
+        A managed room is a group without an owner. Only an API key with the `manage` right changes its members and settings, and deletes
+        other users' messages. The key uses the ordinary operations with the `Kodama-User` header.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -7097,14 +7290,14 @@ paths:
       operationId: changeKeptRoom
       x-permission: admin_manage
       tags: [administration]
-      summary: Transfer, archive or unarchive a room
+      summary: Change the owner, archive state or data of a room
       description: |
         `owner_id` transfers ownership, and the previous owner becomes a room admin. The new owner must be a member unless the room has
         no active owner and no active members other than guests and bots (otherwise 422), and must not be deactivated (404) or a bot (403).
-        `archived` works as in `PATCH /rooms/{room_id}`. Omitted
+        A managed room cannot have an owner (422). `archived` works as in `PATCH /rooms/{room_id}`. Omitted
         fields are unchanged.
 
-        All members are notified, and the change is recorded in the audit log. Returns 404 for a direct room.
+        Members are notified of all changes except `data`. Each change is recorded in the audit log. Returns 404 for a direct room.
       security: [{access_token: []}, {api_key: []}]
       requestBody:
         required: true
@@ -7204,7 +7397,6 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
   /admin/rooms/{room_id}/successors:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -7281,384 +7473,6 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/admins:
-    post:
-      operationId: nameAdmins
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Grant the administrator role
-      description: Takes effect within a second. Unknown usernames are skipped and returned in the response.
-      security: [{access_token: []}, {api_key: []}]
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/NewAdmins"}
-            examples:
-              admins:
-                value: {usernames: [alice]}
-      responses:
-        "200":
-          description: The usernames that do not exist.
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [unknown]
-                properties:
-                  unknown:
-                    type: array
-                    items: {$ref: "#/components/schemas/Username"}
-              examples:
-                all:
-                  value: {unknown: []}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-
-  /admin/users/{user_id}:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    patch:
-      operationId: changePerson
-      x-permission: accounts_manage
-      tags: [administration]
-      summary: Update a user
-      description: |
-        Updates a user's details, administrator role or deactivation status. Omitted fields are unchanged.
-
-        A new `email` needs no verification, and revokes the user's password reset links. After a change of `username`, the old name stays
-        reserved and still mentions the user.
-
-        Deactivating a user signs them out. Within a second, their tokens return 401 and their WebSocket connections are closed with
-        code 4401. Sign-in attempts fail as if the password were wrong. Their refresh tokens, notifications, invitations and password
-        reset links are deleted permanently, but their messages are kept. Set `deactivated: false` to let them sign in again.
-
-        Deactivating or demoting the last administrator returns 409 `last_admin`.
-
-        A user manager can change only `display_name`, `deactivated` and `expires_at`. Any other field returns 403. So does a user manager's
-        reactivation if `deactivated_by` has a source other than `user_manager` and `expiry`. An administrator or an API key overrides every source.
-      security: [{access_token: []}, {api_key: []}]
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/PersonChange"}
-            examples:
-              name:
-                value: {display_name: Alice, email: alice@example.com}
-              leaves:
-                value: {deactivated: true}
-      responses:
-        "200":
-          description: The updated user.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Person"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/AccountConflict"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: removePerson
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Delete a user
-      description: |
-        Deletes the user's name, email address, password, devices, sessions, and group and channel memberships. Rooms that the user
-        owned pass to other members. The account can no longer sign in, and the username becomes available. `GET /users/{user_id}` then
-        returns the user with `former` set.
-
-        The user's messages are kept by default. With `messages=delete`, each becomes a placeholder with `message_type` set to `deleted`
-        and `content` set to `—`. The user's reactions are then removed too.
-        Deleting many thousands of messages takes a while. Repeat the request to continue.
-
-        Deleting the last administrator returns 409 `last_admin`.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - name: messages
-          in: query
-          schema: {enum: [keep, delete], default: keep}
-      responses:
-        "204": {description: The user is deleted.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "409": {$ref: "#/components/responses/LastAdmin"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/identities:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    get:
-      operationId: listIdentitiesOfUser
-      x-permission: admin_read
-      tags: [administration]
-      summary: List a user's external identities
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "200":
-          description: The linked identities, followed by pending links.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Identities"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    post:
-      operationId: expectIdentity
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Add a pending identity link
-      description: |
-        Specify either `subject` or `email`. The first identity from this provider that signs in with that value is linked to the user.
-        An email address matches only if the provider has verified it, and only for the first sign-in. After that, the identity is
-        recognized by its subject.
-
-        The operation is idempotent. Returns 409 if the identity is linked or assigned to another account, which `detail` names.
-      security: [{access_token: []}, {api_key: []}]
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: "#/components/schemas/ExpectedIdentity"}
-            examples:
-              email:
-                value: {provider_id: company, email: hanako@morino.example}
-      responses:
-        "201":
-          description: All of the user's linked and pending identities.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/Identities"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "409": {$ref: "#/components/responses/IdentityTaken"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/identities/{identity_id}:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-      - name: identity_id
-        in: path
-        required: true
-        schema: {type: string, example: "18236051738800"}
-    delete:
-      operationId: endIdentityOfUser
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Unlink a user's external identity
-      description: |
-        Existing sessions stay valid. To revoke them, use `DELETE /admin/users/{user_id}/sign-ins`. Returns 409 if the identity is the
-        user's only sign-in method. The server revokes what the identity's groups granted.
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "204": {description: The identity is unlinked.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "409": {$ref: "#/components/responses/OnlyWayIn"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/reset:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    post:
-      operationId: makeReset
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Create a password reset link
-      description: |
-        Use this operation for a user who has forgotten their password or never had one. The link is valid for one use within a day. The
-        code and link are returned only once. If email is configured and the user has an email address, the server also emails them a
-        separate link.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - name: language
-          in: query
-          description: The language of the email, unless one of the user's devices specifies another. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks.
-          schema: {type: string, default: en}
-      responses:
-        "200":
-          description: The password reset link.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ResetLink"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/two-factor:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    delete: &disableUserTwoFactor
-      operationId: disableUserTwoFactor
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Disable a user's two-factor authentication
-      description: |
-        Use this operation for a user who has lost both the authenticator app and the recovery codes.
-        If the sign-in policy requires a second factor of the user, it also removes the passkeys, and the user enrolls at the next sign-in.
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "204": {description: Two-factor authentication is disabled.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "409": {$ref: "#/components/responses/OnlyWayIn"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/second-step:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    delete:
-      <<: *disableUserTwoFactor
-      operationId: takeSecondStepAway
-      deprecated: true
-      description: Deprecated alias of `DELETE /admin/users/{user_id}/two-factor`.
-  /admin/users/{user_id}/sign-ins:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    get:
-      operationId: listSignInsOfUser
-      x-permission: accounts_read
-      tags: [administration]
-      summary: List a user's sessions
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "200":
-          description: Up to 200 active sessions, most recently used first. `current` is always false.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/SignInsOfUser"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-    delete:
-      operationId: endSignInsOfUser
-      x-permission: accounts_manage
-      tags: [administration]
-      summary: Revoke all of a user's sessions
-      description: |
-        Revokes all of the user's sessions, tokens, links, invitations and sign-in tickets, and the tokens and password reset links
-        that the user issued as an administrator. Takes effect on all servers within a second.
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "204": {description: The user's credentials are revoked.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/sign-ins/{sign_in_id}:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-      - name: sign_in_id
-        in: path
-        required: true
-        schema: {type: string, example: "18236051738800"}
-    delete:
-      operationId: endSignInOfUser
-      x-permission: accounts_manage
-      tags: [administration]
-      summary: Revoke a user's session
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "204": {description: The session is revoked.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/credentials:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    get:
-      operationId: listCredentials
-      x-permission: admin_read
-      tags: [administration]
-      summary: List a user's credentials
-      description: |
-        Returns the user's sessions, access tokens, MCP tokens, bot token, invitations and password reset links, and the webhooks that
-        the user created. Secrets are not included. Credentials are sorted newest first, with password reset links last. A page can be
-        short even if another page follows.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 200, default: 50}}
-        - $ref: "#/components/parameters/Cursor"
-      responses:
-        "200":
-          description: A page of credentials.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/CredentialPage"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/credentials/{credential_id}:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-      - name: credential_id
-        in: path
-        required: true
-        schema: {$ref: "#/components/schemas/Id"}
-    delete:
-      operationId: revokeCredential
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Revoke a credential
-      description: Takes effect on all servers within a second. Revoking a webhook deletes it.
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "204": {description: The credential is revoked.}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -7813,41 +7627,6 @@ paths:
         "422": {$ref: "#/components/responses/Invalid"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-  /admin/people/preview:
-    post:
-      operationId: previewPeople
-      x-permission: accounts_manage
-      tags: [administration]
-      summary: Preview a user list
-      description: |
-        Parses a CSV file of users to invite, without changing anything. The file can be encoded in UTF-8, UTF-16 or CP932, and
-        delimited by commas, semicolons or tabs. The header row must have an email column, a name column or both. Title rows and empty
-        rows around the header are allowed. The limits are 1,000 users and 1 MiB.
-      security: [{access_token: []}, {api_key: []}]
-      parameters:
-        - name: encoding
-          in: query
-          description: The character encoding. Detected automatically by default.
-          schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
-      requestBody:
-        required: true
-        content:
-          text/csv:
-            schema: {type: string}
-      responses:
-        "200":
-          description: The users, in file order.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/PeoplePreview"}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
   /admin/config:
     get:
       operationId: getConfig
@@ -7962,6 +7741,7 @@ paths:
             application/json:
               schema:
                 type: object
+                description: The users who would lose their last sign-in method.
                 required: [locked_out, awaiting_link, users]
                 properties:
                   locked_out: {type: integer, description: The number of users who cannot sign in until an administrator links them.}
@@ -7976,43 +7756,6 @@ paths:
                         user_id: {$ref: "#/components/schemas/Id"}
                         username: {type: string}
                         display_name: {type: string}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "408": {$ref: "#/components/responses/RequestTimeout"}
-        "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/sso/test:
-    post:
-      operationId: testSso
-      x-permission: admin_manage
-      tags: [administration]
-      summary: Test an identity provider
-      description: |
-        Fetches the discovery document and the keys, and presents the client's credentials with an invalid authorization code.
-        `values` are validated and applied as in `PATCH /admin/config`, but not stored. A failed test also returns 200.
-      security: [{access_token: []}, {api_key: []}]
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema:
-              type: object
-              required: [provider, values]
-              properties:
-                provider: {type: string, description: "The ID in the keys `openid.ID.*`."}
-                values: {$ref: "#/components/schemas/ConfigValues"}
-            examples:
-              unsaved:
-                value: {provider: company, values: {openid.company.client-id: kodama}}
-      responses:
-        "200":
-          description: The result of each step.
-          content:
-            application/json:
-              schema: {$ref: "#/components/schemas/ConnectionReport"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
@@ -8069,33 +7812,6 @@ paths:
         "403": {$ref: "#/components/responses/NotAllowed"}
         "408": {$ref: "#/components/responses/RequestTimeout"}
         "413": {$ref: "#/components/responses/TooLarge"}
-        "422": {$ref: "#/components/responses/Invalid"}
-        "429": {$ref: "#/components/responses/RateLimited"}
-        "500": {$ref: "#/components/responses/Internal"}
-        "503": {$ref: "#/components/responses/Busy"}
-  /admin/users/{user_id}/archive:
-    parameters:
-      - $ref: "#/components/parameters/UserId"
-    get:
-      operationId: getArchiveOfUser
-      x-permission: admin_read
-      tags: [administration]
-      summary: Export a user's data
-      description: |
-        Returns the same archive as `GET /users/me/archive`, for example for a user who cannot sign in. The audit log records
-        `data_exported`.
-      security: [{access_token: []}, {api_key: []}]
-      responses:
-        "200":
-          description: The ZIP archive. If the connection closes early, the archive is incomplete.
-          headers:
-            Content-Disposition: {schema: {type: string}}
-          content:
-            application/zip:
-              schema: {type: string, format: binary}
-        "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/NotAllowed"}
-        "404": {$ref: "#/components/responses/NotFound"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -8349,6 +8065,174 @@ paths:
       security: [{access_token: []}, {api_key: []}]
       responses:
         "204": {description: The key is revoked.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /users/me/archive:
+    get:
+      operationId: getArchive
+      x-permission: user_read
+      tags: [users]
+      summary: Export the current user's data
+      description: |
+        Returns a ZIP archive that contains:
+
+        - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
+        - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
+          not anonymous), `calls.json`, `saved.json` and `scheduled.json`, each with one item per line.
+        - `sidebar.json` and, if the caller has such data, `usernames.json`, `email.json`, `usage.json`, `drafts.json`,
+          `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
+        - `files/`, with the files that the caller uploaded.
+
+        The archive is streamed, so its size is not known in advance. The server streams only a few archives at a time and returns 503
+        beyond that. A room that the caller has left appears under its name at that time, and its messages have no `reactions`,
+        `replies` or `pinned_at`.
+      responses:
+        "200":
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
+          headers:
+            Content-Disposition: {schema: {type: string}}
+          content:
+            application/zip:
+              schema: {type: string, format: binary}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/retention:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: getRetention
+      x-permission: user_read
+      tags: [rooms]
+      summary: Get a room's retention policy
+      description: |
+        Available to room members and server administrators.
+
+        Messages older than the retention period are deleted as if their author had deleted them, which can take a few minutes. A
+        placeholder remains, and clients that track changes receive the deletion. Paging backward through the history stops at the
+        expired messages, but `after_seq` and `sync` still return their placeholders.
+      responses:
+        "200":
+          description: The room's retention policy.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Retention"}
+              examples:
+                own:
+                  value: {retention_days: 30, server_retention_days: 365, own: true, may_change: false}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    put:
+      operationId: putRetention
+      x-permission: user_write
+      tags: [rooms]
+      summary: Set a room's retention policy
+      description: |
+        Overrides the server's `retention_days` for this room, with either a longer or a shorter period. Messages that are already
+        deleted are not restored. Requires a server administrator, or the room owner if the `room_retention` setting is `owners`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/RetentionRule"}
+            examples:
+              month:
+                value: {retention_days: 30}
+      responses:
+        "200":
+          description: The room's updated retention policy.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Retention"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+    delete:
+      operationId: deleteRetention
+      x-permission: user_write
+      tags: [rooms]
+      summary: Reset a room's retention policy to the server default
+      responses:
+        "200":
+          description: The room's updated retention policy.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Retention"}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /rooms/{room_id}/export:
+    parameters:
+      - $ref: "#/components/parameters/RoomId"
+    get:
+      operationId: exportRoom
+      x-permission: user_read
+      tags: [rooms]
+      summary: Export a room
+      description: |
+        Streams a ZIP archive with all of the room's messages and files. The format is either HTML pages for offline reading, or JSON
+        Lines for import into Mattermost or another Kodama server. The archive contains only data that the caller can see through the
+        API. It has no email addresses, administrator roles or deactivation status.
+      parameters:
+        - {name: format, in: query, schema: {type: string, enum: [html, mattermost, kodama], default: html}}
+      responses:
+        "200":
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
+          headers:
+            Content-Disposition: {schema: {type: string}}
+          content:
+            application/zip:
+              schema: {type: string, format: binary}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/users/{user_id}/archive:
+    parameters:
+      - $ref: "#/components/parameters/UserId"
+    get:
+      operationId: getArchiveOfUser
+      x-permission: admin_read
+      tags: [administration]
+      summary: Export a user's data
+      description: |
+        Returns the same archive as `GET /users/me/archive`, for example for a user who cannot sign in. The audit log records
+        `data_exported`.
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: The ZIP archive. If the connection closes early, the archive is incomplete.
+          headers:
+            Content-Disposition: {schema: {type: string}}
+          content:
+            application/zip:
+              schema: {type: string, format: binary}
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
@@ -9096,7 +8980,199 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
-
+  /stats:
+    get:
+      operationId: getStats
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get server statistics
+      security: [{access_token: []}, {api_key: []}]
+      responses:
+        "200":
+          description: Statistics for the whole installation, except `connections`, which counts only the responding process.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Stats"}
+              examples:
+                stats:
+                  value:
+                    service: kodama
+                    version: 0.5.0-SNAPSHOT
+                    total_messages: 1204
+                    active_rooms: 17
+                    online_users: 9
+                    connections: 11
+                    timestamp: "2026-05-01T12:00:00.123Z"
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/health:
+    get:
+      operationId: getHealthProblems
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the problems that health checks found
+      description: Every process runs its checks once a minute. The list is empty if all of them pass.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: language
+          in: query
+          description: The language of the texts. A BCP 47 tag. The server uses the closest language that it has, or else English.
+          schema: {type: string, default: en}
+      responses:
+        "200":
+          description: The current problems of all processes, critical ones first.
+          content:
+            application/json:
+              schema:
+                type: object
+                description: The results of the health checks of all processes.
+                required: [problems]
+                properties:
+                  problems:
+                    type: array
+                    description: Critical problems come first. Empty if all checks pass.
+                    items:
+                      type: object
+                      required: [check, code, severity, process_id, since, summary, detail, cause, remedy]
+                      properties:
+                        check: {type: string, description: "`disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`, `queue_policy`, `clock`, `jobs`, `email`, `directory`, `sso_logout`, `search` or `scanner`. Later releases may add checks."}
+                        code: {type: string, description: "Identifies the problem, such as `disk_low`."}
+                        severity: {type: string, enum: [warning, critical], description: A critical problem keeps users from chatting or loses their messages.}
+                        process_id: {type: string, description: The `server.name` of the process that found it.}
+                        since: {$ref: "#/components/schemas/Timestamp"}
+                        summary: {type: string, description: "The problem, in one line."}
+                        detail: {type: string, description: Figures or names. May be empty.}
+                        cause: {type: string, description: An error message in English. May be empty.}
+                        remedy: {type: string, description: How to fix the problem. Settings and commands are in backticks.}
+              examples:
+                one:
+                  value:
+                    problems:
+                      - check: disk
+                        code: disk_low
+                        severity: warning
+                        process_id: kodama-1
+                        since: "2026-05-01T12:00:00.000Z"
+                        summary: The disk is nearly full
+                        detail: "Free space in /var/lib/kodama: 900 MB / 20,000 MB"
+                        cause: ""
+                        remedy: Free up space or enlarge the disk.
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/metrics:
+    get:
+      operationId: getOperations
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get process status and recent metrics
+      description: |
+        Returns one sample for every two seconds of the last 15 minutes, summed over all processes. Percentiles are computed from merged
+        histogram buckets. A sample becomes available four to six seconds after its interval starts. To poll for new samples, pass the
+        `timestamp` of the latest sample as `after`.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: after
+          in: query
+          description: Returns only samples after this time. By default, all retained samples are returned.
+          schema: {$ref: "#/components/schemas/Timestamp"}
+      responses:
+        "200":
+          description: The running processes, and the samples in chronological order.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Operations"}
+              examples:
+                one:
+                  value:
+                    timestamp: "2026-05-01T12:00:05.123Z"
+                    interval_ms: 2000
+                    processes:
+                      - process_id: kodama-1
+                        host: chat
+                        roles: [gateway, api, worker, push]
+                        version: 0.5.0-SNAPSHOT
+                        ready: true
+                        failing: []
+                        started_at: "2026-05-01T11:00:00.000Z"
+                        seen_at: "2026-05-01T12:00:04.010Z"
+                        connections: 812
+                        rooms: 340
+                        outbox_bytes: 0
+                        partitions: 8
+                        cpu: 0.12
+                        heap_used_bytes: 104857600
+                        heap_max_bytes: 805306368
+                        disk_free_bytes: 41200000000
+                        disk_total_bytes: 64000000000
+                        certificate_ends_at: null
+                        backup_at: "2026-05-01T03:00:12.000Z"
+                        oldest_backup_at: "2026-04-24T03:00:10.000Z"
+                    samples:
+                      - timestamp: "2026-05-01T12:00:02.000Z"
+                        interval_ms: 2000
+                        accepted: 120
+                        stored: 120
+                        duplicate: 0
+                        delivered: 940
+                        parked: 0
+                        slow_closes: 0
+                        reconciled: 0
+                        refused: {rate_limited: 3}
+                        connections: 812
+                        outbox_bytes: 0
+                        window_depth: 1
+                        queue_depth: 2
+                        queue_oldest_ms: 3
+                        ingest_to_ack: {count: 120, p50_ms: 1.2, p95_ms: 3.4, p99_ms: 8.0}
+                        ack_to_commit: {count: 120, p50_ms: 2.2, p95_ms: 5.4, p99_ms: 9.1}
+                        commit_to_delivery: {count: 120, p50_ms: 0.8, p95_ms: 1.9, p99_ms: 4.0}
+                        commit: null
+                        batch_mean: 9.8
+                        frame_mean: 4.1
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/usage:
+    get:
+      operationId: getUsage
+      x-permission: admin_read
+      tags: [administration]
+      summary: Get daily usage statistics
+      description: |
+        Returns every day of a period that ends today, oldest first. Days are in UTC. A user is active on a day on which they sign in,
+        refresh a session, are connected or send a message. Bots are not counted as users, but their messages are counted.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - {name: days, in: query, schema: {type: integer, minimum: 1, maximum: 366, default: 30}}
+      responses:
+        "200":
+          description: The statistics.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/UsageStatistics"}
+              examples:
+                today:
+                  value:
+                    days: [{date: "2027-03-01", active_users: 42, messages: 1250, file_bytes: 73400320, database_bytes: 52428800}]
+                    active_users: 42
+                    complete: true
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /health/live:
     servers: [{url: /}]
     get:
@@ -9233,7 +9309,6 @@ components:
 
         A key can be limited to a subset of the rights `read`, `write` and `manage`. Revocation takes effect on all servers within two
         seconds.
-
   parameters:
     RoomId:
       name: room_id
@@ -9247,60 +9322,6 @@ components:
       description: |
         Reads a public channel without joining it. Guests, bots and banned users get 404. Cannot be combined with `include`.
       schema: {type: boolean, default: false}
-    InteractionTab:
-      name: tab_id
-      in: query
-      description: The client in which a Slack bot may open a modal.
-      schema: {$ref: "#/components/schemas/InteractionTabId"}
-    AskConfirmation:
-      name: ask_confirmation
-      in: query
-      description: |
-        If true and the button has a confirmation dialog, the server returns it as `confirmation` and does not call the bot. When the
-        user accepts it, repeat the request without this parameter. Only buttons sent through the Slack-compatible API have such a dialog.
-      schema: {type: boolean, default: false}
-    MessageSeq:
-      name: seq
-      in: path
-      required: true
-      description: The message's sequence number in the room. A malformed number is treated like a message that does not exist.
-      schema: {type: integer, format: int64, example: 12}
-    ExpectedMessageId:
-      name: message_id
-      in: query
-      description: |
-        A precondition: the ID of the message that the user saw. If the message at `seq` has another ID, as it can after a restore of the
-        database, the server changes nothing and returns 404. Servers up to 0.4.0 ignore it.
-      schema: {$ref: "#/components/schemas/Id"}
-    MessageId:
-      name: message_id
-      in: path
-      required: true
-      description: The message ID. A malformed ID is treated like a message that does not exist.
-      schema: {type: string, example: "18236051738799"}
-    GroupId:
-      name: group_id
-      in: path
-      required: true
-      description: The group ID. A malformed ID is treated like a group that does not exist.
-      schema: {type: string, example: "18236051738800"}
-    ReportId:
-      name: report_id
-      in: path
-      required: true
-      description: The report ID. A malformed ID is treated like a report that does not exist.
-      schema: {type: string, example: "18236051738900"}
-    HoldId:
-      name: hold_id
-      in: path
-      required: true
-      schema: {type: string, example: "7"}
-    ViewId:
-      name: view_id
-      in: path
-      required: true
-      description: The ID of one of the caller's views.
-      schema: {type: string, example: "18236051738900"}
     UserId:
       name: user_id
       in: path
@@ -9323,7 +9344,60 @@ components:
       in: query
       description: The `next_cursor` from the previous page. Any other value returns 422. A page of large items can be shorter than `limit`.
       schema: {type: string, maxLength: 256}
-
+    MessageSeq:
+      name: seq
+      in: path
+      required: true
+      description: The message's sequence number in the room. A malformed number is treated like a message that does not exist.
+      schema: {type: integer, format: int64, example: 12}
+    ExpectedMessageId:
+      name: message_id
+      in: query
+      description: |
+        A precondition: the ID of the message that the user saw. If the message at `seq` has another ID, as it can after a restore of the
+        database, the server changes nothing and returns 404. Servers up to 0.4.0 ignore it.
+      schema: {$ref: "#/components/schemas/Id"}
+    MessageId:
+      name: message_id
+      in: path
+      required: true
+      description: The message ID. A malformed ID is treated like a message that does not exist.
+      schema: {type: string, example: "18236051738799"}
+    InteractionTab:
+      name: tab_id
+      in: query
+      description: The client in which a Slack bot may open a modal.
+      schema: {$ref: "#/components/schemas/InteractionTabId"}
+    AskConfirmation:
+      name: ask_confirmation
+      in: query
+      description: |
+        If true and the button has a confirmation dialog, the server returns it as `confirmation` and does not call the bot. When the
+        user accepts it, repeat the request without this parameter. Only buttons sent through the Slack-compatible API have such a dialog.
+      schema: {type: boolean, default: false}
+    ViewId:
+      name: view_id
+      in: path
+      required: true
+      description: The ID of one of the caller's views.
+      schema: {type: string, example: "18236051738900"}
+    HoldId:
+      name: hold_id
+      in: path
+      required: true
+      schema: {type: string, example: "7"}
+    GroupId:
+      name: group_id
+      in: path
+      required: true
+      description: The group ID. A malformed ID is treated like a group that does not exist.
+      schema: {type: string, example: "18236051738800"}
+    ReportId:
+      name: report_id
+      in: path
+      required: true
+      description: The report ID. A malformed ID is treated like a report that does not exist.
+      schema: {type: string, example: "18236051738900"}
   headers:
     RetryAfter:
       description: The number of seconds to wait before retrying, as an integer.
@@ -9337,7 +9411,6 @@ components:
       description: The methods that the path supports.
       required: true
       schema: {type: string}
-
   responses:
     Unauthenticated:
       description: The token is missing or invalid.
@@ -9358,28 +9431,6 @@ components:
                 title: Token expired
                 detail: The access token has expired.
                 code: token_expired
-    WrongCredentials:
-      description: The username or password is incorrect, or a two-factor code is also required.
-      headers:
-        WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 401}
-              code: {enum: [wrong_credentials, second_step_required]}
-    InvalidRefreshToken:
-      description: The refresh token is unknown, already used, expired or revoked.
-      headers:
-        WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 401}
-              code: {const: invalid_refresh_token}
     NotAllowed:
       description: The caller lacks permission for this action, or an API key was used without a user for an operation that needs one.
       content:
@@ -9389,15 +9440,6 @@ components:
             x-properties:
               status: {const: 403}
               code: {const: not_allowed}
-    ApiKeyNameTaken:
-      description: An active API key has this name.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: taken}
     NotAllowedOrBanned:
       description: The caller lacks permission (`not_allowed`), or the user is banned from the room (`banned`).
       content:
@@ -9425,106 +9467,6 @@ components:
             x-properties:
               status: {const: 403}
               code: {enum: [invite_invalid, registration_closed, not_allowed]}
-    ResetInvalid:
-      description: The password reset code is unknown, already used or expired.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [reset_invalid, not_allowed]}
-    IdentityInvalid:
-      description: The identity is unconfirmed, expired or not allowed on this server, or the account is deactivated.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [identity_invalid, identity_refused, deactivated, not_allowed]}
-    LinkRefused:
-      description: The identity is unconfirmed or expired, or the password or passkey is not the caller's.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [identity_invalid, wrong_password, passkey_refused, not_allowed]}
-    PasskeyNotAdmitted:
-      description: |
-        The passkey does not match the challenge, the challenge has expired, or registration is rejected as for `POST /auth/register`.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [passkey_refused, invite_invalid, registration_closed, not_allowed]}
-    IdentityNotAdmitted:
-      description: The identity is unconfirmed or expired, or registration is rejected as for `POST /auth/register`.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [identity_invalid, deactivated, invite_invalid, registration_closed]}
-    IdentityTaken:
-      description: The identity is linked to another account, or the username is taken.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [identity_taken, username_taken]}
-    FileTaken:
-      description: The file is attached to a message. Delete the message to delete the file.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: taken}
-    OtherOffset:
-      description: "`Upload-Offset` does not match the current offset, or a newer request has taken over the upload."
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: other_offset}
-    OtherVersion:
-      description: The request does not use tus 1.0.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 412}
-              code: {const: other_version}
-    OtherType:
-      description: The content type must be `application/offset+octet-stream`.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 415}
-              code: {const: other_type}
-    RangeNotSatisfiable:
-      description: The requested range starts beyond the end of the file.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 416}
-              code: {const: range_not_satisfiable}
     OnlyWayIn:
       description: This is the account's only sign-in method. Set a password first.
       content:
@@ -9534,33 +9476,6 @@ components:
             x-properties:
               status: {const: 409}
               code: {const: only_way_in}
-    WrongCode:
-      description: The two-factor code is incorrect or already used, or the ticket is no longer valid.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [wrong_code, identity_invalid, not_allowed]}
-    EnrollmentRejected:
-      description: The code or passkey is incorrect, or the enrollment ticket is no longer valid (`identity_invalid`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [wrong_code, passkey_refused, identity_invalid]}
-    PasskeyRefused:
-      description: The passkey is unknown, the challenge has expired, or the account is deactivated.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [passkey_refused, deactivated, not_allowed]}
     NotFound:
       description: The resource does not exist or is not visible to the caller.
       content:
@@ -9607,15 +9522,6 @@ components:
             x-properties:
               status: {const: 409}
               code: {const: username_taken}
-    AlreadySetUp:
-      description: The server already has an administrator, or the username is taken.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [already_set_up, username_taken]}
     Managed:
       description: LDAP, SCIM or OpenID Connect manages this password or these group members.
       content:
@@ -9625,24 +9531,6 @@ components:
             x-properties:
               status: {const: 409}
               code: {const: managed}
-    EmailConflict:
-      description: A directory manages the address, the server cannot send email, or another account has the verified address.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [managed, not_configured, taken]}
-    VerificationInvalid:
-      description: The code is invalid, or the caller has no session.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 403}
-              code: {enum: [wrong_code, not_allowed]}
     AccountConflict:
       description: The username is taken or reserved, a directory manages it, or the server would have no administrator.
       content:
@@ -9652,98 +9540,6 @@ components:
             x-properties:
               status: {const: 409}
               code: {enum: [username_taken, managed, last_admin]}
-    LdapConflict:
-      description: LDAP is not configured (`not_configured`), or a sync is in progress (`sync_running`).
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [not_configured, sync_running]}
-    CallFull:
-      description: The call has reached its participant limit.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: call_full}
-    LastAdmin:
-      description: The change would leave the server without an administrator.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: last_admin}
-    Changed:
-      description: |
-        `changed`: the message was changed concurrently, and for an edit, `message` contains its current state (omitted without the `read` right).
-        `deleted`: the message has been deleted. `has_responses`: the message has votes or confirmations.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [changed, deleted, has_responses]}
-    StreamConflict:
-      description: The offset does not fit the text so far, the stream has ended, or its message was deleted.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [offset_mismatch, closed, deleted]}
-    PollClosed:
-      description: The poll is closed, its message was deleted or edited, or this credential cannot change the user's anonymous vote.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {enum: [closed, deleted, changed, already_voted]}
-    AlreadySent:
-      description: The scheduled message has already been sent.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: sent}
-    DraftChanged:
-      description: Another device changed or deleted the draft. Fetch it, merge the texts and save again.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: changed}
-    ViewChanged:
-      description: The view has another version, is covered by another view, or is being submitted. Nothing was sent to the bot.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: changed}
-    SidebarChanged:
-      description: Another device changed the sidebar. Fetch it and apply the change again.
-      content:
-        application/problem+json:
-          schema:
-            $ref: "#/components/schemas/Problem"
-            x-properties:
-              status: {const: 409}
-              code: {const: changed}
     TooLarge:
       description: The request body or message content exceeds the size limit.
       content:
@@ -9819,7 +9615,283 @@ components:
             x-properties:
               status: {const: 503}
               code: {const: busy}
-
+    WrongCredentials:
+      description: The username or password is incorrect, or a two-factor code is also required.
+      headers:
+        WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 401}
+              code: {enum: [wrong_credentials, second_step_required]}
+    InvalidRefreshToken:
+      description: The refresh token is unknown, already used, expired or revoked.
+      headers:
+        WWW-Authenticate: {$ref: "#/components/headers/WwwAuthenticate"}
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 401}
+              code: {const: invalid_refresh_token}
+    ResetInvalid:
+      description: The password reset code is unknown, already used or expired.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [reset_invalid, not_allowed]}
+    AlreadySetUp:
+      description: The server already has an administrator, or the username is taken.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [already_set_up, username_taken]}
+    PasskeyNotAdmitted:
+      description: |
+        The passkey does not match the challenge, the challenge has expired, or registration is rejected as for `POST /auth/register`.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [passkey_refused, invite_invalid, registration_closed, not_allowed]}
+    PasskeyRefused:
+      description: The passkey is unknown, the challenge has expired, or the account is deactivated.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [passkey_refused, deactivated, not_allowed]}
+    WrongCode:
+      description: The two-factor code is incorrect or already used, or the ticket is no longer valid.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [wrong_code, identity_invalid, not_allowed]}
+    EnrollmentRejected:
+      description: The code or passkey is incorrect, or the enrollment ticket is no longer valid (`identity_invalid`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [wrong_code, passkey_refused, identity_invalid]}
+    IdentityInvalid:
+      description: The identity is unconfirmed, expired or not allowed on this server, or the account is deactivated.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [identity_invalid, identity_refused, deactivated, not_allowed]}
+    LinkRefused:
+      description: The identity is unconfirmed or expired, or the password or passkey is not the caller's.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [identity_invalid, wrong_password, passkey_refused, not_allowed]}
+    IdentityNotAdmitted:
+      description: The identity is unconfirmed or expired, or registration is rejected as for `POST /auth/register`.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [identity_invalid, deactivated, invite_invalid, registration_closed]}
+    IdentityTaken:
+      description: The identity is linked to another account, or the username is taken.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [identity_taken, username_taken]}
+    EmailConflict:
+      description: A directory manages the address, the server cannot send email, or another account has the verified address.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [managed, not_configured, taken]}
+    VerificationInvalid:
+      description: The code is invalid, or the caller has no session.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 403}
+              code: {enum: [wrong_code, not_allowed]}
+    SidebarChanged:
+      description: Another device changed the sidebar. Fetch it and apply the change again.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: changed}
+    Changed:
+      description: |
+        `changed`: the message was changed concurrently, and for an edit, `message` contains its current state (omitted without the `read` right).
+        `deleted`: the message has been deleted. `has_responses`: the message has votes or confirmations.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [changed, deleted, has_responses]}
+    PollClosed:
+      description: The poll is closed, its message was deleted or edited, or this credential cannot change the user's anonymous vote.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [closed, deleted, changed, already_voted]}
+    DraftChanged:
+      description: Another device changed or deleted the draft. Fetch it, merge the texts and save again.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: changed}
+    AlreadySent:
+      description: The scheduled message has already been sent.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: sent}
+    StreamConflict:
+      description: The offset does not fit the text so far, the stream has ended, or its message was deleted.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [offset_mismatch, closed, deleted]}
+    ViewChanged:
+      description: The view has another version, is covered by another view, or is being submitted. Nothing was sent to the bot.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: changed}
+    CallFull:
+      description: The call has reached its participant limit.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: call_full}
+    FileTaken:
+      description: The file is attached to a message. Delete the message to delete the file.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: taken}
+    OtherOffset:
+      description: "`Upload-Offset` does not match the current offset, or a newer request has taken over the upload."
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: other_offset}
+    OtherVersion:
+      description: The request does not use tus 1.0.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 412}
+              code: {const: other_version}
+    OtherType:
+      description: The content type must be `application/offset+octet-stream`.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 415}
+              code: {const: other_type}
+    RangeNotSatisfiable:
+      description: The requested range starts beyond the end of the file.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 416}
+              code: {const: range_not_satisfiable}
+    LastAdmin:
+      description: The change would leave the server without an administrator.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: last_admin}
+    ApiKeyNameTaken:
+      description: An active API key has this name.
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {const: taken}
+    LdapConflict:
+      description: LDAP is not configured (`not_configured`), or a sync is in progress (`sync_running`).
+      content:
+        application/problem+json:
+          schema:
+            $ref: "#/components/schemas/Problem"
+            x-properties:
+              status: {const: 409}
+              code: {enum: [not_configured, sync_running]}
   schemas:
     ErrorReason:
       type: string
@@ -9831,6 +9903,9 @@ components:
         | `archived` | The room is archived. |
         | `announcement` | Only room admins can post in the room. |
         | `direct_room` | Direct rooms cannot be changed. |
+        | `managed` | Only the application's backend can change this room or account, or write this type of message. |
+        | `check_rejected` | The application's backend rejected the message. The error text is its reason. |
+        | `check_unavailable` | The application's backend could not check the message. Retry. |
         | `blocked` | One user has blocked the other. |
         | `blocked_word` | The text contains a blocked word. |
         | `mention_limit` | The message mentions too many users. |
@@ -9936,19 +10011,29 @@ components:
       type: string
       format: date-time
       x-pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}[.][0-9]{3}Z$
-    Username:
+    DeviceId:
       type: string
       minLength: 1
-      maxLength: 64
-      x-pattern: ^[\p{L}\p{Nd}][\p{L}\p{Nd}\p{Mn}\p{Mc}._-]*$
-      description: Letters and digits of any script, combining marks, `.`, `_` and `-`. Must start with a letter or digit.
-    DisplayName:
-      type: string
-      minLength: 1
-      maxLength: 64
+      maxLength: 128
+      description: A device identifier chosen by the client. It must be unique per user and contain no control characters.
+    ReadMark:
+      type: object
+      required: [seq]
+      properties:
+        seq: {$ref: "#/components/schemas/Seq"}
+    ApplicationData:
+      type: object
+      additionalProperties: true
       description: |
-        Text with at least one visible character and no control characters. Leading and trailing whitespace and bidirectional formatting
-        characters are removed.
+        Your application's own JSON object, of at most 4,096 bytes and 16 levels. The server does not interpret it, and the clients do not
+        convert its keys.
+    ExternalId:
+      description: |
+        Your application's own ID for the resource. If a resource already has this ID, it is returned with its name and `data` updated,
+        and no duplicate is created.
+      type: [string, "null"]
+      minLength: 1
+      maxLength: 255
     Password:
       type: string
       minLength: 8
@@ -9956,42 +10041,6 @@ components:
       description: |
         Normalized with the OpaqueString profile of RFC 8265 before it is measured or compared. Composed and decomposed characters such
         as ü are equivalent, and so are all space characters. Case and character width are significant.
-    DeviceId:
-      type: string
-      minLength: 1
-      maxLength: 128
-      description: A device identifier chosen by the client. It must be unique per user and contain no control characters.
-    ClientId:
-      type: string
-      format: uuid
-      x-pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
-      description: |
-        A client-generated UUID in canonical text form, used as an idempotency key. Together with the room and sender, it identifies a
-        message. The reply to a `send` frame echoes it unchanged. In messages, it is lowercase.
-    MessageType:
-      type: string
-      pattern: ^[a-z0-9][a-z0-9_.-]{0,31}$
-      description: |
-        The content type, for clients to interpret. Applications can define their own types. `deleted` and `file` are reserved for the
-        server and cannot be sent.
-    Content:
-      type: string
-      minLength: 1
-      maxLength: 32768
-      description: |
-        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
-        Longer content returns 413. A `text` message that has only whitespace and invisible characters returns 422.
-        On the WebSocket, these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
-    RoomName:
-      type: string
-      minLength: 1
-      maxLength: 100
-      description: The room name. It follows the same rules as a display name.
-    RoomType:
-      enum: [direct, group, channel]
-    Role:
-      enum: [member, admin, owner]
-
     AccountRequest:
       type: object
       required: [username, password]
@@ -10005,6 +10054,7 @@ components:
         invite: {type: [string, "null"], description: An invitation code.}
     FirstAccount:
       type: object
+      description: The first administrator of a new server, and the initial settings.
       required: [username, password]
       properties:
         username: {$ref: "#/components/schemas/Username"}
@@ -10020,6 +10070,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/Registration"}, {type: "null"}]
     Server:
       type: object
+      description: The server information that is available without authentication.
       required: [name, registration]
       properties:
         name: {type: string, description: The team name.}
@@ -10027,6 +10078,22 @@ components:
         first: {type: boolean, description: True if the server has no administrator yet. Otherwise absent.}
         email: {type: boolean, description: True if the server can send email. Otherwise absent.}
         meetings: {type: boolean, description: True if users can start external meetings. Otherwise absent.}
+        demo:
+          description: The sample accounts, for `POST /auth/login`. Present only while the server runs with `--demo`.
+          type: object
+          required: [password, accounts]
+          properties:
+            password: {type: string, description: The public password of all sample accounts.}
+            accounts:
+              type: array
+              description: The sample users.
+              items:
+                type: object
+                required: [username, display_name, admin]
+                properties:
+                  username: {type: string, description: The name to sign in with.}
+                  display_name: {type: string, description: The name that other users see.}
+                  admin: {type: boolean, description: Whether the user was an administrator when the server started.}
         sign_in:
           description: The part of the sign-in policy that a sign-in page needs. Absent if all of it has the default values.
           type: object
@@ -10056,6 +10123,267 @@ components:
         password: {type: string}
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+    CurrentPassword:
+      type: object
+      required: [password]
+      properties:
+        password: {type: string, description: The caller's password. Empty if the caller has none.}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
+    SignInCode:
+      type: object
+      required: [code, url, expires_in]
+      properties:
+        code: {type: string}
+        url: {type: string, description: "The web app's sign-in page, with the code in the fragment."}
+        expires_in: {type: integer, description: Seconds until the code expires.}
+    SignInCodeRequest:
+      type: object
+      required: [code]
+      properties:
+        code: {type: string}
+        device_id: {$ref: "#/components/schemas/DeviceId"}
+    SignInCodeAccount:
+      type: object
+      required: [username, display_name]
+      properties:
+        username: {type: string}
+        display_name: {type: string}
+    RefreshToken:
+      type: object
+      required: [refresh_token]
+      properties:
+        refresh_token: {type: string}
+    NewPassword:
+      type: object
+      required: [password, new_password]
+      properties:
+        password: {type: string, description: The current password. Empty if the caller has none.}
+        new_password: {$ref: "#/components/schemas/Password"}
+        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
+        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
+    PasswordReset:
+      type: object
+      description: A new password, with the reset code from an administrator.
+      required: [code, password]
+      properties:
+        code: {type: string}
+        password: {$ref: "#/components/schemas/Password"}
+        device_id:
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+    SignIn:
+      type: object
+      description: A user's session on a device, browser or other client.
+      required: [sign_in_id, device_id, client, address, created_at, last_used_at, current]
+      properties:
+        sign_in_id: {$ref: "#/components/schemas/Id"}
+        device_id: {$ref: "#/components/schemas/DeviceId"}
+        client: {type: string, maxLength: 200, description: The client's `User-Agent`. Can be empty.}
+        address: {type: string, description: "The client's network, as used for rate limiting. Can be empty."}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        last_used_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the session's refresh token was last exchanged.
+        current: {type: boolean, description: Whether the caller's access token belongs to this session.}
+    Session:
+      type: object
+      description: "The result of a sign-in: the user and the tokens."
+      required: [user, device_id, access_token, refresh_token, expires_in]
+      properties:
+        user: {$ref: "#/components/schemas/Account"}
+        device_id:
+          $ref: "#/components/schemas/DeviceId"
+          description: The device that the tokens are bound to. Send it in the WebSocket `hello` frame.
+        access_token: {type: string}
+        refresh_token: {type: string, description: A single-use token for `POST /auth/refresh`.}
+        expires_in: {type: integer, minimum: 1, description: The number of seconds until the access token expires.}
+    Account:
+      type: object
+      required: [user_id, username, display_name]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+    Forgotten:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string, description: A username or email address.}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
+    Joining:
+      type: object
+      required: [email]
+      properties:
+        email: {type: string}
+        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
+    Registration:
+      enum: [open, invite, closed]
+      description: |
+        The registration policy: open to anyone, by invitation only, or closed. When registration is closed, invitations cannot create
+        accounts either.
+    SignInsOfUser:
+      type: object
+      required: [sign_ins]
+      properties:
+        sign_ins:
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/SignIn"}
+    CredentialPage:
+      type: object
+      required: [credentials]
+      properties:
+        credentials:
+          type: array
+          maxItems: 200
+          items:
+            type: object
+            description: A long-lived credential of a user, without its secret.
+            required: [credential_id, kind, created_at]
+            properties:
+              credential_id: {$ref: "#/components/schemas/Id"}
+              kind:
+                type: string
+                description: |
+                  The credential type: `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`,
+                  `incoming_webhook` or `outgoing_webhook`. Later versions may add more.
+              name:
+                type: string
+                description: The client of a session, the invited address, the host of an outgoing webhook, or the name chosen at creation.
+              room_id:
+                $ref: "#/components/schemas/Id"
+                description: The room of a webhook.
+              issued_by:
+                $ref: "#/components/schemas/Id"
+                description: The administrator who issued it for this user.
+              created_at: {$ref: "#/components/schemas/Timestamp"}
+              expires_at: {$ref: "#/components/schemas/Timestamp"}
+              last_used_at: {$ref: "#/components/schemas/Timestamp"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    ResetLink:
+      type: object
+      description: A single-use password reset link.
+      required: [code, url, expires_at]
+      properties:
+        code: {type: string, pattern: "^[0-9a-z]+$"}
+        url: {type: string, description: "The password reset link, which opens the web app. Its base URL is the same as for invitation links."}
+        expires_at: {$ref: "#/components/schemas/Timestamp"}
+        sent_to: {type: string, description: The address that a separate link was emailed to. Absent if no email was sent.}
+    PasskeyOptions:
+      type: object
+      description: The WebAuthn options for creating or using a passkey.
+      required: [options, ticket]
+      properties:
+        options: {type: string, description: The WebAuthn options as JSON.}
+        ticket: {type: string, description: Valid for one use within ten minutes.}
+    PasskeySignIn:
+      type: object
+      required: [ticket, credential]
+      properties:
+        ticket: {type: string}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
+        device_id:
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+    PasskeyPerson:
+      type: object
+      description: The user of a new account that signs in with a passkey.
+      required: [username]
+      properties:
+        username: {$ref: "#/components/schemas/Username"}
+        display_name:
+          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
+        invite: {type: [string, "null"], description: An invitation code.}
+    PasskeyAccount:
+      type: object
+      required: [ticket, credential]
+      properties:
+        ticket: {type: string}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
+        device_id:
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+        invite: {type: [string, "null"], description: An invitation code.}
+    NewPasskey:
+      type: object
+      description: The browser's WebAuthn response, with the ticket of the request.
+      required: [ticket, credential]
+      properties:
+        ticket: {type: string}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
+    Passkeys:
+      type: object
+      required: [passkeys]
+      properties:
+        passkeys:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [passkey_id, client, created_at]
+            properties:
+              passkey_id: {$ref: "#/components/schemas/Id"}
+              client: {type: string, description: The `User-Agent` of the client that created the passkey.}
+              created_at: {$ref: "#/components/schemas/Timestamp"}
+              last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
+    SecondStepCode:
+      type: object
+      required: [ticket, code]
+      properties:
+        ticket: {type: string}
+        code: {type: string, description: The two-factor code. Spaces and hyphens are ignored.}
+    SecondStep:
+      type: object
+      description: Whether an account has two-factor authentication enabled.
+      required: ["on", recovery_codes, password]
+      properties:
+        password: {type: boolean, description: Whether the caller has a password. Single sign-on users may not have one.}
+        sso_only: {type: boolean, description: True if the caller must use single sign-on. Otherwise absent.}
+        "on": {type: boolean}
+        recovery_codes: {type: integer, description: The number of unused recovery codes.}
+    SecondStepSetup:
+      type: object
+      description: The data for setting up an authenticator app.
+      required: [secret, url, ticket]
+      properties:
+        secret: {type: string, description: The TOTP secret in Base32.}
+        url: {type: string, description: The `otpauth://` URI to show as a QR code.}
+        ticket: {type: string, description: "The ticket for `PUT /auth/two-factor`, valid for ten minutes."}
+    Enrollment:
+      type: object
+      required: [enrollment]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+    TwoFactorEnrollment:
+      type: object
+      required: [enrollment, ticket, code]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+        ticket: {type: string, description: The ticket that came with the secret.}
+        code: {type: string, description: The current code of the authenticator app.}
+    PasskeyEnrollment:
+      type: object
+      required: [enrollment, ticket, credential]
+      properties:
+        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
+        ticket: {type: string, description: The ticket that came with the options.}
+        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
+    EnrolledTwoFactor:
+      type: object
+      description: The result of enrolling an authenticator app at sign-in.
+      required: [session, recovery_codes]
+      properties:
+        session: {$ref: "#/components/schemas/Session"}
+        recovery_codes:
+          type: array
+          description: Returned only once.
+          items: {type: string}
+    RecoveryCodes:
+      type: object
+      required: [recovery_codes]
+      properties:
+        recovery_codes:
+          type: array
+          items: {type: string}
     Providers:
       type: object
       required: [providers]
@@ -10064,6 +10392,7 @@ components:
           type: array
           items:
             type: object
+            description: An identity provider for single sign-on.
             required: [provider_id, name]
             properties:
               provider_id: {type: string, description: The provider's key in the server configuration.}
@@ -10076,6 +10405,7 @@ components:
         ticket: {type: string, description: Valid for one use within ten minutes.}
     BackFromProvider:
       type: object
+      description: The parameters of the identity provider's redirect, plus the ticket.
       required: [ticket, state, code]
       properties:
         ticket: {type: string}
@@ -10084,6 +10414,7 @@ components:
         issuer: {type: [string, "null"], description: "The `iss` parameter from the provider's redirect, if present (RFC 9207)."}
     ConfirmedIdentity:
       type: object
+      description: An external identity that the identity provider has verified.
       required: [identity, known, username, display_name]
       properties:
         identity: {type: string, description: "A proof of the external identity, valid for ten minutes."}
@@ -10119,6 +10450,7 @@ components:
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     ExpectedIdentity:
       type: object
+      description: An external identity to link in advance, identified by email address or by subject.
       required: [provider_id]
       properties:
         provider_id: {type: string, description: A provider ID from `GET /auth/providers`.}
@@ -10133,6 +10465,7 @@ components:
           maxItems: 20
           items:
             type: object
+            description: An external identity that is linked to an account.
             required: [identity_id, provider_id, provider, label, created_at]
             properties:
               identity_id: {$ref: "#/components/schemas/Id"}
@@ -10142,192 +10475,36 @@ components:
               expected: {type: boolean, x-const: true, description: Present if the link is pending its first sign-in. `label` is then the expected email address or subject.}
               created_at: {$ref: "#/components/schemas/Timestamp"}
               last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
-    SecondStepCode:
+    EmailAddress:
       type: object
-      required: [ticket, code]
+      required: [managed, available]
       properties:
-        ticket: {type: string}
-        code: {type: string, description: The two-factor code. Spaces and hyphens are ignored.}
-    CurrentPassword:
+        email: {type: string, description: Absent if the account has no address.}
+        pending_email: {type: string, description: The address that awaits verification.}
+        managed: {type: boolean, description: Whether LDAP or SCIM manages the address and the username.}
+        available: {type: boolean, description: Whether the server can send email.}
+    EmailAddressChange:
       type: object
-      required: [password]
+      required: [email, password]
       properties:
-        password: {type: string, description: The caller's password. Empty if the caller has none.}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
-        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
-    SecondStep:
-      type: object
-      required: ["on", recovery_codes, password]
-      properties:
-        password: {type: boolean, description: Whether the caller has a password. Single sign-on users may not have one.}
-        sso_only: {type: boolean, description: True if the caller must use single sign-on. Otherwise absent.}
-        "on": {type: boolean}
-        recovery_codes: {type: integer, description: The number of unused recovery codes.}
-    SecondStepSetup:
-      type: object
-      required: [secret, url, ticket]
-      properties:
-        secret: {type: string, description: The TOTP secret in Base32.}
-        url: {type: string, description: The `otpauth://` URI to show as a QR code.}
-        ticket: {type: string, description: "The ticket for `PUT /auth/two-factor`, valid for ten minutes."}
-    Enrollment:
-      type: object
-      required: [enrollment]
-      properties:
-        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
-    TwoFactorEnrollment:
-      type: object
-      required: [enrollment, ticket, code]
-      properties:
-        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
-        ticket: {type: string, description: The ticket that came with the secret.}
-        code: {type: string, description: The current code of the authenticator app.}
-    PasskeyEnrollment:
-      type: object
-      required: [enrollment, ticket, credential]
-      properties:
-        enrollment: {type: string, description: "The `ticket` of the 401 response. Valid for ten minutes, and until the user has a second factor."}
-        ticket: {type: string, description: The ticket that came with the options.}
-        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
-    EnrolledTwoFactor:
-      type: object
-      required: [session, recovery_codes]
-      properties:
-        session: {$ref: "#/components/schemas/Session"}
-        recovery_codes:
-          type: array
-          items: {type: string}
-    RecoveryCodes:
-      type: object
-      required: [recovery_codes]
-      properties:
-        recovery_codes:
-          type: array
-          items: {type: string}
-    PasskeyOptions:
-      type: object
-      required: [options, ticket]
-      properties:
-        options: {type: string, description: The WebAuthn options as JSON.}
-        ticket: {type: string, description: Valid for one use within ten minutes.}
-    PasskeySignIn:
-      type: object
-      required: [ticket, credential]
-      properties:
-        ticket: {type: string}
-        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
-        device_id:
-          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-    PasskeyPerson:
-      type: object
-      required: [username]
-      properties:
-        username: {$ref: "#/components/schemas/Username"}
-        display_name:
-          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        invite: {type: [string, "null"], description: An invitation code.}
-    PasskeyAccount:
-      type: object
-      required: [ticket, credential]
-      properties:
-        ticket: {type: string}
-        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
-        device_id:
-          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-        invite: {type: [string, "null"], description: An invitation code.}
-    NewPasskey:
-      type: object
-      required: [ticket, credential]
-      properties:
-        ticket: {type: string}
-        credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
-    Passkeys:
-      type: object
-      required: [passkeys]
-      properties:
-        passkeys:
-          type: array
-          maxItems: 20
-          items:
-            type: object
-            required: [passkey_id, client, created_at]
-            properties:
-              passkey_id: {$ref: "#/components/schemas/Id"}
-              client: {type: string, description: The `User-Agent` of the client that created the passkey.}
-              created_at: {$ref: "#/components/schemas/Timestamp"}
-              last_used_at: {oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]}
-    SignInCode:
-      type: object
-      required: [code, url, expires_in]
-      properties:
-        code: {type: string}
-        url: {type: string, description: "The web app's sign-in page, with the code in the fragment."}
-        expires_in: {type: integer, description: Seconds until the code expires.}
-    SignInCodeRequest:
-      type: object
-      required: [code]
-      properties:
-        code: {type: string}
-        device_id: {$ref: "#/components/schemas/DeviceId"}
-    SignInCodeAccount:
-      type: object
-      required: [username, display_name]
-      properties:
-        username: {type: string}
-        display_name: {type: string}
-    RefreshToken:
-      type: object
-      required: [refresh_token]
-      properties:
-        refresh_token: {type: string}
-    NewPassword:
-      type: object
-      required: [password, new_password]
-      properties:
+        email: {type: string, description: An empty string removes the address.}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
         password: {type: string, description: The current password. Empty if the caller has none.}
-        new_password: {$ref: "#/components/schemas/Password"}
         ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
-    PasswordReset:
-      type: object
-      required: [code, password]
-      properties:
-        code: {type: string}
-        password: {$ref: "#/components/schemas/Password"}
-        device_id:
-          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-    SignIn:
-      type: object
-      required: [sign_in_id, device_id, client, address, created_at, last_used_at, current]
-      properties:
-        sign_in_id: {$ref: "#/components/schemas/Id"}
-        device_id: {$ref: "#/components/schemas/DeviceId"}
-        client: {type: string, maxLength: 200, description: The client's `User-Agent`. Can be empty.}
-        address: {type: string, description: "The client's network, as used for rate limiting. Can be empty."}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        last_used_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the session's refresh token was last exchanged.
-        current: {type: boolean, description: Whether the caller's access token belongs to this session.}
-    Session:
-      type: object
-      required: [user, device_id, access_token, refresh_token, expires_in]
-      properties:
-        user: {$ref: "#/components/schemas/Account"}
-        device_id:
-          $ref: "#/components/schemas/DeviceId"
-          description: The device that the tokens are bound to. Send it in the WebSocket `hello` frame.
-        access_token: {type: string}
-        refresh_token: {type: string, description: A single-use token for `POST /auth/refresh`.}
-        expires_in: {type: integer, minimum: 1, description: The number of seconds until the access token expires.}
-    Account:
-      type: object
-      required: [user_id, username, display_name]
-      properties:
-        user_id: {$ref: "#/components/schemas/Id"}
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+    Username:
+      type: string
+      minLength: 1
+      maxLength: 64
+      x-pattern: ^[\p{L}\p{Nd}][\p{L}\p{Nd}\p{Mn}\p{Mc}._-]*$
+      description: Letters and digits of any script, combining marks, `.`, `_` and `-`. Must start with a letter or digit.
+    DisplayName:
+      type: string
+      minLength: 1
+      maxLength: 64
+      description: |
+        Text with at least one visible character and no control characters. Leading and trailing whitespace and bidirectional formatting
+        characters are removed.
     User:
       type: object
       required: [user_id, username, display_name]
@@ -10336,6 +10513,8 @@ components:
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
@@ -10353,6 +10532,8 @@ components:
           description: The username. Empty only for a deleted user.
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
@@ -10366,6 +10547,7 @@ components:
       properties:
         included:
           type: object
+          description: The caller's private state. Each part is the response of its own endpoint.
           properties:
             self: {$ref: "#/components/schemas/Self", description: "The body of `GET /users/me`."}
             notifications: {$ref: "#/components/schemas/NotificationSettings", description: "The body of `GET /users/me/notifications`."}
@@ -10386,6 +10568,7 @@ components:
         reset: {type: boolean, description: "True if the changes are unknown. `users` is empty then: treat every profile as stale."}
     Self:
       type: object
+      description: The caller's own account.
       required: [user_id, username, display_name, admin, created_at]
       properties:
         offline_storage: {type: boolean, description: "The team setting. If false, a client must delete the messages that it has stored on the device."}
@@ -10397,10 +10580,14 @@ components:
             The caller's permissions: any of `create_channels`, `invite_members`, `invite_guests`, `export_rooms`, `add_webhooks` and
             `connect_assistants`. An operation returns 403 `not_allowed` without its permission. Servers up to 0.3.0 omit the field.
         user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
+        managed: {type: boolean, x-const: true, description: "True for a managed user, who cannot edit their profile or open direct rooms."}
         user_id: {$ref: "#/components/schemas/Id"}
         username: {$ref: "#/components/schemas/Username"}
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
+        phone: {$ref: "#/components/schemas/Phone"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
@@ -10408,35 +10595,53 @@ components:
         admin: {type: boolean, description: Whether the user is a server administrator.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
-    EmailAddress:
-      type: object
-      required: [managed, available]
-      properties:
-        email: {type: string, description: Absent if the account has no address.}
-        pending_email: {type: string, description: The address that awaits verification.}
-        managed: {type: boolean, description: Whether LDAP or SCIM manages the address and the username.}
-        available: {type: boolean, description: Whether the server can send email.}
-    EmailAddressChange:
-      type: object
-      required: [email, password]
-      properties:
-        email: {type: string}
-        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-        password: {type: string, description: The current password. Empty if the caller has none.}
-        ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
-        credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
     SelfChange:
       type: object
+      description: Absent fields are unchanged.
       properties:
         username:
           oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
         display_name:
           oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        reading: {type: [string, "null"], maxLength: 64}
+        reading: {type: [string, "null"], maxLength: 64, description: An empty string clears the field.}
+        job_title: {type: [string, "null"], maxLength: 128, description: An empty string clears it.}
+        department: {type: [string, "null"], maxLength: 128, description: An empty string clears it.}
+        phone: {type: [string, "null"], maxLength: 64, description: An empty string clears it.}
         status:
+          description: An empty object clears the status.
           oneOf: [{$ref: "#/components/schemas/Status"}, {type: "null"}]
         working_hours:
           oneOf: [{$ref: "#/components/schemas/WorkingHoursChange"}, {type: "null"}]
+    JobTitle: {type: string, minLength: 1, maxLength: 128}
+    Department: {type: string, minLength: 1, maxLength: 128}
+    Phone: {type: string, minLength: 1, maxLength: 64, description: "A phone number or an extension, in any format."}
+    UserProfile:
+      type: object
+      description: A user's complete profile.
+      required: [user_id, username, display_name]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username:
+          type: string
+          maxLength: 64
+          description: The username. Empty only for a deleted user.
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        reading: {$ref: "#/components/schemas/Reading"}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
+        picture_url: {$ref: "#/components/schemas/PictureUrl"}
+        status: {$ref: "#/components/schemas/Status"}
+        working_hours: {$ref: "#/components/schemas/WorkingHours"}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        former: {type: boolean, x-const: true, description: True for a deleted user. Otherwise absent.}
+        deactivated: {type: boolean, x-const: true, description: True if the account is deactivated and cannot read messages. Absent for active and deleted users.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+        phone: {$ref: "#/components/schemas/Phone"}
+        utc_offset_s: {type: integer, description: "The current UTC offset of the working hours, or else of the user's device, in seconds."}
+        managed_fields:
+          type: array
+          items: {type: string}
+          description: The fields that LDAP or SCIM supplies, among `job_title`, `department` and `phone`. Only for the user and for administrators.
     Reading:
       type: string
       minLength: 1
@@ -10486,21 +10691,166 @@ components:
         last_seen:
           description: When the user was last online, or null if unknown.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
-
-    DefaultChannels:
+    UserPage:
       type: object
-      required: [channels]
+      required: [users]
       properties:
-        channels:
+        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    WantedInvite:
+      type: object
+      description: The options of a new invitation.
+      properties:
+        room_ids:
+          type: [array, "null"]
+          description: The rooms that the invitee joins. The caller must be allowed to add members to them.
+          maxItems: 100
+          items: {$ref: "#/components/schemas/Id"}
+        expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 2592000
+          description: The invitation's lifetime in seconds. Defaults to 7 days.
+        uses:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 10000
+          description: The maximum number of uses. Unlimited by default.
+        guest:
+          type: [boolean, "null"]
+          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
+        guest_expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 315360000
+          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
+    Invite:
+      type: object
+      description: An invitation, as its creator sees it.
+      required: [invite_id, user_id, created_at, expires_at, room_ids]
+      properties:
+        invite_id: {$ref: "#/components/schemas/Id"}
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The user who created the invitation.
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        expires_at: {$ref: "#/components/schemas/Timestamp"}
+        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
+        room_ids:
           type: array
-          maxItems: 20
+          items: {$ref: "#/components/schemas/Id"}
+        sent_to: {type: string, description: The address that the invitation was emailed to. Absent for a shareable link.}
+        undeliverable: {type: string, description: "The SMTP server's response, if it rejected the email."}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
+    InviteRequest:
+      type: object
+      description: A new invitation. The code and the link are returned only once.
+      required: [invite_id, code, url, user_id, created_at, expires_at, room_ids]
+      properties:
+        invite_id: {$ref: "#/components/schemas/Id"}
+        code: {type: string, pattern: "^[0-9a-z]+$"}
+        url:
+          type: string
+          description: |
+            The invitation link, which opens the web app. It is based on `http.public-url` or, if that is not set, on the address that
+            the caller used to reach the server.
+        user_id: {$ref: "#/components/schemas/Id"}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        expires_at: {$ref: "#/components/schemas/Timestamp"}
+        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
+        room_ids:
+          type: array
+          items: {$ref: "#/components/schemas/Id"}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
+    WantedLetters:
+      type: object
+      description: A request to send one invitation to each email address.
+      required: [emails]
+      properties:
+        emails:
+          type: array
+          minItems: 1
+          maxItems: 200
+          items: {type: string, maxLength: 254}
+        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
+        room_ids:
+          type: [array, "null"]
+          maxItems: 100
+          items: {$ref: "#/components/schemas/Id"}
+        expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 2592000
+          description: The invitation's lifetime in seconds. Defaults to 7 days.
+        guest:
+          type: [boolean, "null"]
+          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
+        guest_expires_in:
+          type: [integer, "null"]
+          minimum: 1
+          maximum: 315360000
+          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
+    Invites:
+      type: object
+      required: [invites]
+      properties:
+        invites:
+          type: array
+          maxItems: 1000
+          items: {$ref: "#/components/schemas/Invite"}
+    Invitation:
+      type: object
+      description: An invitation, as the invitee sees it.
+      required: [name, invited_by, rooms, expires_at]
+      properties:
+        name: {type: string, description: The server's name.}
+        invited_by: {$ref: "#/components/schemas/DisplayName"}
+        asked:
+          type: boolean
+          x-const: true
+          description: |
+            Present if the code came from a registration email rather than from an inviter. `invited_by` is then the server's name.
+        rooms:
+          type: array
           items:
             type: object
-            required: [room_id, name, archived]
+            required: [room_id, name]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              name: {$ref: "#/components/schemas/RoomName"}
-              archived: {type: boolean}
+              name: {type: [string, "null"]}
+        expires_at: {$ref: "#/components/schemas/Timestamp"}
+        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
+        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
+    PeoplePreview:
+      type: object
+      description: The parsed entries of a user list, before any invitation is sent.
+      required: [encoding, people]
+      properties:
+        encoding:
+          description: The encoding used to read the file. If names look garbled, specify another encoding.
+          enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]
+        people:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [line, name]
+            properties:
+              line: {type: integer, minimum: 1, description: The line number in the file.}
+              name: {type: string, description: The name as it appears in the file. Can be empty.}
+              email: {type: string, maxLength: 254}
+              left_out:
+                description: Why this row should not be invited. Absent if it can be invited.
+                enum: [duplicate, deactivated, bot, bad_address, nobody, has_account, invited]
+    RoomName:
+      type: string
+      minLength: 1
+      maxLength: 100
+      description: The room name. It follows the same rules as a display name.
+    RoomType:
+      enum: [direct, group, channel]
     RoomRequest:
       type: object
       required: [room_type]
@@ -10510,6 +10860,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
         member_ids:
           type: [array, "null"]
+          description: The members besides the caller; exactly one for a direct room.
           items: {$ref: "#/components/schemas/Id"}
         unique:
           type: [boolean, "null"]
@@ -10525,6 +10876,7 @@ components:
             Creates a group message without an owner. Only for a group without a name. Implies `unique`; an existing group keeps its roles.
     Room:
       type: object
+      description: A room, as the caller sees it.
       required: [room_id, room_type, name, members_count, last_seq, last_rev, read_seq, unread, role, created_at]
       properties:
         included:
@@ -10573,6 +10925,11 @@ components:
           description: The first 20 other members of a group message, by ID. Absent for other rooms, and without the `read` right.
           items: {$ref: "#/components/schemas/KnownUser"}
         equal_rights: {type: boolean, x-const: true, description: Present for a group message without an owner.}
+        managed: {type: boolean, x-const: true, description: "Present for a managed room. It has no owner, and members cannot change or leave it."}
+        external_id: {type: string, description: The application's ID of a managed room. Absent for other rooms.}
+        data:
+          $ref: "#/components/schemas/ApplicationData"
+          description: The application's data. Absent for non-members.
         slow_mode_until:
           $ref: "#/components/schemas/Timestamp"
           description: When slow mode lets the caller send again. Absent if there is no wait.
@@ -10589,6 +10946,7 @@ components:
           description: The messages with unread mentions, newest first. Absent if there are none.
           items:
             type: object
+            description: A message that mentions the caller and that no client has reported as seen.
             required: [seq]
             properties:
               seq: {$ref: "#/components/schemas/Seq"}
@@ -10609,17 +10967,9 @@ components:
           description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
         posts_from: {type: string, const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
-    ReadMentions:
-      type: object
-      properties:
-        seqs:
-          type: [array, "null"]
-          maxItems: 200
-          description: The sequence numbers of the messages that were displayed.
-          items: {$ref: "#/components/schemas/Seq"}
-        all: {type: [boolean, "null"], description: "If true, marks all mentions in the room and its threads as read."}
     RoomPage:
       type: object
+      description: Newest activity first.
       required: [rooms]
       properties:
         rooms:
@@ -10654,68 +11004,9 @@ components:
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.
-    NewEvents:
-      type: object
-      required: [events]
-      properties:
-        events:
-          type: array
-          maxItems: 1000
-          items:
-            type: object
-            required: [room_id, name, data]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: The event name. `watchers` is reserved.}
-              data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
-              keep:
-                description: With `last`, the room retains the latest event of this name for a day and sends it to new watchers.
-                type: [string, "null"]
-                enum: [last, null]
-    KeptRooms:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/KeptRoom"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    KeptRoom:
-      type: object
-      required: [room_id, room_type, members_count, created_at, files_count, files_bytes]
-      properties:
-        room_id: {$ref: "#/components/schemas/Id"}
-        room_type: {enum: [group, channel]}
-        name: {$ref: "#/components/schemas/RoomName"}
-        members_count: {type: integer, minimum: 0}
-        owner:
-          description: The room owner. Absent if the room has no owner.
-          type: object
-          required: [user_id, username, display_name]
-          properties:
-            user_id: {$ref: "#/components/schemas/Id"}
-            username: {$ref: "#/components/schemas/Username"}
-            display_name: {type: string}
-            guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
-            deactivated: {type: boolean, x-const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
-        last_message_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the latest message was sent. Absent if the room is empty.
-        archived_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the room was archived. Absent if it is not archived.
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        files_count: {type: integer, format: int64, minimum: 0, description: The number of files in the room. The value can be a few seconds old.}
-        files_bytes: {type: integer, format: int64, minimum: 0}
-    KeptRoomChange:
-      type: object
-      properties:
-        owner_id:
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
-        archived: {type: [boolean, "null"]}
     Channel:
       type: object
+      description: A public channel that anyone may join.
       required: [room_id, room_type, name, members_count, joined, created_at]
       properties:
         room_id: {$ref: "#/components/schemas/Id"}
@@ -10726,7 +11017,52 @@ components:
         joined: {type: boolean, description: Whether the caller is a member.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         archived: {type: boolean, x-const: true, description: Present if the room is archived (read-only).}
-
+    Event:
+      type: object
+      description: A join, leave or rename in a room. Later servers may add kinds.
+      required: [number, after_seq, kind, user_id, timestamp]
+      properties:
+        number: {type: integer, format: int64, minimum: 1, description: A number that increases with each event in the room.}
+        after_seq:
+          description: The `seq` of the room's latest message when the event occurred, or 0 if the room was empty.
+          $ref: "#/components/schemas/Seq"
+        kind: {enum: [joined, left, renamed]}
+        user_id: {$ref: "#/components/schemas/Id", description: "The user who joined, left or renamed the room."}
+        by_user_id:
+          description: The user who added or removed the member. Absent if the member joined or left on their own.
+          $ref: "#/components/schemas/Id"
+        name: {type: string, description: The room's new name.}
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+    EventPage:
+      type: object
+      description: Oldest first. `has_more` is true if the requested range has older events.
+      required: [events, has_more]
+      properties:
+        events:
+          type: array
+          maxItems: 500
+          items: {$ref: "#/components/schemas/Event"}
+        has_more: {type: boolean, description: Whether the requested range has older events.}
+    Sidebar:
+      type: object
+      description: A user's arrangement of the room list, shared by all of their devices.
+      required: [rev, sections, favorites]
+      properties:
+        rev: {type: integer, format: int64, minimum: 0, description: The sidebar's revision. It starts at 0.}
+        sections:
+          type: array
+          maxItems: 50
+          items:
+            type: object
+            required: [name, room_ids]
+            properties:
+              name: {type: string, minLength: 1}
+              room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+              collapsed: {type: [boolean, "null"], default: false}
+        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/Id"}}
+    Role:
+      description: A member's role in a room, from least to most privileged.
+      enum: [member, admin, owner]
     Member:
       type: object
       required: [user_id, username, display_name, role, joined_at, read_seq]
@@ -10735,6 +11071,8 @@ components:
         username: {type: string, maxLength: 64, description: The username. Empty for a deleted user.}
         display_name: {$ref: "#/components/schemas/DisplayName"}
         reading: {$ref: "#/components/schemas/Reading"}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
         picture_url: {$ref: "#/components/schemas/PictureUrl"}
         status: {$ref: "#/components/schemas/Status"}
         working_hours: {$ref: "#/components/schemas/WorkingHours"}
@@ -10744,6 +11082,10 @@ components:
         joined_at: {$ref: "#/components/schemas/Timestamp"}
         read_seq: {$ref: "#/components/schemas/Seq"}
         guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+        external_id: {type: string, description: The application's ID of the user. Only in a managed room.}
+        data:
+          $ref: "#/components/schemas/ApplicationData"
+          description: The application's data of the user. Only in a managed room.
         sources:
           type: array
           maxItems: 20
@@ -10751,6 +11093,7 @@ components:
           items: {$ref: "#/components/schemas/MembershipSource"}
     MembershipSource:
       type: object
+      description: One reason why a user is a member. Only the type `group` has `group_id` and `handle`.
       required: [type]
       properties:
         type:
@@ -10770,69 +11113,32 @@ components:
           items: {$ref: "#/components/schemas/Member"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
         has_guests: {type: boolean, x-const: true, description: "Present if the room has an active guest, on this page or any other."}
-    Event:
-      type: object
-      required: [number, after_seq, kind, user_id, timestamp]
-      properties:
-        number: {type: integer, format: int64, minimum: 1, description: A number that increases with each event in the room.}
-        after_seq:
-          description: The `seq` of the room's latest message when the event occurred, or 0 if the room was empty.
-          $ref: "#/components/schemas/Seq"
-        kind: {enum: [joined, left, renamed]}
-        user_id: {$ref: "#/components/schemas/Id", description: "The user who joined, left or renamed the room."}
-        by_user_id:
-          description: The user who added or removed the member. Absent if the member joined or left on their own.
-          $ref: "#/components/schemas/Id"
-        name: {type: string, description: The room's new name.}
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-    EventPage:
-      type: object
-      required: [events, has_more]
-      properties:
-        events:
-          type: array
-          maxItems: 500
-          items: {$ref: "#/components/schemas/Event"}
-        has_more: {type: boolean, description: Whether the requested range has older events.}
     MemberRole:
       type: object
       required: [role]
       properties:
         role: {enum: [member, admin, owner]}
-
-    File:
-      type: object
-      required: [file_id, name, content_type, size]
-      properties:
-        file_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string, minLength: 1, maxLength: 255}
-        content_type: {type: string, description: "The media type, detected from the file's content."}
-        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
-        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
-        height: {type: integer, minimum: 1}
-        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
-        preview:
-          type: array
-          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
-          items: {type: integer, minimum: 1}
-    SentFile:
-      type: object
-      required: [file_id, name, content_type, size, seq, user_id, timestamp]
-      properties:
-        file_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string, minLength: 1, maxLength: 255}
-        content_type: {type: string, description: "The media type, detected from the file's content."}
-        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
-        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
-        height: {type: integer, minimum: 1}
-        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
-        preview:
-          type: array
-          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
-          items: {type: integer, minimum: 1}
-        seq: {type: integer, format: int64, minimum: 1, description: The `seq` of the message that the file is attached to.}
-        user_id: {$ref: "#/components/schemas/Id"}
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
+    ClientId:
+      type: string
+      format: uuid
+      x-pattern: ^[0-9a-fA-F]{8}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{4}-[0-9a-fA-F]{12}$
+      description: |
+        A client-generated UUID in canonical text form, used as an idempotency key. Together with the room and sender, it identifies a
+        message. The reply to a `send` frame echoes it unchanged. In messages, it is lowercase.
+    MessageType:
+      type: string
+      pattern: ^[a-z0-9][a-z0-9_.-]{0,31}$
+      description: |
+        The content type, for clients to interpret. Applications can define their own types. `deleted` and `file` are reserved for the
+        server and cannot be sent. A type in the setting `backend.message-types` needs an API key with the `manage` right.
+    Content:
+      type: string
+      minLength: 1
+      maxLength: 32768
+      description: |
+        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
+        Longer content returns 413. A `text` message that has only whitespace and invisible characters returns 422.
+        On the WebSocket, these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
     MessageRequest:
       type: object
       required: [client_id]
@@ -10868,6 +11174,7 @@ components:
           description: Interactive buttons. Only bots can send them. The bot receives a callback for each press.
           oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
         poll:
+          description: The content is then the question.
           oneOf: [{$ref: "#/components/schemas/PollRequest"}, {type: "null"}]
         confirm:
           type: [boolean, "null"]
@@ -10875,8 +11182,12 @@ components:
           description: Whether to ask the members to confirm the message. It then has `confirmations`.
         forward:
           oneOf: [{$ref: "#/components/schemas/ForwardSource"}, {type: "null"}]
+        data:
+          description: The application's data, which cannot be changed later. `content` remains the text for search, notifications and other clients.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
     Accepted:
       type: object
+      description: An accepted message, with the same durability guarantee as an `ack` on the WebSocket.
       required: [client_id, status, timestamp]
       properties:
         client_id: {$ref: "#/components/schemas/ClientId"}
@@ -10924,6 +11235,7 @@ components:
             `@scope/package`.
           items:
             type: object
+            description: The range of a mention in Unicode code points. `from` is inclusive and `to` is exclusive.
             required: [from, to]
             properties:
               from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
@@ -10945,6 +11257,7 @@ components:
         forwarded: {$ref: "#/components/schemas/Forwarded"}
         links: {$ref: "#/components/schemas/LinkPreviews"}
         call: {$ref: "#/components/schemas/CallSummary"}
+        data: {$ref: "#/components/schemas/ApplicationData"}
         streaming: {type: boolean, description: True while `content` is the placeholder of a streamed answer.}
         interrupted: {type: boolean, description: True if the server ended a streamed answer before the bot finished it.}
         rev:
@@ -10998,6 +11311,7 @@ components:
         plain text.
       items:
         type: object
+        description: The range of a user group's `@handle` or of `@here`.
         required: [from, to]
         properties:
           from: {type: integer, minimum: 0, description: "The offset of the `@`, in Unicode code points."}
@@ -11006,6 +11320,176 @@ components:
             $ref: "#/components/schemas/Id"
             description: The mentioned user group. Absent for `@here`.
           here: {type: boolean, x-const: true, description: Present for `@here`.}
+    ForwardSource:
+      type: object
+      description: |
+        The message to forward. It must be a `text` or `file` message that the sender can read. Without `content`, the new message has
+        the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
+      required: [room_id, seq]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    Forwarded:
+      type: object
+      description: |
+        A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
+        do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
+
+        `content` is the source's text, followed by any text that it forwarded as a quote. It is cut
+        at 32,768 bytes. If the source is a forward that adds nothing, this is a copy of the message that it forwarded.
+      required: [timestamp, content]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        content: {$ref: "#/components/schemas/Content"}
+        files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
+        user_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        seq: {$ref: "#/components/schemas/Seq"}
+    ScheduledMessageRequest:
+      type: object
+      required: [room_id, client_id, send_at]
+      properties:
+        <<: *messageRequest
+        room_id: {$ref: "#/components/schemas/Id"}
+        send_at: {type: string, format: date-time, description: A future time within one year.}
+    ScheduledMessage:
+      type: object
+      required: [scheduled_id, room_id, client_id, content, send_at, state]
+      properties:
+        <<: *messageRequest
+        scheduled_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        send_at: {$ref: "#/components/schemas/Timestamp"}
+        state:
+          enum: [waiting, failed, sent, cancelled]
+          description: Only a repeated `POST /scheduled` returns `sent` or `cancelled`.
+        reason: {type: string, description: "The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`, or `imported` for a message from another server's export."}
+    SavedMessage:
+      type: object
+      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
+      properties:
+        <<: *message
+        remind_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the reminder is due.
+        reminded_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the last reminder was sent. Setting or removing `remind_at` clears it.
+    MessagePage:
+      type: object
+      description: Messages in ascending order of `seq`. `has_more` refers to the requested direction.
+      required: [messages, has_more, rev]
+      properties:
+        messages:
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/Message"}
+        has_more: {type: boolean}
+        rev:
+          $ref: "#/components/schemas/Seq"
+          description: |
+            The room revision that these messages reflect. A client that combines several pages must track changes from the lowest
+            `rev`.
+        has_before: {type: boolean, description: Whether older messages exist. Present with `around_seq`.}
+        has_after: {type: boolean, description: Whether newer messages exist. Present with `around_seq`.}
+        included:
+          type: object
+          description: The parts that `include` requested.
+          required: [state_rev]
+          properties:
+            state_rev: {type: string, description: "The version of the members and events, read before them. Compare it only for equality."}
+            members: {$ref: "#/components/schemas/MemberPage", description: "The body of `GET /rooms/{room_id}/members`."}
+            pins: {$ref: "#/components/schemas/Pins", description: "The body of `GET /rooms/{room_id}/pins`."}
+            events: {$ref: "#/components/schemas/EventPage", description: "The body of `GET /rooms/{room_id}/events`."}
+            authors:
+              type: object
+              description: The body of `GET /users?ids=` for up to 100 authors of the page who are not in `members`.
+              required: [users]
+              properties:
+                users: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/KnownUser"}}
+    MessageEdit:
+      type: object
+      properties:
+        content:
+          type: string
+          maxLength: 32768
+          description: |
+            The new content, with the same rules as for a new message. Omit it or leave it empty to remove the text from a message with
+            attachments.
+        rev:
+          description: The revision that the edit is based on.
+          oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+    MessageList:
+      type: object
+      required: [messages]
+      properties:
+        messages:
+          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/Message"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    FoundMessage:
+      type: object
+      description: A message that matches a search query.
+      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
+      properties:
+        <<: *message
+        matches:
+          description: |
+            The matching ranges in `content`, in ascending order and without overlaps. Offsets are in Unicode code points, with an
+            inclusive start and an exclusive end. Absent if nothing in `content` matches.
+          type: array
+          items: {$ref: "#/components/schemas/MatchRange"}
+        file_matches:
+          description: The attached files whose text matches. Only in `close_matches`.
+          type: array
+          items: {$ref: "#/components/schemas/FileMatch"}
+    FileMatch:
+      type: object
+      description: A match in the text of an attached file.
+      required: [file_id, excerpt, matches]
+      properties:
+        file_id: {$ref: "#/components/schemas/Id"}
+        excerpt: {type: string, description: "Plain text from the file around the match, at most about 240 characters."}
+        matches:
+          description: The matching ranges in `excerpt`, in ascending order and without overlaps.
+          type: array
+          items: {$ref: "#/components/schemas/MatchRange"}
+        page: {type: integer, minimum: 1, description: "The PDF page or the slide of the excerpt, counted from 1. Absent for other formats."}
+    MatchRange:
+      description: The inclusive start and the exclusive end of a match, in Unicode code points.
+      type: array
+      minItems: 2
+      maxItems: 2
+      items: {type: integer, minimum: 0}
+    Reaction:
+      type: string
+      minLength: 1
+      maxLength: 32
+      description: |
+        One emoji or a word, without whitespace, control characters or `/`. Variation selectors are ignored when comparing emoji.
+    ReactorPage:
+      type: object
+      description: The users who reacted. `next_cursor` continues the list of the requested reaction.
+      required: [reactions]
+      properties:
+        reactions:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            required: [reaction, count, user_ids]
+            properties:
+              reaction: {$ref: "#/components/schemas/Reaction"}
+              count: {type: integer, minimum: 1}
+              user_ids: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Id"}}
+        next_cursor: {type: string, description: The cursor for the next page of a single reaction. Absent on the last page.}
+    Pins:
+      type: object
+      required: [messages]
+      properties:
+        messages: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/Message"}}
     PollRequest:
       type: object
       description: Adds a poll to a `text` message, whose `content` is the question. The options cannot be changed later.
@@ -11044,46 +11528,219 @@ components:
       properties:
         count: {type: integer, minimum: 0}
         mine: {type: boolean, description: "Whether the caller has confirmed. If a WebSocket frame omits it, keep the previous value."}
-    ForwardSource:
+    Vote:
       type: object
+      required: [options]
+      properties:
+        options: {type: array, description: "The indexes of the chosen options, from 0.", items: {type: integer, minimum: 0, maximum: 19}}
+        content: {$ref: "#/components/schemas/SeenContent"}
+    ConfirmationRequest:
+      type: object
+      properties:
+        content: {$ref: "#/components/schemas/SeenContent"}
+    SeenContent:
+      type: [string, "null"]
+      description: The message's `content` that the user saw. If the message now has another text, the response is 409 `changed`.
+    VoterPage:
+      type: object
+      description: A page of the voters of one option.
+      required: [user_ids]
+      properties:
+        user_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
+        next_cursor: {type: string, description: Absent on the last page.}
+    LinkPreviews:
+      type: array
+      maxItems: 3
       description: |
-        The message to forward. It must be a `text` or `file` message that the sender can read. Without `content`, the new message has
-        the forwarded text, which mentions nobody. Forwarding fails with `busy` while the database is unavailable.
-      required: [room_id, seq]
-      properties:
-        room_id: {$ref: "#/components/schemas/Id"}
-        seq: {$ref: "#/components/schemas/Seq"}
-    Forwarded:
+        Previews of the first three links of a `text` message, in order, if the `link_previews` setting is on. The server adds them in a
+        later change and updates them after an edit. Links that could not be fetched are omitted. Display all fields as plain text.
+      items:
+        type: object
+        description: The fields come from another website. Display them as plain text.
+        required: [url]
+        properties:
+          url: {type: string}
+          title: {type: string}
+          description: {type: string}
+          site: {type: string, description: The name of the website.}
+          image_url: {type: string, description: The URL of the image on this server. Resolve it against the server's base URL.}
+    ReadMentions:
       type: object
-      description: |
-        A copy of the forwarded message. The copy and its files belong to the new room, so edits, deletion and retention of the source
-        do not affect them. `user_id`, `room_id` and `seq` are present only if the source is a channel.
-
-        `content` is the source's text, followed by any text that it forwarded as a quote. It is cut
-        at 32,768 bytes. If the source is a forward that adds nothing, this is a copy of the message that it forwarded.
-      required: [timestamp, content]
       properties:
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        content: {$ref: "#/components/schemas/Content"}
-        files: {type: array, maxItems: 10, items: {$ref: "#/components/schemas/File"}}
-        user_id: {$ref: "#/components/schemas/Id"}
-        room_id: {$ref: "#/components/schemas/Id"}
-        seq: {$ref: "#/components/schemas/Seq"}
-    CallJoin:
+        seqs:
+          type: [array, "null"]
+          maxItems: 200
+          description: The sequence numbers of the messages that were displayed.
+          items: {$ref: "#/components/schemas/Seq"}
+        all: {type: [boolean, "null"], description: "If true, marks all mentions in the room and its threads as read."}
+    ReaderPage:
       type: object
-      required: [session_id]
+      description: "`count` is the total on all pages."
+      required: [users, count]
       properties:
-        session_id:
-          type: string
-          description: From the `welcome` frame of the caller's open connection with the `calls` feature. Any other value returns 422.
-        call_id:
-          description: Joins only this call, and returns 404 if it has ended. Use it to answer or rejoin, so that no new call starts.
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
-        meeting:
-          type: [boolean, "null"]
+        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
+        count: {type: integer, minimum: 0, description: The total on all pages.}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    ThreadPage:
+      type: object
+      required: [threads]
+      properties:
+        threads:
+          type: array
+          maxItems: 200
+          items:
+            type: object
+            description: An entry in the caller's thread list.
+            required: [message, unread, read_seq]
+            properties:
+              message:
+                $ref: "#/components/schemas/Message"
+                description: The thread's root message.
+              unread: {type: integer, minimum: 0, description: The number of other users' replies that the caller has not read.}
+              read_seq: {$ref: "#/components/schemas/Seq"}
+        next_cursor: {type: string}
+    InboxMessages:
+      type: object
+      required: [pages, messages, users]
+      properties:
+        pages:
+          type: array
+          description: One page per range, in the same order.
+          items:
+            type: object
+            required: [messages, has_more, rev]
+            properties:
+              messages: {type: array, items: {$ref: "#/components/schemas/Message"}}
+              has_more: {type: boolean}
+              rev: {type: integer, format: int64, minimum: 0, description: The room revision up to which the messages are current.}
+        messages:
+          type: array
+          description: The single messages that the caller can read, as far as they fit into the response.
+          items: {$ref: "#/components/schemas/Message"}
+        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}, description: The authors.}
+    InboxRead:
+      type: object
+      required: [rooms]
+      properties:
+        rooms:
+          type: array
+          maxItems: 5000
+          description: Distinct rooms, with at most 10,000 threads and 20,000 mentions in total. An absent field changes nothing.
+          items:
+            type: object
+            description: Read markers and mentions in one room. An absent part stays unchanged.
+            required: [room_id]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
+              threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}, description: The read markers of followed threads.}
+              mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}, description: The `seq` of each message that mentions the caller.}
+              all_threads: {type: boolean, description: "Also marks all followed threads as read up to `seq`, which is then required."}
+              all_mentions: {type: boolean, description: "Also marks all mentions up to `seq` as read, except those that a later edit added."}
+    ReadPositionList:
+      type: object
+      required: [rooms]
+      properties:
+        rooms:
+          type: array
+          maxItems: 5000
+          description: Distinct rooms, with at most 10,000 threads and 20,000 mentions in total. An absent field changes nothing.
+          items:
+            type: object
+            required: [room_id]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
+              threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
+              mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
+    ThreadMarker:
+      type: object
+      required: [thread_seq, seq]
+      properties:
+        thread_seq: {$ref: "#/components/schemas/Seq"}
+        seq: {type: integer, format: int64, minimum: 0, description: The thread's read marker.}
+    FoundMessages:
+      type: object
+      required: [messages]
+      properties:
+        messages:
+          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/FoundMessage"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+        incomplete: {type: boolean, description: True while the server is building its search index and results can be incomplete. Otherwise absent.}
+        close_matches:
           description: |
-            If the request starts a call, makes it an external meeting with a `meeting_url`. Returns 422 unless `meeting_url_template` is
-            set. A meeting rings like a call, but has up to 1,000 participants and no ICE servers.
+            Only with `close=true`. Messages that match the query approximately or by the text of a file, best first whatever `sort` is.
+            There are at most `limit`, and none is an exact match. If the words are spread over a thread's first message and a reply, the
+            reply is returned. If `messages` has at least ten and there is a next page, only the text of files is searched. Empty if the
+            request has a `cursor`.
+          type: array
+          maxItems: 50
+          items: {$ref: "#/components/schemas/FoundMessage"}
+        threads:
+          description: |
+            Only with `close=true`. The first messages of the threads of the replies in `messages` and `close_matches`, with `matches` if
+            they match. A deleted or expired first message is omitted.
+          type: array
+          maxItems: 250
+          items: {$ref: "#/components/schemas/FoundMessage"}
+    Draft:
+      type: object
+      description: The caller's unsent message in a room or thread.
+      required: [room_id, rev, content, in_room, confirm, files]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        thread_seq: {type: integer, format: int64, minimum: 1, description: The root message of the thread.}
+        rev: {type: integer, format: int64, minimum: 0, description: The draft's revision.}
+        content: {type: string}
+        quote_seq: {type: integer, format: int64, minimum: 1}
+        in_room: {type: boolean}
+        confirm: {type: boolean}
+        poll:
+          type: object
+          description: A poll that may be incomplete.
+          required: [options, multiple, anonymous]
+          properties:
+            question: {type: string, description: Absent if `content` is the question.}
+            options: {type: array, items: {type: string}}
+            multiple: {type: boolean}
+            anonymous: {type: boolean}
+        files: {type: array, items: {$ref: "#/components/schemas/File"}}
+    DraftList:
+      type: object
+      required: [drafts]
+      properties:
+        drafts: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/Draft"}}
+    ScheduledMessageUpdate:
+      type: object
+      description: Absent fields are unchanged.
+      properties:
+        content: {type: [string, "null"], maxLength: 32768}
+        send_at: {type: [string, "null"], format: date-time, description: A future time within one year.}
+    ScheduledMessagePage:
+      type: object
+      required: [scheduled]
+      properties:
+        scheduled: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/ScheduledMessage"}}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    SaveRequest:
+      type: object
+      properties:
+        remind_at:
+          type: [string, "null"]
+          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged.
+    SavedMessageList:
+      type: object
+      required: [messages]
+      properties:
+        messages:
+          description: A page ends at 256 KiB or earlier but includes at least one message.
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/SavedMessage"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     StreamStart:
       type: object
       description: The fields have the same meaning as when sending a message.
@@ -11096,6 +11753,7 @@ components:
         quiet: {type: [boolean, "null"]}
     StreamPiece:
       type: object
+      description: Text to append to a stream.
       required: [offset, text]
       properties:
         offset: {type: integer, minimum: 0, maximum: 2147483647, description: The length of the preceding text in UTF-16 code units.}
@@ -11115,7 +11773,7 @@ components:
       type: object
       required: [text, streaming]
       properties:
-        text: {type: string}
+        text: {type: string, description: "The text so far, or the final text once `streaming` is false."}
         streaming: {type: boolean}
     AgentThreads:
       type: object
@@ -11126,6 +11784,7 @@ components:
         prompts: {$ref: "#/components/schemas/AgentPrompts"}
     AgentThread:
       type: object
+      description: The title and status that a bot has given a thread.
       required: [thread_seq, user_id, status]
       properties:
         thread_seq: {type: integer, format: int64}
@@ -11153,6 +11812,314 @@ components:
       properties:
         text: {type: string, maxLength: 200, description: Shown after the name of the bot. An empty text clears the status.}
         thread_seq: {type: [integer, "null"], format: int64, minimum: 1, description: The thread in which the bot will answer.}
+    Commands:
+      type: object
+      required: [commands]
+      properties:
+        commands:
+          type: array
+          items:
+            type: object
+            description: A command that is available in a room.
+            required: [name, user_id]
+            properties:
+              name: {type: string}
+              hint: {type: string}
+              description: {type: string}
+              user_id:
+                $ref: "#/components/schemas/Id"
+                description: The bot's user ID.
+    CommandRequest:
+      type: object
+      required: [name]
+      properties:
+        name: {type: string}
+        text: {type: [string, "null"], maxLength: 4000, description: The text after the command name.}
+    BotAnswer:
+      type: object
+      description: A bot's response to a command or a button press. Only the calling user receives it.
+      properties:
+        text: {type: string, description: A reply shown only to the caller. Absent if there is none.}
+        ephemeral_id:
+          type: string
+          description: |
+            Present if the reply has buttons and was therefore also sent as an `ephemeral` frame. A client that receives those frames
+            ignores `text`.
+        confirmation:
+          type: object
+          description: A dialog to show before the button acts. Returned only with `ask_confirmation`. Clients supply absent titles and labels.
+          required: [danger]
+          properties:
+            title: {type: string}
+            text: {type: string, description: Markdown.}
+            confirm_label: {type: string}
+            cancel_label: {type: string}
+            danger: {type: boolean, description: Whether the action is destructive.}
+    EphemeralMessageRequest:
+      type: object
+      required: [user_id, content]
+      properties:
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The recipient.
+        content: {type: string, minLength: 1, description: Markdown of up to 32 KiB.}
+        thread_seq:
+          description: The root message of the thread in which the message is shown.
+          oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
+        buttons:
+          oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
+    SentEphemeralMessage:
+      type: object
+      required: [ephemeral_id]
+      properties:
+        ephemeral_id: {type: string}
+    InteractionTabId:
+      type: string
+      pattern: "^[A-Za-z0-9_-]{1,64}$"
+      description: A random ID of the browser tab or other client. A modal that the bot opens in response appears only there.
+    BlockAction:
+      type: object
+      description: The use of a control.
+      required: [control_id]
+      properties:
+        control_id: {type: string, description: The `id` of a control with `dispatch`.}
+        values:
+          type: array
+          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
+          items: {type: string}
+        state:
+          type: object
+          description: |
+            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
+            unknown ID is ignored.
+          additionalProperties: {type: array, items: {type: string}}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
+    EphemeralBlockAction:
+      type: object
+      required: [button_token, control_id]
+      properties:
+        button_token: {type: string, description: From the `ephemeral` frame.}
+        control_id: {type: string, description: The `id` of a control with `dispatch`.}
+        values:
+          type: array
+          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
+          items: {type: string}
+        state:
+          type: object
+          description: |
+            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
+            unknown ID is ignored.
+          additionalProperties: {type: array, items: {type: string}}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
+    Shortcut:
+      type: object
+      description: An action that a bot offers everywhere (`global`) or for a message.
+      required: [user_id, bot_name, type, callback_id, name]
+      properties:
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The bot.
+        bot_name: {type: string, description: The bot's display name.}
+        type: {type: string, enum: [global, message]}
+        callback_id: {type: string}
+        name: {type: string}
+        description: {type: string}
+    Shortcuts:
+      type: object
+      required: [shortcuts]
+      properties:
+        shortcuts:
+          type: array
+          items: {$ref: "#/components/schemas/Shortcut"}
+    ShortcutRun:
+      type: object
+      required: [callback_id]
+      properties:
+        callback_id: {type: string}
+        room_id:
+          $ref: "#/components/schemas/Id"
+          description: The room of the message. For a global shortcut, the room that is open, which a menu in a modal can preselect.
+        seq: {type: integer, format: int64, description: The message. Omit it for a global shortcut.}
+        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
+    EphemeralButtonPress:
+      type: object
+      required: [button_token, button_id]
+      properties:
+        button_token: {type: string, description: The token from the `ephemeral` frame.}
+        button_id: {type: string}
+    Block:
+      type: object
+      description: A part of the layout of a message or view. Show a block of an unknown type as `unsupported`.
+      required: [type]
+      properties:
+        type:
+          type: string
+          description: "`header`, `divider`, `section`, `context`, `actions`, `image`, `input`, `table`, `attachment` or `unsupported`."
+        text: {$ref: "#/components/schemas/BlockText", description: "The text of a `header` or `section`, or the title of an `image`."}
+        fields: {type: array, description: Texts of a `section` in two columns., items: {$ref: "#/components/schemas/BlockText"}}
+        accessory: {$ref: "#/components/schemas/BlockElement", description: The element beside the text of a `section`.}
+        elements: {type: array, description: The content of `context` and `actions`., items: {$ref: "#/components/schemas/BlockElement"}}
+        element: {$ref: "#/components/schemas/BlockElement", description: The content of `image` and `input`.}
+        label: {type: string, description: The label of an `input`.}
+        hint: {type: string, description: The help text of an `input`.}
+        optional: {type: boolean, description: Whether an `input` may stay empty.}
+        rows:
+          type: array
+          description: The cells of a `table`. The first row is the header.
+          items: {type: array, items: {$ref: "#/components/schemas/BlockText"}}
+        color: {type: string, pattern: "^#[0-9a-f]{6}$", description: The color of the bar beside an `attachment`.}
+        blocks: {type: array, description: The content of an `attachment`., items: {$ref: "#/components/schemas/Block"}}
+        name: {type: string, description: Slack's type of an `unsupported` block.}
+    BlockValues:
+      type: object
+      description: The values of a view's controls, by ID. An omitted control has its initial value, and an unknown ID is ignored.
+      additionalProperties: {type: array, items: {type: string}}
+    BlockText:
+      type: object
+      description: A text in a block or a control.
+      required: [text]
+      properties:
+        text: {type: string}
+        markdown: {type: boolean, description: "Whether `text` is Markdown. Otherwise, show it literally."}
+    BlockElement:
+      type: object
+      description: A text, an image or a control. The value of every control is an array of strings.
+      required: [type]
+      properties:
+        type:
+          type: string
+          description: |
+            `text`, `image`, `unsupported`, or a control: `button`, `overflow`, `checkboxes`, `radio_buttons`, `feedback`, `select`,
+            `date` (`2027-01-31`), `time` (`09:30`), `datetime` (Unix seconds) or `text_input`.
+        text: {$ref: "#/components/schemas/BlockText"}
+        url: {type: string, description: "For an `image`, a path on this server; absent if it cannot be shown. For a `button`, the link to open."}
+        alt: {type: string, description: The alternative text of an `image`.}
+        file_id: {$ref: "#/components/schemas/Id", description: "The upload that an `image` shows. If it is in the message's `files`, load it with `POST /files/links`."}
+        name: {type: string, description: Slack's type of an `unsupported` element.}
+        id: {type: string, description: The opaque ID of a control. It survives updates that keep the control.}
+        initial: {type: array, description: The initial value., items: {type: string}}
+        placeholder: {type: string}
+        confirm: {$ref: "#/components/schemas/BlockConfirmation"}
+        dispatch: {type: boolean, description: Whether to send a press or a change to the bot at once.}
+        disabled: {type: boolean, description: "Whether the control cannot be used, because no bot receives its actions."}
+        autofocus: {type: boolean, description: Whether the control gets the focus when its view opens.}
+        label: {type: string, description: The text of a `button`.}
+        style: {type: string, description: "`primary` or `danger`."}
+        accessibility_label: {type: string}
+        button_id: {type: string, description: "For a `button` of an incoming webhook, the entry of the message's `buttons` to press."}
+        options:
+          type: array
+          description: The choices. For `feedback`, the positive one and then the negative one.
+          items: {$ref: "#/components/schemas/BlockOption"}
+        source: {type: string, description: "What a `select` offers: `static` (its `options`), `users` or `rooms`."}
+        multiple: {type: boolean}
+        max_selected: {type: integer}
+        room_types: {type: array, description: The types of room that a `select` offers. Absent for all., items: {type: string}}
+        default_to_current_room: {type: boolean, description: Whether a `select` of rooms starts with the room that the user has open.}
+        format: {type: string, description: "The format of a `text_input`: `email`, `url`, `integer` or `decimal`."}
+        multiline: {type: boolean}
+        min_length: {type: integer}
+        max_length: {type: integer}
+        min: {type: number}
+        max: {type: number}
+        dispatch_on: {type: array, description: "When a `text_input` with `dispatch` sends its value: `enter`, `input` or both.", items: {type: string}}
+    BlockOption:
+      type: object
+      required: [value, text]
+      properties:
+        value: {type: string, description: An opaque ID. The bot's own value stays on the server.}
+        text: {$ref: "#/components/schemas/BlockText"}
+        description: {$ref: "#/components/schemas/BlockText"}
+        group: {type: string, description: The heading of the option's group.}
+        url: {type: string, description: The link that an option of an `overflow` menu opens.}
+    BlockConfirmation:
+      type: object
+      description: A dialog to show before an action is sent. Use a default for an empty label.
+      required: [title, text, confirm, deny]
+      properties:
+        title: {type: string}
+        text: {$ref: "#/components/schemas/BlockText"}
+        confirm: {type: string}
+        deny: {type: string}
+        danger: {type: boolean}
+    Button:
+      type: object
+      description: A button below a message of a bot or webhook. The server reports presses to that integration.
+      required: [id, label]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 64, description: "The button ID, which must be unique within the message."}
+        label: {type: string, minLength: 1, maxLength: 64}
+        style: {enum: [primary, danger]}
+    BotView:
+      type: object
+      description: A Home tab, or one view of a modal.
+      required: [view_id, root_view_id, user_id, version, blocks]
+      properties:
+        view_id: {$ref: "#/components/schemas/Id"}
+        root_view_id: {$ref: "#/components/schemas/Id", description: The first view of the same modal.}
+        user_id: {$ref: "#/components/schemas/Id", description: The bot.}
+        version: {type: integer, format: int64, description: Increases with each update.}
+        title: {type: string, description: Absent in a Home tab.}
+        submit: {type: string, description: The label of the submit button. Absent if the view cannot be submitted.}
+        close: {type: string, description: The label of the button that closes this view.}
+        clear_on_close: {type: boolean, description: Whether closing this view closes the whole modal.}
+        blocks: {type: array, items: {$ref: "#/components/schemas/Block"}}
+    ViewList:
+      type: object
+      required: [views]
+      properties:
+        views: {type: array, items: {$ref: "#/components/schemas/BotView"}}
+    ViewSubmission:
+      type: object
+      required: [version]
+      properties:
+        version: {type: integer, format: int64, description: The version that the user filled in.}
+        state: {$ref: "#/components/schemas/BlockValues"}
+    ViewSubmissionResult:
+      type: object
+      required: [errors]
+      properties:
+        errors: {type: array, items: {$ref: "#/components/schemas/ViewError"}, description: Empty if the bot accepted the submission.}
+    ViewError:
+      type: object
+      required: [message]
+      properties:
+        control_id: {type: string, description: Absent if the error is about the whole view.}
+        message: {type: string}
+    ViewClosing:
+      type: object
+      properties:
+        all: {type: boolean, description: Closes all views of the modal.}
+        state: {$ref: "#/components/schemas/BlockValues"}
+    BotHome:
+      type: object
+      description: The tabs of the direct conversation with a bot.
+      required: [home_tab, messages_tab_hidden, messages_tab_read_only]
+      properties:
+        home_tab: {type: boolean}
+        messages_tab_hidden: {type: boolean}
+        messages_tab_read_only: {type: boolean, description: Clients hide the composer. The server does not enforce it.}
+        view: {$ref: "#/components/schemas/BotView"}
+    OpenedBotTab:
+      type: object
+      required: [tab]
+      properties:
+        tab: {type: string, enum: [home, messages]}
+    CallJoin:
+      type: object
+      required: [session_id]
+      properties:
+        session_id:
+          type: string
+          description: From the `welcome` frame of the caller's open connection with the `calls` feature. Any other value returns 422.
+        call_id:
+          description: Joins only this call, and returns 404 if it has ended. Use it to answer or rejoin, so that no new call starts.
+          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+        meeting:
+          type: [boolean, "null"]
+          description: |
+            If the request starts a call, makes it an external meeting with a `meeting_url`. Returns 422 unless `meeting_url_template` is
+            set. A meeting rings like a call, but has up to 1,000 participants and no ICE servers.
     CallLeave:
       type: object
       required: [session_id]
@@ -11166,6 +12133,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
     Call:
       type: object
+      description: The call of a room.
       required: [call_id, participants]
       properties:
         call_id: {$ref: "#/components/schemas/Id"}
@@ -11173,6 +12141,7 @@ components:
         meeting_url: {type: string, description: The link of an external meeting. Absent for a WebRTC call.}
     JoinedCall:
       type: object
+      description: A call and the configuration for its peer connections, assignable to `RTCConfiguration`.
       required: [call_id, participants, ice_servers]
       properties:
         call_id: {$ref: "#/components/schemas/Id"}
@@ -11185,6 +12154,7 @@ components:
       description: One item per device, in the order of joining.
       items:
         type: object
+        description: One connection in a call. A user can join from several devices.
         required: [session_id, user_id]
         properties:
           session_id: {type: string}
@@ -11199,6 +12169,7 @@ components:
       description: The `iceServers` of an `RTCPeerConnection`. Empty unless `calls.stun-urls` or `calls.turn-urls` is set.
       items:
         type: object
+        description: A STUN or TURN server, assignable to `RTCIceServer`. TURN credentials expire.
         required: [urls]
         properties:
           urls: {type: array, items: {type: string}}
@@ -11216,327 +12187,61 @@ components:
           maxItems: 1000
           items: {$ref: "#/components/schemas/Id"}
         missed: {type: boolean, x-const: true, description: True if only the user who started the call joined it. Otherwise absent.}
-    LinkPreviews:
-      type: array
-      maxItems: 3
-      description: |
-        Previews of the first three links of a `text` message, in order, if the `link_previews` setting is on. The server adds them in a
-        later change and updates them after an edit. Links that could not be fetched are omitted. Display all fields as plain text.
-      items:
-        type: object
-        required: [url]
-        properties:
-          url: {type: string}
-          title: {type: string}
-          description: {type: string}
-          site: {type: string, description: The name of the website.}
-          image_url: {type: string, description: The URL of the image on this server. Resolve it against the server's base URL.}
-    Vote:
+    File:
       type: object
-      required: [options]
+      description: A file that was uploaded to a room.
+      required: [file_id, name, content_type, size]
       properties:
-        options: {type: array, description: "The indexes of the chosen options, from 0.", items: {type: integer, minimum: 0, maximum: 19}}
-        content: {$ref: "#/components/schemas/SeenContent"}
-    ConfirmationRequest:
-      type: object
-      properties:
-        content: {$ref: "#/components/schemas/SeenContent"}
-    SeenContent:
-      type: [string, "null"]
-      description: The message's `content` that the user saw. If the message now has another text, the response is 409 `changed`.
-    ReaderPage:
-      type: object
-      required: [users, count]
-      properties:
-        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
-        count: {type: integer, minimum: 0, description: The total on all pages.}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    ScheduledMessageRequest:
-      type: object
-      required: [room_id, client_id, send_at]
-      properties:
-        <<: *messageRequest
-        room_id: {$ref: "#/components/schemas/Id"}
-        send_at: {type: string, format: date-time, description: A future time within one year.}
-    ScheduledMessage:
-      type: object
-      required: [scheduled_id, room_id, client_id, content, send_at, state]
-      properties:
-        <<: *messageRequest
-        scheduled_id: {$ref: "#/components/schemas/Id"}
-        room_id: {$ref: "#/components/schemas/Id"}
-        send_at: {$ref: "#/components/schemas/Timestamp"}
-        state:
-          enum: [waiting, failed, sent, cancelled]
-          description: Only a repeated `POST /scheduled` returns `sent` or `cancelled`.
-        reason: {type: string, description: "The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`, or `imported` for a message from another server's export."}
-    ScheduledMessageUpdate:
-      type: object
-      properties:
-        content: {type: [string, "null"], maxLength: 32768}
-        send_at: {type: [string, "null"], format: date-time, description: A future time within one year.}
-    ScheduledMessagePage:
-      type: object
-      required: [scheduled]
-      properties:
-        scheduled: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/ScheduledMessage"}}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    SaveRequest:
-      type: object
-      properties:
-        remind_at:
-          type: [string, "null"]
-          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged.
-    SavedMessage:
-      type: object
-      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
-      properties:
-        <<: *message
-        remind_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the reminder is due.
-        reminded_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the last reminder was sent. Setting or removing `remind_at` clears it.
-    SavedMessageList:
-      type: object
-      required: [messages]
-      properties:
-        messages:
-          description: A page ends at 256 KiB or earlier but includes at least one message.
+        file_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string, minLength: 1, maxLength: 255, description: The display name; never a path.}
+        content_type: {type: string, description: "The media type, detected from the file's content."}
+        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
+        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
+        height: {type: integer, minimum: 1}
+        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
+        preview:
           type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/SavedMessage"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    Draft:
+          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
+          items: {type: integer, minimum: 1}
+    SentFile:
       type: object
-      required: [room_id, rev, content, in_room, confirm, files]
+      description: An entry in a room's file list.
+      required: [file_id, name, content_type, size, seq, user_id, timestamp]
       properties:
-        room_id: {$ref: "#/components/schemas/Id"}
-        thread_seq: {type: integer, format: int64, minimum: 1, description: The root message of the thread.}
-        rev: {type: integer, format: int64, minimum: 0, description: The draft's revision.}
-        content: {type: string}
-        quote_seq: {type: integer, format: int64, minimum: 1}
-        in_room: {type: boolean}
-        confirm: {type: boolean}
-        poll:
-          type: object
-          description: A poll that may be incomplete.
-          required: [options, multiple, anonymous]
-          properties:
-            question: {type: string, description: Absent if `content` is the question.}
-            options: {type: array, items: {type: string}}
-            multiple: {type: boolean}
-            anonymous: {type: boolean}
-        files: {type: array, items: {$ref: "#/components/schemas/File"}}
-    DraftList:
-      type: object
-      required: [drafts]
-      properties:
-        drafts: {type: array, maxItems: 500, items: {$ref: "#/components/schemas/Draft"}}
-    Sidebar:
-      type: object
-      required: [rev, sections, favorites]
-      properties:
-        rev: {type: integer, format: int64, minimum: 0, description: The sidebar's revision. It starts at 0.}
-        sections:
+        file_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string, minLength: 1, maxLength: 255}
+        content_type: {type: string, description: "The media type, detected from the file's content."}
+        size: {type: integer, format: int64, minimum: 0, description: The file size in bytes.}
+        width: {type: integer, minimum: 1, description: "The display width in pixels, for visual media."}
+        height: {type: integer, minimum: 1}
+        duration_ms: {type: integer, format: int64, minimum: 1, description: "The duration in milliseconds. Present for MP4, QuickTime, WebM, Matroska, Ogg, MP3, AAC, FLAC, WAV, AIFF, AU, CAF, AMR, ASF and AVI files."}
+        preview:
           type: array
-          maxItems: 50
-          items:
-            type: object
-            required: [name, room_ids]
-            properties:
-              name: {type: string, minLength: 1}
-              room_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
-              collapsed: {type: [boolean, "null"], default: false}
-        favorites: {type: array, description: The IDs of the favorite rooms., items: {$ref: "#/components/schemas/Id"}}
-    MessagePage:
+          description: The maximum widths of the available thumbnails, in pixels. An animated PNG, WebP or AVIF image gets none.
+          items: {type: integer, minimum: 1}
+        seq: {type: integer, format: int64, minimum: 1, description: The `seq` of the message that the file is attached to.}
+        user_id: {$ref: "#/components/schemas/Id"}
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+    StoredFiles:
       type: object
-      required: [messages, has_more, rev]
+      required: [files_count, files_bytes]
       properties:
-        messages:
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/Message"}
-        has_more: {type: boolean}
-        rev:
-          $ref: "#/components/schemas/Seq"
-          description: |
-            The room revision that these messages reflect. A client that combines several pages must track changes from the lowest
-            `rev`.
-        has_before: {type: boolean, description: Whether older messages exist. Present with `around_seq`.}
-        has_after: {type: boolean, description: Whether newer messages exist. Present with `around_seq`.}
-        included:
-          type: object
-          description: The parts that `include` requested.
-          required: [state_rev]
-          properties:
-            state_rev: {type: string, description: "The version of the members and events, read before them. Compare it only for equality."}
-            members: {$ref: "#/components/schemas/MemberPage", description: "The body of `GET /rooms/{room_id}/members`."}
-            pins: {$ref: "#/components/schemas/Pins", description: "The body of `GET /rooms/{room_id}/pins`."}
-            events: {$ref: "#/components/schemas/EventPage", description: "The body of `GET /rooms/{room_id}/events`."}
-            authors:
-              type: object
-              description: The body of `GET /users?ids=` for up to 100 authors of the page who are not in `members`.
-              required: [users]
-              properties:
-                users: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/KnownUser"}}
-    InboxMessages:
+        files_count: {type: integer, format: int64, minimum: 0}
+        files_bytes:
+          {type: integer, format: int64, minimum: 0, description: The total size in bytes. It excludes generated thumbnails and includes files under a legal hold.}
+        quota: {type: integer, format: int64, minimum: 1, description: The storage quota in bytes. Absent if unlimited.}
+    Emoji:
       type: object
-      required: [pages, messages, users]
+      required: [name, url, user_id]
       properties:
-        pages:
-          type: array
-          description: One page per range, in the same order.
-          items:
-            type: object
-            required: [messages, has_more, rev]
-            properties:
-              messages: {type: array, items: {$ref: "#/components/schemas/Message"}}
-              has_more: {type: boolean}
-              rev: {type: integer, format: int64, minimum: 0, description: The room revision up to which the messages are current.}
-        messages: {type: array, items: {$ref: "#/components/schemas/Message"}}
-        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
-    InboxRead:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          maxItems: 5000
-          description: Distinct rooms, with at most 10,000 threads and 20,000 mentions in total. An absent field changes nothing.
-          items:
-            type: object
-            required: [room_id]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
-              threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
-              mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
-              all_threads: {type: boolean, description: "Also marks all followed threads as read up to `seq`, which is then required."}
-              all_mentions: {type: boolean, description: "Also marks all mentions up to `seq` as read, except those that a later edit added."}
-    ReadPositionList:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          maxItems: 5000
-          description: Distinct rooms, with at most 10,000 threads and 20,000 mentions in total. An absent field changes nothing.
-          items:
-            type: object
-            required: [room_id]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-              seq: {type: integer, format: int64, minimum: 0, description: The room's read marker.}
-              threads: {type: array, items: {$ref: "#/components/schemas/ThreadMarker"}}
-              mentions: {type: array, items: {$ref: "#/components/schemas/Seq"}}
-    ThreadMarker:
-      type: object
-      required: [thread_seq, seq]
-      properties:
-        thread_seq: {$ref: "#/components/schemas/Seq"}
-        seq: {type: integer, format: int64, minimum: 0, description: The thread's read marker.}
-    ThreadPage:
-      type: object
-      required: [threads]
-      properties:
-        threads:
-          type: array
-          maxItems: 200
-          items:
-            type: object
-            required: [message, unread, read_seq]
-            properties:
-              message:
-                $ref: "#/components/schemas/Message"
-                description: The thread's root message.
-              unread: {type: integer, minimum: 0, description: The number of other users' replies that the caller has not read.}
-              read_seq: {$ref: "#/components/schemas/Seq"}
-        next_cursor: {type: string}
-    MessageEdit:
-      type: object
-      properties:
-        content:
-          type: string
-          maxLength: 32768
-          description: |
-            The new content, with the same rules as for a new message. Omit it or leave it empty to remove the text from a message with
-            attachments.
-        rev:
-          description: The revision that the edit is based on.
-          oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
-    Reaction:
-      type: string
-      minLength: 1
-      maxLength: 32
-      description: |
-        One emoji or a word, without whitespace, control characters or `/`. Variation selectors are ignored when comparing emoji.
-    VoterPage:
-      type: object
-      required: [user_ids]
-      properties:
-        user_ids: {type: array, items: {$ref: "#/components/schemas/Id"}}
-        next_cursor: {type: string, description: Absent on the last page.}
-
-    ReactorPage:
-      type: object
-      required: [reactions]
-      properties:
-        reactions:
-          type: array
-          maxItems: 20
-          items:
-            type: object
-            required: [reaction, count, user_ids]
-            properties:
-              reaction: {$ref: "#/components/schemas/Reaction"}
-              count: {type: integer, minimum: 1}
-              user_ids: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Id"}}
-        next_cursor: {type: string, description: The cursor for the next page of a single reaction. Absent on the last page.}
-    Pins:
-      type: object
-      required: [messages]
-      properties:
-        messages: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/Message"}}
-    MessageList:
-      type: object
-      required: [messages]
-      properties:
-        messages:
-          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/Message"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    FoundMessages:
-      type: object
-      required: [messages]
-      properties:
-        messages:
-          description: Messages from any of the caller's rooms. A page ends at 256 KiB or earlier but includes at least one message.
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/FoundMessage"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-        incomplete: {type: boolean, description: True while the server is building its search index and results can be incomplete. Otherwise absent.}
-    FoundMessage:
-      type: object
-      required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]
-      properties:
-        <<: *message
-        matches:
-          description: |
-            The matching ranges in `content`, in ascending order and without overlaps. Offsets are in Unicode code points, with an
-            inclusive start and an exclusive end. Absent if only a file name matches.
-          type: array
-          items:
-            type: array
-            minItems: 2
-            maxItems: 2
-            items: {type: integer, minimum: 0}
+        name: {type: string, minLength: 2, maxLength: 30, description: "The emoji name, without the colons."}
+        url: {type: string, description: "The image URL, for use in an `img` element. It needs no token and changes when the image is replaced."}
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The user who added the emoji. The user may have been deleted.
     ChangePage:
       type: object
+      description: Changed messages in ascending order of `rev`. After applying them, the caller is at `rev`.
       required: [messages, rev, has_more]
       properties:
         messages: {type: array, maxItems: 200, items: {$ref: "#/components/schemas/Message"}}
@@ -11544,12 +12249,35 @@ components:
           $ref: "#/components/schemas/Seq"
           description: The revision that the client has reached after applying this page.
         has_more: {type: boolean}
-    ReadMark:
+    Cursors:
       type: object
-      required: [seq]
+      required: [rooms]
       properties:
-        seq: {$ref: "#/components/schemas/Seq"}
-
+        rooms:
+          type: array
+          items:
+            type: object
+            description: The `seq` that a device has acknowledged in a room (`cur_max_seq`), and the room's newest `seq`.
+            required: [room_id, cur_max_seq, last_seq]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              cur_max_seq:
+                $ref: "#/components/schemas/Seq"
+                description: The highest `seq` that this device has acknowledged.
+              last_seq:
+                $ref: "#/components/schemas/Seq"
+                description: The `seq` of the room's latest message.
+    Acknowledged:
+      type: object
+      required: [cursors]
+      properties:
+        device_id:
+          description: The device ID. Defaults to the token's device. Required if the token is not bound to a device.
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+        cursors:
+          type: object
+          propertyNames: {$ref: "#/components/schemas/Id"}
+          additionalProperties: {$ref: "#/components/schemas/Seq"}
     PushKind:
       description: |
         The push service:
@@ -11574,6 +12302,7 @@ components:
           type: array
           items:
             type: object
+            description: A user's device. `signed_in_at` is null without a session, and `push` without a subscription.
             required: [device_id, signed_in_at, push]
             properties:
               device_id: {$ref: "#/components/schemas/DeviceId"}
@@ -11585,6 +12314,7 @@ components:
                 oneOf: [{$ref: "#/components/schemas/PushKind"}, {type: "null"}]
     PushSubscription:
       type: object
+      description: A push subscription for a device.
       required: [kind]
       properties:
         kind: {$ref: "#/components/schemas/PushKind"}
@@ -11655,7 +12385,6 @@ components:
           description: |
             Mutes the room until this time. Messages sent before then never trigger a notification. Null if the room is not muted.
           oneOf: [{type: string, format: date-time}, {type: "null"}]
-
     DeviceDelivery:
       type: object
       description: What happened on one device.
@@ -11728,313 +12457,9 @@ components:
       properties:
         enabled: {type: boolean}
         language: {type: string, description: "A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks. While a server of 0.3.0 runs, languages that it lacks are stored as English."}
-    Cursors:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          items:
-            type: object
-            required: [room_id, cur_max_seq, last_seq]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-              cur_max_seq:
-                $ref: "#/components/schemas/Seq"
-                description: The highest `seq` that this device has acknowledged.
-              last_seq:
-                $ref: "#/components/schemas/Seq"
-                description: The `seq` of the room's latest message.
-    Acknowledged:
-      type: object
-      required: [cursors]
-      properties:
-        device_id:
-          description: The device ID. Defaults to the token's device. Required if the token is not bound to a device.
-          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
-        cursors:
-          type: object
-          propertyNames: {$ref: "#/components/schemas/Id"}
-          additionalProperties: {$ref: "#/components/schemas/Seq"}
-
-    Stats:
-      type: object
-      required: [service, version, total_messages, active_rooms, online_users, connections, timestamp]
-      properties:
-        service: {type: string}
-        version: {type: string}
-        total_messages: {type: integer, format: int64, minimum: 0}
-        active_rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with at least one message.}
-        online_users: {type: integer, format: int64, minimum: 0}
-        connections: {type: integer, format: int64, minimum: 0}
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-    Operations:
-      type: object
-      required: [timestamp, interval_ms, processes, samples]
-      properties:
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        interval_ms: {type: integer, const: 2000}
-        processes:
-          type: array
-          items: {$ref: "#/components/schemas/Process"}
-        samples:
-          type: array
-          maxItems: 450
-          items: {$ref: "#/components/schemas/Sample"}
-    Process:
-      type: object
-      required: [process_id, host, roles, version, ready, failing, started_at, seen_at, connections, rooms, outbox_bytes,
-        partitions, cpu, heap_used_bytes, heap_max_bytes, disk_free_bytes, disk_total_bytes, certificate_ends_at, backup_at, oldest_backup_at]
-      properties:
-        process_id: {type: string}
-        host: {type: string}
-        roles: {type: array, items: {type: string, enum: [gateway, api, worker, push]}}
-        version: {type: string}
-        ready: {type: boolean}
-        failing: {type: array, items: {type: string}, description: "The unavailable dependencies, as reported by `/health/ready`."}
-        started_at: {$ref: "#/components/schemas/Timestamp"}
-        seen_at: {$ref: "#/components/schemas/Timestamp"}
-        connections: {type: integer, format: int64, minimum: 0}
-        rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with a connection on this process.}
-        outbox_bytes: {type: integer, format: int64, minimum: 0}
-        partitions: {type: integer, minimum: 0, description: The number of ingest log partitions that this process consumes.}
-        cpu: {type: number, minimum: 0, maximum: 1, description: CPU usage as a fraction of the whole machine.}
-        heap_used_bytes: {type: integer, format: int64, minimum: 0}
-        heap_max_bytes: {type: integer, format: int64, minimum: 0}
-        disk_free_bytes:
-          type: [integer, "null"]
-          format: int64
-          minimum: 0
-          description: Free space on the data directory's disk. Null in a cluster, where processes store no data.
-        disk_total_bytes: {type: [integer, "null"], format: int64, minimum: 0}
-        certificate_ends_at:
-          description: When the TLS certificate expires. Null if the port does not use TLS.
-          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
-        certificate_overdue_at:
-          description: |
-            When certificate renewal becomes overdue: a quarter of the certificate's lifetime before it expires, but at most 30 days
-            before. Absent if the port does not use TLS.
-          $ref: "#/components/schemas/Timestamp"
-        backup_at:
-          description: When the latest backup in `backup.dir` was created. Null if there is no backup or `backup.dir` is not set.
-          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
-        oldest_backup_at:
-          description: When the oldest remaining backup was created. Backups can still contain data that was deleted after this time.
-          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
-    Sample:
-      type: object
-      required: [timestamp, interval_ms, accepted, stored, duplicate, delivered, parked, slow_closes, reconciled, refused,
-        connections, outbox_bytes, window_depth, queue_depth, queue_oldest_ms, ingest_to_ack, ack_to_commit,
-        commit_to_delivery, commit, batch_mean, frame_mean]
-      properties:
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        interval_ms: {type: integer, const: 2000}
-        accepted: {type: integer, format: int64, minimum: 0}
-        stored: {type: integer, format: int64, minimum: 0}
-        duplicate: {type: integer, format: int64, minimum: 0}
-        delivered: {type: integer, format: int64, minimum: 0, description: The number of message copies queued for recipients' connections.}
-        parked: {type: integer, format: int64, minimum: 0}
-        slow_closes: {type: integer, format: int64, minimum: 0}
-        reconciled: {type: integer, format: int64, minimum: 0}
-        refused: {type: object, additionalProperties: {type: integer, format: int64, minimum: 1}}
-        connections: {type: integer, format: int64, minimum: 0}
-        outbox_bytes: {type: integer, format: int64, minimum: 0}
-        window_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are accepted but not yet durable.}
-        queue_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are durable but not yet committed to the message store.}
-        queue_oldest_ms: {type: integer, format: int64, minimum: 0}
-        ingest_to_ack: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
-        ack_to_commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
-        commit_to_delivery: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
-        commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
-        batch_mean: {type: number, minimum: 0, description: The mean number of messages per database transaction.}
-        frame_mean: {type: number, minimum: 0, description: The mean number of messages per batch written to the ingest log.}
-    Hop:
-      type: object
-      required: [count, p50_ms, p95_ms, p99_ms]
-      properties:
-        count: {type: integer, format: int64, minimum: 1}
-        p50_ms: {type: number, minimum: 0}
-        p95_ms: {type: number, minimum: 0}
-        p99_ms: {type: number, minimum: 0}
-    NewUsers:
-      type: object
-      required: [users]
-      properties:
-        users:
-          type: array
-          maxItems: 10000
-          items:
-            type: object
-            required: [username]
-            properties:
-              username: {$ref: "#/components/schemas/Username"}
-              display_name:
-                oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-              external_id: {$ref: "#/components/schemas/ExternalId"}
-              email: {type: [string, "null"], description: The verified address of a new user. An existing account is unchanged.}
-              guest: {type: [boolean, "null"], description: Whether a new user is a guest. An existing account is unchanged.}
-              expires_at: {$ref: "#/components/schemas/AccountExpiry"}
-        reject_existing:
-          type: [boolean, "null"]
-          description: If true, an existing username returns 409 unless the `external_id` is already known. Defaults to false.
-    ExternalId:
-      description: |
-        Your application's own ID for the resource. If a resource already has this ID, it is returned with its name updated, and no
-        duplicate is created.
-      type: [string, "null"]
-      minLength: 1
-      maxLength: 255
-    CreatedUsers:
-      type: object
-      required: [users]
-      properties:
-        users:
-          type: array
-          maxItems: 10000
-          items:
-            type: object
-            required: [user_id, username]
-            properties:
-              user_id: {$ref: "#/components/schemas/Id"}
-              username: {$ref: "#/components/schemas/Username"}
-              guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
-              expires_at:
-                $ref: "#/components/schemas/Timestamp"
-                description: When the server deactivates the account. Absent if it has no end date.
-    WantedTokens:
-      type: object
-      required: [user_ids]
-      properties:
-        user_ids:
-          type: array
-          maxItems: 10000
-          items: {$ref: "#/components/schemas/Id"}
-        expires_in:
-          type: [integer, "null"]
-          minimum: 1
-          maximum: 2592000
-          description: The token lifetime in seconds, at most 30 days.
-    Tokens:
-      type: object
-      required: [tokens]
-      properties:
-        tokens:
-          type: array
-          maxItems: 10000
-          items:
-            type: object
-            required: [user_id, access_token, expires_in]
-            properties:
-              user_id: {$ref: "#/components/schemas/Id"}
-              access_token: {type: string}
-              expires_in: {type: integer, description: The token lifetime in seconds.}
-    NewRooms:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          maxItems: 1000
-          items:
-            type: object
-            required: [room_type]
-            properties:
-              room_type: {$ref: "#/components/schemas/RoomType"}
-              name:
-                oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
-              external_id: {$ref: "#/components/schemas/ExternalId"}
-              member_ids:
-                type: array
-                maxItems: 100000
-                items: {$ref: "#/components/schemas/Id"}
-    CreatedRooms:
-      type: object
-      required: [rooms]
-      properties:
-        rooms:
-          type: array
-          maxItems: 1000
-          items:
-            type: object
-            required: [room_id]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-    NewAdmins:
-      type: object
-      required: [usernames]
-      properties:
-        usernames:
-          type: array
-          maxItems: 10000
-          items: {$ref: "#/components/schemas/Username"}
-    WantedInvite:
-      type: object
-      properties:
-        room_ids:
-          type: [array, "null"]
-          maxItems: 100
-          items: {$ref: "#/components/schemas/Id"}
-        expires_in:
-          type: [integer, "null"]
-          minimum: 1
-          maximum: 2592000
-          description: The invitation's lifetime in seconds. Defaults to 7 days.
-        uses:
-          type: [integer, "null"]
-          minimum: 1
-          maximum: 10000
-          description: The maximum number of uses. Unlimited by default.
-        guest:
-          type: [boolean, "null"]
-          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
-        guest_expires_in:
-          type: [integer, "null"]
-          minimum: 1
-          maximum: 315360000
-          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
-    Import:
-      type: object
-      required: [import_id, state, told, report]
-      properties:
-        import_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit.}
-        told: {type: string, description: "A progress message, or the failure reason."}
-        report:
-          type: object
-          description: The import report. Empty until the import is done.
-          properties:
-            counted:
-              type: object
-              description: |
-                Counts for `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`. In
-                each, `read` is the sum of the other counts. `guests` counts the guests among `people`.
-              additionalProperties: {$ref: "#/components/schemas/Counted"}
-            named:
-              type: array
-              description: |
-                Notes to review (administrators, settings), followed by the first 200 skipped or failed records for each reason.
-              items: {type: string}
-    Export:
-      type: object
-      required: [export_id, state, rooms, all_rooms, messages]
-      properties:
-        export_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed]}
-        rooms: {type: integer, minimum: 0, description: The number of rooms exported so far.}
-        all_rooms: {type: integer, minimum: 0, description: The total number of rooms. 0 until the download starts.}
-        messages: {type: integer, minimum: 0, description: The number of messages exported so far.}
-        url: {type: string, description: A single-use download path on this server. Returned only when the export is created.}
-    Counted:
-      type: object
-      required: [read, imported, there_already, left_out, failed]
-      properties:
-        read: {type: integer, minimum: 0}
-        imported: {type: integer, minimum: 0}
-        there_already: {type: integer, minimum: 0}
-        left_out: {type: integer, minimum: 0}
-        failed: {type: integer, minimum: 0}
     Listener:
       type: object
+      description: An outgoing webhook, as room admins see it.
       required: [listener_id, url, user_id, created_at, untold]
       properties:
         listener_id: {$ref: "#/components/schemas/Id"}
@@ -12055,12 +12480,14 @@ components:
         - `gone`: the receiver returned 410.
     Integrations:
       type: object
+      description: The integrations of a room, as every member can see them.
       required: [outgoing_webhooks]
       properties:
         outgoing_webhooks:
           type: array
           items:
             type: object
+            description: An outgoing webhook, as every member of the room sees it.
             required: [listener_id, user_id, created_at]
             properties:
               listener_id: {$ref: "#/components/schemas/Id"}
@@ -12071,6 +12498,7 @@ components:
               paused: {$ref: "#/components/schemas/ListenerPause"}
     AddedListener:
       type: object
+      description: A new outgoing webhook. The signing secret is returned only once.
       required: [listener_id, url, secret, user_id, created_at, untold]
       properties:
         listener_id: {$ref: "#/components/schemas/Id"}
@@ -12099,6 +12527,7 @@ components:
           type: array
           items:
             type: object
+            description: An event that could not be delivered within a day. `rev` is 0 for a new message.
             required: [seq, rev, given_up_at, error, again]
             properties:
               seq: {type: integer, format: int64, minimum: 1}
@@ -12106,568 +12535,9 @@ components:
               given_up_at: {$ref: "#/components/schemas/Timestamp"}
               error: {type: string}
               again: {type: boolean, description: Whether the event is queued for redelivery.}
-    Assistant:
-      type: object
-      required: [assistant_id, name, created_at]
-      properties:
-        assistant_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        used_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the token was last used, accurate to the hour. Absent if it has never been used.
-        expires_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the token expires. Present for an OAuth grant, and if it was created with a token from `POST /admin/tokens`.
-        scope:
-          $ref: "#/components/schemas/McpScope"
-          description: Present for an OAuth grant. Other tokens can read and write.
-        redirect_host: {type: string, description: The host that received an OAuth grant.}
-    McpScope:
-      type: string
-      enum: [read, write]
-      description: The tools that an MCP client may call. `write` includes `read`.
-    McpConsent:
-      type: object
-      required: [client_name, redirect_host, loopback, cancel_url]
-      properties:
-        client_name: {type: string, description: Chosen by the client and not verified.}
-        client_host: {type: string, description: The host of the client ID metadata document. Absent for a registered client.}
-        redirect_host: {type: string}
-        loopback: {type: boolean, description: Whether the redirect leads to the user's own device.}
-        scope:
-          $ref: "#/components/schemas/McpScope"
-          description: The widest scope that can be granted. Absent if there is an `error`.
-        error: {type: string, description: Why the request cannot be approved.}
-        cancel_url: {type: string, description: The client's redirect URI with the error or with `access_denied`.}
-    AddedAssistant:
-      type: object
-      required: [assistant_id, name, token, url, created_at]
-      properties:
-        assistant_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string}
-        token: {type: string}
-        url: {type: string, description: The URL of the MCP endpoint.}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        expires_at: {$ref: "#/components/schemas/Timestamp"}
-    Assistants:
-      type: object
-      required: [assistants]
-      properties:
-        assistants:
-          type: array
-          items: {$ref: "#/components/schemas/Assistant"}
-    WantedAssistant:
-      type: object
-      required: [name]
-      properties:
-        name: {type: string, minLength: 1, maxLength: 64}
-    Command:
-      type: object
-      required: [name]
-      properties:
-        name: {type: string, minLength: 1, maxLength: 32, description: "The command name that users type after a slash. It has no spaces or slashes."}
-        hint: {type: [string, "null"], maxLength: 100, description: A hint that describes the command's arguments.}
-        description: {type: [string, "null"], maxLength: 200}
-    BotRights:
-      type: array
-      minItems: 1
-      items: {enum: [read, write, users, rooms]}
-      description: |
-        The bot's rights, as for API keys. `read` allows read-only operations, and `write` allows the other actions of a member.
-        At least one of the two is required. In the Slack-compatible API, `users` allows listing users and reading their email addresses,
-        and `rooms` allows discovering, joining, creating and managing rooms.
-    BotExtraRights:
-      type: array
-      items: {type: string}
-      description: |
-        Narrower rights in the Slack-compatible API: `list_users`, `list_channels`, `join_channels`, `start_direct`, `pin` and `post_public`.
-        A later release can add values. A bot without any omits the field.
-    BotFeatures:
-      type: object
-      description: The settings of a Slack app. An update replaces the whole object. A bot with the defaults omits it.
-      properties:
-        events: {type: array, maxItems: 100, items: {type: string}, description: "The subscribed events, such as `message.im`. Absent for all events."}
-        shortcuts:
-          type: array
-          maxItems: 20
-          items:
-            type: object
-            required: [type, callback_id, name]
-            properties:
-              type: {type: string, enum: [global, message]}
-              callback_id: {type: string, maxLength: 255}
-              name: {type: string, maxLength: 255}
-              description: {type: string, maxLength: 200}
-        escaped_commands: {type: array, maxItems: 50, items: {type: string}, description: The commands whose text has IDs in place of user and channel names.}
-        global_commands: {type: boolean, description: Whether the commands are also offered in rooms that the bot has not joined.}
-        home_tab: {type: boolean}
-        messages_tab_hidden: {type: boolean}
-        messages_tab_read_only: {type: boolean}
-        agent:
-          type: object
-          description: Present for an assistant or agent.
-          properties:
-            assistant: {type: boolean, description: "True for `assistant_view`, false for `agent_view`."}
-            description: {type: string, maxLength: 3000}
-            suggested_prompts:
-              type: array
-              maxItems: 4
-              items:
-                type: object
-                required: [title, message]
-                properties:
-                  title: {type: string, maxLength: 255}
-                  message: {type: string, maxLength: 3000}
-        request_urls:
-          type: array
-          maxItems: 51
-          description: The exceptions to the bot's `url`. Unused in Socket Mode.
-          items:
-            type: object
-            required: [url]
-            properties:
-              command: {type: string, description: "A command's name. Absent for the URL of actions, shortcuts and views."}
-              url: {type: string, description: "An absolute URL, or a path on the host of the bot's `url`."}
-    ManifestText:
-      type: string
-      maxLength: 100000
-      description: A Slack app manifest in JSON or YAML. It supplies each field that the request omits, but never changes a username.
-    ManifestRequest:
-      type: object
-      required: [manifest]
-      properties:
-        manifest: {$ref: "#/components/schemas/ManifestText"}
-    ManifestPreview:
-      type: object
-      required: [username, display_name, rights, extra_rights, commands, features, reasons, unsupported]
-      properties:
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: Empty for Socket Mode. Absent if the manifest has no usable URL; an update then keeps the current one.}
-        placeholder_url: {type: string, description: The first request URL that was ignored as a placeholder.}
-        rights: {$ref: "#/components/schemas/BotRights"}
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
-        reasons:
-          type: array
-          description: The scopes, events and features that need each right.
-          items:
-            type: object
-            required: [right, needed_by]
-            properties:
-              right: {type: string}
-              needed_by: {type: array, items: {type: string}}
-        unsupported:
-          type: array
-          items:
-            type: object
-            required: [type, name]
-            properties:
-              type: {type: string, enum: [scope, user_scope, event, user_event, feature]}
-              name: {type: string, description: "The scope, the event, or the path of a key in the manifest."}
-    BotProtocol:
-      enum: [kodama, slack]
-      description: |
-        The format in which the server calls the bot. With `slack`, it receives events, slash commands and actions in Slack's format,
-        at its `url`, or over Socket Mode if it has none. Responses omit the default, `kodama`.
-    Bot:
-      type: object
-      required: [user_id, username, display_name, rights, commands, created_at]
-      properties:
-        user_id: {$ref: "#/components/schemas/Id"}
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: The callback URL for slash commands and button presses.}
-        rights: {$ref: "#/components/schemas/BotRights"}
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
-        protocol: {$ref: "#/components/schemas/BotProtocol"}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        used_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
-    UnsupportedSlackMethods:
-      type: object
-      required: [methods]
-      properties:
-        methods:
-          type: array
-          items:
-            type: object
-            required: [user_id, method, calls, last_called_at]
-            properties:
-              user_id: {$ref: "#/components/schemas/Id"}
-              method: {type: string, maxLength: 80, examples: [dialog.open]}
-              calls: {type: integer, minimum: 1}
-              last_called_at: {$ref: "#/components/schemas/Timestamp"}
-    Bots:
-      type: object
-      required: [bots]
-      properties:
-        bots: {type: array, items: {$ref: "#/components/schemas/Bot"}}
-    AddedBot:
-      type: object
-      required: [user_id, username, display_name, rights, commands, created_at, token]
-      properties:
-        user_id: {$ref: "#/components/schemas/Id"}
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: The callback URL for slash commands and button presses.}
-        rights: {$ref: "#/components/schemas/BotRights"}
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
-        protocol: {$ref: "#/components/schemas/BotProtocol"}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        token: {type: string}
-        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
-    ChangedBot:
-      type: object
-      required: [user_id, username, display_name, rights, commands, created_at]
-      properties:
-        user_id: {$ref: "#/components/schemas/Id"}
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: string, description: The callback URL for slash commands and button presses.}
-        rights: {$ref: "#/components/schemas/BotRights"}
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
-        protocol: {$ref: "#/components/schemas/BotProtocol"}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        used_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
-        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
-    BotKeys:
-      type: object
-      required: [token]
-      properties:
-        token: {type: string}
-        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
-    WantedBot:
-      type: object
-      description: "`username` and `display_name` are required unless `manifest` is set."
-      properties:
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        url: {type: [string, "null"], maxLength: 2000}
-        rights:
-          description: The bot's rights. Defaults to both `read` and `write`.
-          oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        manifest: {$ref: "#/components/schemas/ManifestText"}
-        commands:
-          oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
-        protocol:
-          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
-    BotChange:
-      type: object
-      properties:
-        display_name:
-          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        url: {type: [string, "null"], maxLength: 2000}
-        rights:
-          oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
-        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
-        features: {$ref: "#/components/schemas/BotFeatures"}
-        manifest: {$ref: "#/components/schemas/ManifestText"}
-        commands:
-          oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
-        protocol:
-          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
-    Commands:
-      type: object
-      required: [commands]
-      properties:
-        commands:
-          type: array
-          items:
-            type: object
-            required: [name, user_id]
-            properties:
-              name: {type: string}
-              hint: {type: string}
-              description: {type: string}
-              user_id:
-                $ref: "#/components/schemas/Id"
-                description: The bot's user ID.
-    CommandRequest:
-      type: object
-      required: [name]
-      properties:
-        name: {type: string}
-        text: {type: [string, "null"], maxLength: 4000, description: The text after the command name.}
-    BotAnswer:
-      type: object
-      properties:
-        text: {type: string, description: A reply shown only to the caller. Absent if there is none.}
-        ephemeral_id:
-          type: string
-          description: |
-            Present if the reply has buttons and was therefore also sent as an `ephemeral` frame. A client that receives those frames
-            ignores `text`.
-        confirmation:
-          type: object
-          description: A dialog to show before the button acts. Returned only with `ask_confirmation`. Clients supply absent titles and labels.
-          required: [danger]
-          properties:
-            title: {type: string}
-            text: {type: string, description: Markdown.}
-            confirm_label: {type: string}
-            cancel_label: {type: string}
-            danger: {type: boolean, description: Whether the action is destructive.}
-    EphemeralMessageRequest:
-      type: object
-      required: [user_id, content]
-      properties:
-        user_id:
-          $ref: "#/components/schemas/Id"
-          description: The recipient.
-        content: {type: string, minLength: 1, description: Markdown of up to 32 KiB.}
-        thread_seq:
-          description: The root message of the thread in which the message is shown.
-          oneOf: [{$ref: "#/components/schemas/Seq"}, {type: "null"}]
-        buttons:
-          oneOf: [{type: array, maxItems: 5, items: {$ref: "#/components/schemas/Button"}}, {type: "null"}]
-    SentEphemeralMessage:
-      type: object
-      required: [ephemeral_id]
-      properties:
-        ephemeral_id: {type: string}
-    InteractionTabId:
-      type: string
-      pattern: "^[A-Za-z0-9_-]{1,64}$"
-      description: A random ID of the browser tab or other client. A modal that the bot opens in response appears only there.
-    BlockAction:
-      type: object
-      required: [control_id]
-      properties:
-        control_id: {type: string, description: The `id` of a control with `dispatch`.}
-        values:
-          type: array
-          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
-          items: {type: string}
-        state:
-          type: object
-          description: |
-            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
-            unknown ID is ignored.
-          additionalProperties: {type: array, items: {type: string}}
-        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
-    EphemeralBlockAction:
-      type: object
-      required: [button_token, control_id]
-      properties:
-        button_token: {type: string, description: From the `ephemeral` frame.}
-        control_id: {type: string, description: The `id` of a control with `dispatch`.}
-        values:
-          type: array
-          description: Option values, user or room IDs, or one text. Empty for a button or a cleared control.
-          items: {type: string}
-        state:
-          type: object
-          description: |
-            The values of the other controls, by ID. An omitted control has its initial value. An invalid value counts as empty, and an
-            unknown ID is ignored.
-          additionalProperties: {type: array, items: {type: string}}
-        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
-    Shortcut:
-      type: object
-      required: [user_id, bot_name, type, callback_id, name]
-      properties:
-        user_id:
-          $ref: "#/components/schemas/Id"
-          description: The bot.
-        bot_name: {type: string, description: The bot's display name.}
-        type: {type: string, enum: [global, message]}
-        callback_id: {type: string}
-        name: {type: string}
-        description: {type: string}
-    Shortcuts:
-      type: object
-      required: [shortcuts]
-      properties:
-        shortcuts:
-          type: array
-          items: {$ref: "#/components/schemas/Shortcut"}
-    ShortcutRun:
-      type: object
-      required: [callback_id]
-      properties:
-        callback_id: {type: string}
-        room_id:
-          $ref: "#/components/schemas/Id"
-          description: The room of the message. For a global shortcut, the room that is open, which a menu in a modal can preselect.
-        seq: {type: integer, format: int64, description: The message. Omit it for a global shortcut.}
-        tab_id: {$ref: "#/components/schemas/InteractionTabId"}
-    EphemeralButtonPress:
-      type: object
-      required: [button_token, button_id]
-      properties:
-        button_token: {type: string, description: The token from the `ephemeral` frame.}
-        button_id: {type: string}
-    Block:
-      type: object
-      description: A part of the layout of a message or view. Show a block of an unknown type as `unsupported`.
-      required: [type]
-      properties:
-        type:
-          type: string
-          description: "`header`, `divider`, `section`, `context`, `actions`, `image`, `input`, `table`, `attachment` or `unsupported`."
-        text: {$ref: "#/components/schemas/BlockText", description: "The text of a `header` or `section`, or the title of an `image`."}
-        fields: {type: array, description: Texts of a `section` in two columns., items: {$ref: "#/components/schemas/BlockText"}}
-        accessory: {$ref: "#/components/schemas/BlockElement", description: The element beside the text of a `section`.}
-        elements: {type: array, description: The content of `context` and `actions`., items: {$ref: "#/components/schemas/BlockElement"}}
-        element: {$ref: "#/components/schemas/BlockElement", description: The content of `image` and `input`.}
-        label: {type: string, description: The label of an `input`.}
-        hint: {type: string, description: The help text of an `input`.}
-        optional: {type: boolean, description: Whether an `input` may stay empty.}
-        rows:
-          type: array
-          description: The cells of a `table`. The first row is the header.
-          items: {type: array, items: {$ref: "#/components/schemas/BlockText"}}
-        color: {type: string, pattern: "^#[0-9a-f]{6}$", description: The color of the bar beside an `attachment`.}
-        blocks: {type: array, description: The content of an `attachment`., items: {$ref: "#/components/schemas/Block"}}
-        name: {type: string, description: Slack's type of an `unsupported` block.}
-    BotView:
-      type: object
-      description: A Home tab, or one view of a modal.
-      required: [view_id, root_view_id, user_id, version, blocks]
-      properties:
-        view_id: {$ref: "#/components/schemas/Id"}
-        root_view_id: {$ref: "#/components/schemas/Id", description: The first view of the same modal.}
-        user_id: {$ref: "#/components/schemas/Id", description: The bot.}
-        version: {type: integer, format: int64, description: Increases with each update.}
-        title: {type: string, description: Absent in a Home tab.}
-        submit: {type: string, description: The label of the submit button. Absent if the view cannot be submitted.}
-        close: {type: string, description: The label of the button that closes this view.}
-        clear_on_close: {type: boolean, description: Whether closing this view closes the whole modal.}
-        blocks: {type: array, items: {$ref: "#/components/schemas/Block"}}
-    BlockValues:
-      type: object
-      description: The values of a view's controls, by ID. An omitted control has its initial value, and an unknown ID is ignored.
-      additionalProperties: {type: array, items: {type: string}}
-    ViewList:
-      type: object
-      required: [views]
-      properties:
-        views: {type: array, items: {$ref: "#/components/schemas/BotView"}}
-    ViewSubmission:
-      type: object
-      required: [version]
-      properties:
-        version: {type: integer, format: int64, description: The version that the user filled in.}
-        state: {$ref: "#/components/schemas/BlockValues"}
-    ViewSubmissionResult:
-      type: object
-      required: [errors]
-      properties:
-        errors: {type: array, items: {$ref: "#/components/schemas/ViewError"}}
-    ViewError:
-      type: object
-      required: [message]
-      properties:
-        control_id: {type: string, description: Absent if the error is about the whole view.}
-        message: {type: string}
-    ViewClosing:
-      type: object
-      properties:
-        all: {type: boolean, description: Closes all views of the modal.}
-        state: {$ref: "#/components/schemas/BlockValues"}
-    BotHome:
-      type: object
-      required: [home_tab, messages_tab_hidden, messages_tab_read_only]
-      properties:
-        home_tab: {type: boolean}
-        messages_tab_hidden: {type: boolean}
-        messages_tab_read_only: {type: boolean, description: Clients hide the composer. The server does not enforce it.}
-        view: {$ref: "#/components/schemas/BotView"}
-    OpenedBotTab:
-      type: object
-      required: [tab]
-      properties:
-        tab: {type: string, enum: [home, messages]}
-    BlockText:
-      type: object
-      required: [text]
-      properties:
-        text: {type: string}
-        markdown: {type: boolean, description: "Whether `text` is Markdown. Otherwise, show it literally."}
-    BlockElement:
-      type: object
-      description: A text, an image or a control. The value of every control is an array of strings.
-      required: [type]
-      properties:
-        type:
-          type: string
-          description: |
-            `text`, `image`, `unsupported`, or a control: `button`, `overflow`, `checkboxes`, `radio_buttons`, `feedback`, `select`,
-            `date` (`2027-01-31`), `time` (`09:30`), `datetime` (Unix seconds) or `text_input`.
-        text: {$ref: "#/components/schemas/BlockText"}
-        url: {type: string, description: "For an `image`, a path on this server; absent if it cannot be shown. For a `button`, the link to open."}
-        alt: {type: string, description: The alternative text of an `image`.}
-        file_id: {$ref: "#/components/schemas/Id", description: "The upload that an `image` shows. If it is in the message's `files`, load it with `POST /files/links`."}
-        name: {type: string, description: Slack's type of an `unsupported` element.}
-        id: {type: string, description: The opaque ID of a control. It survives updates that keep the control.}
-        initial: {type: array, description: The initial value., items: {type: string}}
-        placeholder: {type: string}
-        confirm: {$ref: "#/components/schemas/BlockConfirmation"}
-        dispatch: {type: boolean, description: Whether to send a press or a change to the bot at once.}
-        disabled: {type: boolean, description: "Whether the control cannot be used, because no bot receives its actions."}
-        autofocus: {type: boolean}
-        label: {type: string, description: The text of a `button`.}
-        style: {type: string, description: "`primary` or `danger`."}
-        accessibility_label: {type: string}
-        button_id: {type: string, description: "For a `button` of an incoming webhook, the entry of the message's `buttons` to press."}
-        options:
-          type: array
-          description: The choices. For `feedback`, the positive one and then the negative one.
-          items: {$ref: "#/components/schemas/BlockOption"}
-        source: {type: string, description: "What a `select` offers: `static` (its `options`), `users` or `rooms`."}
-        multiple: {type: boolean}
-        max_selected: {type: integer}
-        room_types: {type: array, description: The types of room that a `select` offers. Absent for all., items: {type: string}}
-        default_to_current_room: {type: boolean, description: Whether a `select` of rooms starts with the room that the user has open.}
-        format: {type: string, description: "The format of a `text_input`: `email`, `url`, `integer` or `decimal`."}
-        multiline: {type: boolean}
-        min_length: {type: integer}
-        max_length: {type: integer}
-        min: {type: number}
-        max: {type: number}
-        dispatch_on: {type: array, description: "When a `text_input` with `dispatch` sends its value: `enter`, `input` or both.", items: {type: string}}
-    BlockOption:
-      type: object
-      required: [value, text]
-      properties:
-        value: {type: string, description: An opaque ID. The bot's own value stays on the server.}
-        text: {$ref: "#/components/schemas/BlockText"}
-        description: {$ref: "#/components/schemas/BlockText"}
-        group: {type: string, description: The heading of the option's group.}
-        url: {type: string, description: The link that an option of an `overflow` menu opens.}
-    BlockConfirmation:
-      type: object
-      description: A dialog to show before an action is sent. Use a default for an empty label.
-      required: [title, text, confirm, deny]
-      properties:
-        title: {type: string}
-        text: {$ref: "#/components/schemas/BlockText"}
-        confirm: {type: string}
-        deny: {type: string}
-        danger: {type: boolean}
-    Button:
-      type: object
-      required: [id, label]
-      properties:
-        id: {type: string, minLength: 1, maxLength: 64, description: "The button ID, which must be unique within the message."}
-        label: {type: string, minLength: 1, maxLength: 64}
-        style: {enum: [primary, danger]}
     Webhook:
       type: object
+      description: A URL at which an integration posts messages to a room.
       required: [webhook_id, name, user_id, created_at]
       properties:
         webhook_id: {$ref: "#/components/schemas/Id"}
@@ -12682,6 +12552,7 @@ components:
           description: When the webhook was last used, accurate to the hour. Absent if it has never been used.
     AddedWebhook:
       type: object
+      description: A new incoming webhook. The URL is returned only once.
       required: [webhook_id, name, url, user_id, created_at]
       properties:
         webhook_id: {$ref: "#/components/schemas/Id"}
@@ -12712,138 +12583,406 @@ components:
         icon_emoji: {type: string}
         blocks: {type: array, items: {type: object}}
         attachments: {type: array, items: {type: object}}
-    Invite:
+    Assistant:
       type: object
-      required: [invite_id, user_id, created_at, expires_at, room_ids]
+      description: An MCP client, such as an AI assistant, that acts on a user's behalf.
+      required: [assistant_id, name, created_at]
       properties:
-        invite_id: {$ref: "#/components/schemas/Id"}
-        user_id:
-          $ref: "#/components/schemas/Id"
-          description: The user who created the invitation.
+        assistant_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        used_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the token was last used, accurate to the hour. Absent if it has never been used.
+        expires_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the token expires. Present for an OAuth grant, and if it was created with a token from `POST /admin/tokens`.
+        scope:
+          $ref: "#/components/schemas/McpScope"
+          description: Present for an OAuth grant. Other tokens can read and write.
+        redirect_host: {type: string, description: The host that received an OAuth grant.}
+    McpScope:
+      type: string
+      enum: [read, write]
+      description: The tools that an MCP client may call. `write` includes `read`.
+    McpConsent:
+      type: object
+      description: An OAuth authorization request that awaits the user's decision.
+      required: [client_name, redirect_host, loopback, cancel_url]
+      properties:
+        client_name: {type: string, description: Chosen by the client and not verified.}
+        client_host: {type: string, description: The host of the client ID metadata document. Absent for a registered client.}
+        redirect_host: {type: string}
+        loopback: {type: boolean, description: Whether the redirect leads to the user's own device.}
+        scope:
+          $ref: "#/components/schemas/McpScope"
+          description: The widest scope that can be granted. Absent if there is an `error`.
+        error: {type: string, description: Why the request cannot be approved.}
+        cancel_url: {type: string, description: The client's redirect URI with the error or with `access_denied`.}
+    AddedAssistant:
+      type: object
+      description: A new MCP client. The token is returned only once.
+      required: [assistant_id, name, token, url, created_at]
+      properties:
+        assistant_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string}
+        token: {type: string}
+        url: {type: string, description: The URL of the MCP endpoint.}
         created_at: {$ref: "#/components/schemas/Timestamp"}
         expires_at: {$ref: "#/components/schemas/Timestamp"}
-        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
-        room_ids:
-          type: array
-          items: {$ref: "#/components/schemas/Id"}
-        sent_to: {type: string, description: The address that the invitation was emailed to. Absent for a shareable link.}
-        undeliverable: {type: string, description: "The SMTP server's response, if it rejected the email."}
-        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
-        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
-    InviteRequest:
+    Assistants:
       type: object
-      required: [invite_id, code, url, user_id, created_at, expires_at, room_ids]
+      required: [assistants]
       properties:
-        invite_id: {$ref: "#/components/schemas/Id"}
-        code: {type: string, pattern: "^[0-9a-z]+$"}
-        url:
-          type: string
-          description: |
-            The invitation link, which opens the web app. It is based on `http.public-url` or, if that is not set, on the address that
-            the caller used to reach the server.
-        user_id: {$ref: "#/components/schemas/Id"}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        expires_at: {$ref: "#/components/schemas/Timestamp"}
-        uses_left: {type: integer, minimum: 1, description: The number of remaining uses. Absent if unlimited.}
-        room_ids:
+        assistants:
           type: array
-          items: {$ref: "#/components/schemas/Id"}
-        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
-        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
-    WantedLetters:
+          items: {$ref: "#/components/schemas/Assistant"}
+    WantedAssistant:
       type: object
-      required: [emails]
+      required: [name]
       properties:
-        emails:
+        name: {type: string, minLength: 1, maxLength: 64}
+    NewUsers:
+      type: object
+      required: [users]
+      properties:
+        users:
           type: array
-          minItems: 1
-          maxItems: 200
-          items: {type: string, maxLength: 254}
-        language: {type: [string, "null"], description: "The language of the emails. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-        room_ids:
-          type: [array, "null"]
-          maxItems: 100
+          maxItems: 10000
+          items:
+            type: object
+            properties:
+              username: {$ref: "#/components/schemas/Username"}
+              display_name:
+                oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
+              external_id: {$ref: "#/components/schemas/ExternalId"}
+              email: {type: [string, "null"], description: The verified address of a new user. An existing account is unchanged.}
+              guest: {type: [boolean, "null"], description: Whether a new user is a guest. An existing account is unchanged.}
+              managed:
+                type: [boolean, "null"]
+                description: Whether a new user is a guest who cannot edit their profile or open direct rooms. An existing account is unchanged.
+              data:
+                description: Replaces the application data. An empty object removes it.
+                oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+              expires_at: {$ref: "#/components/schemas/AccountExpiry"}
+        reject_existing:
+          type: [boolean, "null"]
+          description: If true, an existing username returns 409 unless the `external_id` is already known. Defaults to false.
+    CreatedUsers:
+      type: object
+      required: [users]
+      properties:
+        users:
+          type: array
+          maxItems: 10000
+          items:
+            type: object
+            required: [user_id, username]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              username: {$ref: "#/components/schemas/Username"}
+              guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+              managed: {type: boolean, x-const: true, description: True for a managed user. Otherwise absent.}
+              expires_at:
+                $ref: "#/components/schemas/Timestamp"
+                description: When the server deactivates the account. Absent if it has no end date.
+    WantedTokens:
+      type: object
+      description: Has either `user_ids` or `external_ids`.
+      properties:
+        external_ids:
+          type: array
+          description: The application's IDs of the users.
+          maxItems: 10000
+          items: {type: string}
+        user_ids:
+          type: array
+          maxItems: 10000
           items: {$ref: "#/components/schemas/Id"}
         expires_in:
           type: [integer, "null"]
           minimum: 1
           maximum: 2592000
-          description: The invitation's lifetime in seconds. Defaults to 7 days.
-        guest:
-          type: [boolean, "null"]
-          description: If true, new accounts are guests. Requires `room_ids`. An existing account that accepts the invitation is unchanged.
-        guest_expires_in:
-          type: [integer, "null"]
-          minimum: 1
-          maximum: 315360000
-          description: The seconds from registration until the guest is deactivated. Requires `guest`. Unlimited by default.
-    Forgotten:
+          description: The token lifetime in seconds, at most 30 days.
+    Tokens:
       type: object
-      required: [name]
+      required: [tokens]
       properties:
-        name: {type: string, description: A username or email address.}
-        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-    Joining:
-      type: object
-      required: [email]
-      properties:
-        email: {type: string}
-        language: {type: [string, "null"], description: "The language of the email. A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-    Invites:
-      type: object
-      required: [invites]
-      properties:
-        invites:
+        tokens:
           type: array
-          maxItems: 1000
-          items: {$ref: "#/components/schemas/Invite"}
-    Invitation:
+          maxItems: 10000
+          items:
+            type: object
+            required: [user_id, access_token, expires_in]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              access_token: {type: string}
+              expires_in: {type: integer, description: The token lifetime in seconds.}
+    NewAdmins:
       type: object
-      required: [name, invited_by, rooms, expires_at]
+      required: [usernames]
       properties:
-        name: {type: string, description: The server's name.}
-        invited_by: {$ref: "#/components/schemas/DisplayName"}
-        asked:
-          type: boolean
-          x-const: true
-          description: |
-            Present if the code came from a registration email rather than from an inviter. `invited_by` is then the server's name.
-        rooms:
+        usernames:
+          type: array
+          maxItems: 10000
+          items: {$ref: "#/components/schemas/Username"}
+    Person:
+      type: object
+      description: A user, as administrators see the account.
+      required: [user_id, username, display_name, admin, deactivated, created_at]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        email: {type: string, maxLength: 254}
+        job_title: {$ref: "#/components/schemas/JobTitle"}
+        department: {$ref: "#/components/schemas/Department"}
+        phone: {$ref: "#/components/schemas/Phone"}
+        admin: {type: boolean, description: Whether the user is a server administrator.}
+        deactivated: {type: boolean, description: Whether the user is deactivated.}
+        deactivated_by:
+          type: array
+          items: {type: string}
+          description: The sources of the deactivation, each `admin`, `cli`, `api_key`, `user_manager`, `scim`, `ldap`, `expiry`, `import` or `unknown`. Absent for an active user.
+        user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
+        last_seen:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the user was last online, if known.
+        two_factor: {type: boolean, description: Whether the user has an authenticator app or a passkey.}
+        source: {type: string, description: "The first that applies of `ldap`, `scim`, `sso` and `local`."}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
+        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+        managed: {type: boolean, x-const: true, description: True for a managed user. It ends when the user stops being a guest.}
+        external_id: {type: string, description: The application's ID of the user.}
+        data: {$ref: "#/components/schemas/ApplicationData"}
+        expires_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the server deactivates the account. Absent if it has no end date.
+    People:
+      type: object
+      required: [users]
+      properties:
+        users:
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/Person"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+        total: {type: integer, minimum: 0, description: The number of matching users. Only on the first page.}
+    UserAction:
+      type: object
+      description: A bulk action for 1 to 100 users. `delete` keeps their messages.
+      required: [action, user_ids]
+      properties:
+        action: {enum: [deactivate, reactivate, sign_out, set_role, delete]}
+        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
+        role: {enum: [admin, user_manager, member, guest], description: Required for `set_role`. Other actions reject it.}
+    UserActionResults:
+      type: object
+      required: [results]
+      properties:
+        results:
           type: array
           items:
             type: object
-            required: [room_id, name]
+            required: [user_id, ok]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              ok: {type: boolean}
+              code: {type: string, description: "The error code of a rejection, such as `last_admin`."}
+              detail: {type: string, description: The reason for a rejection.}
+    PersonChange:
+      type: object
+      description: Absent fields are unchanged.
+      properties:
+        username:
+          oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
+        display_name:
+          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
+        email: {type: [string, "null"], description: The user's email address. An empty string removes it.}
+        job_title: {type: [string, "null"], maxLength: 128, description: An empty string clears it.}
+        department: {type: [string, "null"], maxLength: 128, description: An empty string clears it.}
+        phone: {type: [string, "null"], maxLength: 64, description: An empty string clears it.}
+        admin: {type: [boolean, "null"]}
+        deactivated: {type: [boolean, "null"]}
+        guest: {type: [boolean, "null"], description: Whether the user is a guest. A guest cannot be an administrator (422).}
+        user_manager: {type: [boolean, "null"], description: Whether the user is a user manager. A user who becomes a guest loses the role.}
+        expires_at: {$ref: "#/components/schemas/AccountExpiry"}
+        data:
+          description: Replaces the application data. An empty object removes it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+    AccountExpiry:
+      type: [string, "null"]
+      description: An RFC 3339 time. The server deactivates the account within 5 seconds of it. An empty string removes the end date.
+    DefaultChannels:
+      type: object
+      required: [channels]
+      properties:
+        channels:
+          type: array
+          maxItems: 20
+          items:
+            type: object
+            description: A channel that new accounts join, unless it is archived.
+            required: [room_id, name, archived]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: [string, "null"]}
-        expires_at: {$ref: "#/components/schemas/Timestamp"}
-        guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
-        guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
-
-    Registration:
-      enum: [open, invite, closed]
-      description: |
-        The registration policy: open to anyone, by invitation only, or closed. When registration is closed, invitations cannot create
-        accounts either.
+              name: {$ref: "#/components/schemas/RoomName"}
+              archived: {type: boolean}
+    KeptRooms:
+      type: object
+      required: [rooms]
+      properties:
+        rooms:
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/KeptRoom"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    KeptRoom:
+      type: object
+      description: A channel or group, as server administrators see it.
+      required: [room_id, room_type, members_count, created_at, files_count, files_bytes]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        room_type: {enum: [group, channel]}
+        name: {$ref: "#/components/schemas/RoomName"}
+        members_count: {type: integer, minimum: 0}
+        owner:
+          description: The room owner. Absent if the room has no owner.
+          type: object
+          required: [user_id, username, display_name]
+          properties:
+            user_id: {$ref: "#/components/schemas/Id"}
+            username: {$ref: "#/components/schemas/Username"}
+            display_name: {type: string}
+            guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
+            deactivated: {type: boolean, x-const: true, description: "Present if the owner is deactivated, which leaves the room without an active owner."}
+        last_message_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the latest message was sent. Absent if the room is empty.
+        archived_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the room was archived. Absent if it is not archived.
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        files_count: {type: integer, format: int64, minimum: 0, description: The number of files in the room. The value can be a few seconds old.}
+        files_bytes: {type: integer, format: int64, minimum: 0}
+        managed: {type: boolean, x-const: true, description: "Present for a managed room, which has no owner."}
+        external_id: {type: string, description: The application's ID of the room.}
+        data: {$ref: "#/components/schemas/ApplicationData"}
+    KeptRoomChange:
+      type: object
+      description: Absent fields are unchanged.
+      properties:
+        owner_id:
+          description: The new owner. Must be a member, unless the room has no members.
+          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+        archived: {type: [boolean, "null"]}
+        data:
+          description: Replaces the application data. An empty object removes it.
+          oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+    NewRooms:
+      type: object
+      required: [rooms]
+      properties:
+        rooms:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [room_type]
+            properties:
+              room_type: {$ref: "#/components/schemas/RoomType"}
+              name:
+                oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
+              external_id: {$ref: "#/components/schemas/ExternalId"}
+              managed: {type: [boolean, "null"], description: "Whether a new group is a managed room, which never changes. Only for `POST /admin/rooms`."}
+              data:
+                description: Replaces the application data. An empty object removes it. Only for groups and channels of `POST /admin/rooms`.
+                oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+              member_external_ids:
+                type: array
+                description: The external IDs of further members, who follow those of `member_ids`. Only for `POST /admin/rooms`.
+                maxItems: 100000
+                items: {type: string}
+              member_ids:
+                type: array
+                maxItems: 100000
+                items: {$ref: "#/components/schemas/Id"}
+    CreatedRooms:
+      type: object
+      required: [rooms]
+      properties:
+        rooms:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [room_id]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+    NewEvents:
+      type: object
+      required: [events]
+      properties:
+        events:
+          type: array
+          maxItems: 1000
+          items:
+            type: object
+            required: [room_id, name, data]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              name: {type: string, pattern: "^[a-z0-9][a-z0-9_.-]{0,63}$", description: The event name. `watchers` is reserved.}
+              data: {description: "Any JSON value of at most 4 KiB. `null` is allowed only with `keep`, and removes the retained value."}
+              keep:
+                description: With `last`, the room retains the latest event of this name for a day and sends it to new watchers.
+                type: [string, "null"]
+                enum: [last, null]
+    Import:
+      type: object
+      description: The status of an import.
+      required: [import_id, state, told, report]
+      properties:
+        import_id: {$ref: "#/components/schemas/Id"}
+        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit.}
+        told: {type: string, description: "A progress message, or the failure reason."}
+        report:
+          type: object
+          description: The import report. Empty until the import is done.
+          properties:
+            counted:
+              type: object
+              description: |
+                Counts for `people`, `rooms`, `messages`, `files`, `emoji`, `replies`, `reactions`, `edited`, `pinned` and `other`. In
+                each, `read` is the sum of the other counts. `guests` counts the guests among `people`.
+              additionalProperties: {$ref: "#/components/schemas/Counted"}
+            named:
+              type: array
+              description: |
+                Notes to review (administrators, settings), followed by the first 200 skipped or failed records for each reason.
+              items: {type: string}
+    Export:
+      type: object
+      description: The status of an export of all rooms.
+      required: [export_id, state, rooms, all_rooms, messages]
+      properties:
+        export_id: {$ref: "#/components/schemas/Id"}
+        state: {type: string, enum: [running, done, failed]}
+        rooms: {type: integer, minimum: 0, description: The number of rooms exported so far.}
+        all_rooms: {type: integer, minimum: 0, description: The total number of rooms. 0 until the download starts.}
+        messages: {type: integer, minimum: 0, description: The number of messages exported so far.}
+        url: {type: string, description: A single-use download path on this server. Returned only when the export is created.}
+    Counted:
+      type: object
+      required: [read, imported, there_already, left_out, failed]
+      properties:
+        read: {type: integer, minimum: 0}
+        imported: {type: integer, minimum: 0}
+        there_already: {type: integer, minimum: 0}
+        left_out: {type: integer, minimum: 0}
+        failed: {type: integer, minimum: 0}
     Circle:
       enum: [admins, members]
-    StoredFiles:
-      type: object
-      required: [files_count, files_bytes]
-      properties:
-        files_count: {type: integer, format: int64, minimum: 0}
-        files_bytes:
-          {type: integer, format: int64, minimum: 0, description: The total size in bytes. It excludes generated thumbnails and includes files under a legal hold.}
-        quota: {type: integer, format: int64, minimum: 1, description: The storage quota in bytes. Absent if unlimited.}
-    Emoji:
-      type: object
-      required: [name, url, user_id]
-      properties:
-        name: {type: string, minLength: 2, maxLength: 30, description: "The emoji name, without the colons."}
-        url: {type: string, description: "The image URL, for use in an `img` element. It needs no token and changes when the image is replaced."}
-        user_id:
-          $ref: "#/components/schemas/Id"
-          description: The user who added the emoji. The user may have been deleted.
     Config:
       type: object
       required: [settings]
@@ -12854,6 +12993,7 @@ components:
         public_url: {type: string, description: "The value of `http.public-url`, if it is set. Email requires it."}
     ConfigSetting:
       type: object
+      description: A runtime setting. Values have the syntax of environment variables.
       required: [key, value, default, locked, secret, is_set]
       properties:
         key: {type: string}
@@ -12967,31 +13107,231 @@ components:
           type: [array, "null"]
           maxItems: 1000
           items: {type: string}
-    Retention:
+    Command:
       type: object
-      required: [retention_days, server_retention_days, own, may_change]
+      description: A slash command of a bot, run as `/name` in a room.
+      required: [name]
       properties:
-        retention_days: {type: integer, minimum: 0, description: The room's retention period in days. 0 keeps messages forever.}
-        server_retention_days: {type: integer, minimum: 0, description: The default retention period in days for rooms without their own policy.}
-        own: {type: boolean, description: Whether the room overrides the server default.}
-        may_change: {type: boolean, description: Whether the caller can change the room's retention policy.}
-    Hold:
+        name: {type: string, minLength: 1, maxLength: 32, description: "The command name that users type after a slash. It has no spaces or slashes."}
+        hint: {type: [string, "null"], maxLength: 100, description: A hint that describes the command's arguments.}
+        description: {type: [string, "null"], maxLength: 200}
+    BotRights:
+      type: array
+      minItems: 1
+      items: {enum: [read, write, users, rooms]}
+      description: |
+        The bot's rights, as for API keys. `read` allows read-only operations, and `write` allows the other actions of a member.
+        At least one of the two is required. In the Slack-compatible API, `users` allows listing users and reading their email addresses,
+        and `rooms` allows discovering, joining, creating and managing rooms.
+    BotExtraRights:
+      type: array
+      items: {type: string}
+      description: |
+        Narrower rights in the Slack-compatible API: `list_users`, `list_channels`, `join_channels`, `start_direct`, `pin` and `post_public`.
+        A later release can add values. A bot without any omits the field.
+    BotFeatures:
       type: object
-      required: [hold_id, name, reason, created_at]
+      description: The settings of a Slack app. An update replaces the whole object. A bot with the defaults omits it.
       properties:
-        hold_id: {$ref: "#/components/schemas/Id"}
-        room_id: {$ref: "#/components/schemas/Id"}
-        user_id: {$ref: "#/components/schemas/Id"}
-        name: {type: string, description: The name of the room or user when the hold was created. Empty for a direct room.}
-        reason: {type: string, minLength: 1, maxLength: 500}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-    Holds:
-      type: object
-      required: [holds]
-      properties:
-        holds:
+        events: {type: array, maxItems: 100, items: {type: string}, description: "The subscribed events, such as `message.im`. Absent for all events."}
+        shortcuts:
           type: array
-          items: {$ref: "#/components/schemas/Hold"}
+          maxItems: 20
+          items:
+            type: object
+            required: [type, callback_id, name]
+            properties:
+              type: {type: string, enum: [global, message]}
+              callback_id: {type: string, maxLength: 255}
+              name: {type: string, maxLength: 255}
+              description: {type: string, maxLength: 200}
+        escaped_commands: {type: array, maxItems: 50, items: {type: string}, description: The commands whose text has IDs in place of user and channel names.}
+        global_commands: {type: boolean, description: Whether the commands are also offered in rooms that the bot has not joined.}
+        home_tab: {type: boolean}
+        messages_tab_hidden: {type: boolean}
+        messages_tab_read_only: {type: boolean}
+        agent:
+          type: object
+          description: Present for an assistant or agent.
+          properties:
+            assistant: {type: boolean, description: "True for `assistant_view`, false for `agent_view`."}
+            description: {type: string, maxLength: 3000}
+            suggested_prompts:
+              type: array
+              maxItems: 4
+              items:
+                type: object
+                required: [title, message]
+                properties:
+                  title: {type: string, maxLength: 255}
+                  message: {type: string, maxLength: 3000}
+        request_urls:
+          type: array
+          maxItems: 51
+          description: The exceptions to the bot's `url`. Unused in Socket Mode.
+          items:
+            type: object
+            required: [url]
+            properties:
+              command: {type: string, description: "A command's name. Absent for the URL of actions, shortcuts and views."}
+              url: {type: string, description: "An absolute URL, or a path on the host of the bot's `url`."}
+    ManifestText:
+      type: string
+      maxLength: 100000
+      description: A Slack app manifest in JSON or YAML. It supplies each field that the request omits, but never changes a username.
+    ManifestRequest:
+      type: object
+      required: [manifest]
+      properties:
+        manifest: {$ref: "#/components/schemas/ManifestText"}
+    ManifestPreview:
+      type: object
+      description: The settings that a Slack app manifest would give a bot.
+      required: [username, display_name, rights, extra_rights, commands, features, reasons, unsupported]
+      properties:
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: string, description: Empty for Socket Mode. Absent if the manifest has no usable URL; an update then keeps the current one.}
+        placeholder_url: {type: string, description: The first request URL that was ignored as a placeholder.}
+        rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        reasons:
+          type: array
+          description: The scopes, events and features that need each right.
+          items:
+            type: object
+            required: [right, needed_by]
+            properties:
+              right: {type: string}
+              needed_by: {type: array, items: {type: string}}
+        unsupported:
+          type: array
+          items:
+            type: object
+            required: [type, name]
+            properties:
+              type: {type: string, enum: [scope, user_scope, event, user_event, feature]}
+              name: {type: string, description: "The scope, the event, or the path of a key in the manifest."}
+    BotProtocol:
+      enum: [kodama, slack]
+      description: |
+        The format in which the server calls the bot. With `slack`, it receives events, slash commands and actions in Slack's format,
+        at its `url`, or over Socket Mode if it has none. Responses omit the default, `kodama`.
+    Bot:
+      type: object
+      description: A bot account, as administrators see it.
+      required: [user_id, username, display_name, rights, commands, created_at]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
+        rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        used_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
+    UnsupportedSlackMethods:
+      type: object
+      required: [methods]
+      properties:
+        methods:
+          type: array
+          items:
+            type: object
+            description: A method of the Slack API that a bot has called and that the server does not support.
+            required: [user_id, method, calls, last_called_at]
+            properties:
+              user_id: {$ref: "#/components/schemas/Id"}
+              method: {type: string, maxLength: 80, examples: [dialog.open]}
+              calls: {type: integer, minimum: 1}
+              last_called_at: {$ref: "#/components/schemas/Timestamp"}
+    Bots:
+      type: object
+      required: [bots]
+      properties:
+        bots: {type: array, items: {$ref: "#/components/schemas/Bot"}}
+    AddedBot:
+      type: object
+      required: [user_id, username, display_name, rights, commands, created_at, token]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
+        rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        token: {type: string}
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
+    ChangedBot:
+      type: object
+      required: [user_id, username, display_name, rights, commands, created_at]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: string, description: The callback URL for slash commands and button presses.}
+        rights: {$ref: "#/components/schemas/BotRights"}
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        commands: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}
+        protocol: {$ref: "#/components/schemas/BotProtocol"}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+        used_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: When the bot was last active, accurate to the hour. Absent if it has never been active.
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
+    BotKeys:
+      type: object
+      description: A bot's API token and the secret that signs its callbacks. Both are returned only once.
+      required: [token]
+      properties:
+        token: {type: string}
+        secret: {type: string, pattern: "^whsec_", description: The secret used to sign callbacks. Present if the bot has a `url`.}
+    WantedBot:
+      type: object
+      description: "`username` and `display_name` are required unless `manifest` is set."
+      properties:
+        username: {$ref: "#/components/schemas/Username"}
+        display_name: {$ref: "#/components/schemas/DisplayName"}
+        url: {type: [string, "null"], maxLength: 2000}
+        rights:
+          description: The bot's rights. Defaults to both `read` and `write`.
+          oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        manifest: {$ref: "#/components/schemas/ManifestText"}
+        commands:
+          oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
+        protocol:
+          description: "Default: `kodama`."
+          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
+    BotChange:
+      type: object
+      description: Absent fields are unchanged. An empty `url` removes the callback URL.
+      properties:
+        display_name:
+          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
+        url: {type: [string, "null"], maxLength: 2000}
+        rights:
+          oneOf: [{$ref: "#/components/schemas/BotRights"}, {type: "null"}]
+        extra_rights: {$ref: "#/components/schemas/BotExtraRights"}
+        features: {$ref: "#/components/schemas/BotFeatures"}
+        manifest: {$ref: "#/components/schemas/ManifestText"}
+        commands:
+          oneOf: [{type: array, maxItems: 50, items: {$ref: "#/components/schemas/Command"}}, {type: "null"}]
+        protocol:
+          oneOf: [{$ref: "#/components/schemas/BotProtocol"}, {type: "null"}]
     ApiKeyRequest:
       type: object
       required: [name]
@@ -13029,9 +13369,36 @@ components:
       type: object
       required: [api_keys, has_configured_key]
       properties:
-        api_keys: {type: array, items: {$ref: "#/components/schemas/ApiKey"}}
+        api_keys: {type: array, items: {$ref: "#/components/schemas/ApiKey"}, description: Newest first.}
         has_configured_key: {type: boolean, description: Whether the `api-key` setting defines a key. It is not listed and does not expire.}
         max_lifetime_s: {type: integer, format: int64, description: The value of `api-keys.max-lifetime` in seconds. Absent if there is no limit.}
+    Retention:
+      type: object
+      description: The message retention of a room, in days; 0 means forever.
+      required: [retention_days, server_retention_days, own, may_change]
+      properties:
+        retention_days: {type: integer, minimum: 0, description: The room's retention period in days. 0 keeps messages forever.}
+        server_retention_days: {type: integer, minimum: 0, description: The default retention period in days for rooms without their own policy.}
+        own: {type: boolean, description: Whether the room overrides the server default.}
+        may_change: {type: boolean, description: Whether the caller can change the room's retention policy.}
+    Hold:
+      type: object
+      description: A legal hold on a room or on a user's messages.
+      required: [hold_id, name, reason, created_at]
+      properties:
+        hold_id: {$ref: "#/components/schemas/Id"}
+        room_id: {$ref: "#/components/schemas/Id"}
+        user_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string, description: The name of the room or user when the hold was created. Empty for a direct room.}
+        reason: {type: string, minLength: 1, maxLength: 500}
+        created_at: {$ref: "#/components/schemas/Timestamp"}
+    Holds:
+      type: object
+      required: [holds]
+      properties:
+        holds:
+          type: array
+          items: {$ref: "#/components/schemas/Hold"}
     HoldRequest:
       type: object
       description: Specifies either one room or one user.
@@ -13047,214 +13414,9 @@ components:
       required: [retention_days]
       properties:
         retention_days: {type: integer, minimum: 0, maximum: 36500}
-    Person:
-      type: object
-      required: [user_id, username, display_name, admin, deactivated, created_at]
-      properties:
-        user_id: {$ref: "#/components/schemas/Id"}
-        username: {$ref: "#/components/schemas/Username"}
-        display_name: {$ref: "#/components/schemas/DisplayName"}
-        email: {type: string, maxLength: 254}
-        admin: {type: boolean, description: Whether the user is a server administrator.}
-        deactivated: {type: boolean, description: Whether the user is deactivated.}
-        deactivated_by:
-          type: array
-          items: {type: string}
-          description: The sources of the deactivation, each `admin`, `cli`, `api_key`, `user_manager`, `scim`, `ldap`, `expiry`, `import` or `unknown`. Absent for an active user.
-        user_manager: {type: boolean, x-const: true, description: True for a user manager. Otherwise absent.}
-        last_seen:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the user was last online, if known.
-        two_factor: {type: boolean, description: Whether the user has an authenticator app or a passkey.}
-        source: {type: string, description: "The first that applies of `ldap`, `scim`, `sso` and `local`."}
-        created_at: {$ref: "#/components/schemas/Timestamp"}
-        bot: {type: boolean, x-const: true, description: True for a bot. Otherwise absent.}
-        guest: {type: boolean, x-const: true, description: True for a guest. Otherwise absent.}
-        expires_at:
-          $ref: "#/components/schemas/Timestamp"
-          description: When the server deactivates the account. Absent if it has no end date.
-    People:
-      type: object
-      required: [users]
-      properties:
-        users:
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/Person"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-        total: {type: integer, minimum: 0, description: The number of matching users. Only on the first page.}
-    UserAction:
-      type: object
-      required: [action, user_ids]
-      properties:
-        action: {enum: [deactivate, reactivate, sign_out, set_role, delete]}
-        user_ids: {type: array, minItems: 1, maxItems: 100, items: {$ref: "#/components/schemas/Id"}}
-        role: {enum: [admin, user_manager, member, guest], description: Required for `set_role`. Other actions reject it.}
-    UserActionResults:
-      type: object
-      required: [results]
-      properties:
-        results:
-          type: array
-          items:
-            type: object
-            required: [user_id, ok]
-            properties:
-              user_id: {$ref: "#/components/schemas/Id"}
-              ok: {type: boolean}
-              code: {type: string, description: "The error code of a rejection, such as `last_admin`."}
-              detail: {type: string, description: The reason for a rejection.}
-    UsageStatistics:
-      type: object
-      required: [days, active_users, complete]
-      properties:
-        days:
-          type: array
-          items:
-            type: object
-            required: [date, active_users, messages]
-            properties:
-              date: {type: string, format: date}
-              active_users: {type: integer, minimum: 0}
-              messages: {type: integer, minimum: 0, description: "The messages sent on this day, even if they were deleted later."}
-              file_bytes: {type: integer, format: int64, description: The size of all uploaded files. Absent before the first sample.}
-              database_bytes: {type: integer, format: int64, description: The size of the PostgreSQL database. Absent before the first sample.}
-        active_users: {type: integer, minimum: 0, description: "The distinct active users of the period, without deleted users."}
-        complete: {type: boolean, description: "False while messages remain to be counted, as after a large import."}
-    PersonChange:
-      type: object
-      properties:
-        username:
-          oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
-        display_name:
-          oneOf: [{$ref: "#/components/schemas/DisplayName"}, {type: "null"}]
-        email: {type: [string, "null"], description: The user's email address. An empty string removes it.}
-        admin: {type: [boolean, "null"]}
-        deactivated: {type: [boolean, "null"]}
-        guest: {type: [boolean, "null"], description: Whether the user is a guest. A guest cannot be an administrator (422).}
-        user_manager: {type: [boolean, "null"], description: Whether the user is a user manager. A user who becomes a guest loses the role.}
-        expires_at: {$ref: "#/components/schemas/AccountExpiry"}
-    SignInsOfUser:
-      type: object
-      required: [sign_ins]
-      properties:
-        sign_ins:
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/SignIn"}
-    CredentialPage:
-      type: object
-      required: [credentials]
-      properties:
-        credentials:
-          type: array
-          maxItems: 200
-          items:
-            type: object
-            required: [credential_id, kind, created_at]
-            properties:
-              credential_id: {$ref: "#/components/schemas/Id"}
-              kind:
-                type: string
-                description: |
-                  The credential type: `session`, `access_token`, `mcp_token`, `bot_token`, `invitation`, `password_reset`,
-                  `incoming_webhook` or `outgoing_webhook`. Later versions may add more.
-              name:
-                type: string
-                description: The client of a session, the invited address, the host of an outgoing webhook, or the name chosen at creation.
-              room_id:
-                $ref: "#/components/schemas/Id"
-                description: The room of a webhook.
-              issued_by:
-                $ref: "#/components/schemas/Id"
-                description: The administrator who issued it for this user.
-              created_at: {$ref: "#/components/schemas/Timestamp"}
-              expires_at: {$ref: "#/components/schemas/Timestamp"}
-              last_used_at: {$ref: "#/components/schemas/Timestamp"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    PeoplePreview:
-      type: object
-      required: [encoding, people]
-      properties:
-        encoding:
-          description: The encoding used to read the file. If names look garbled, specify another encoding.
-          enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]
-        people:
-          type: array
-          maxItems: 1000
-          items:
-            type: object
-            required: [line, name]
-            properties:
-              line: {type: integer, minimum: 1, description: The line number in the file.}
-              name: {type: string, description: The name as it appears in the file. Can be empty.}
-              email: {type: string, maxLength: 254}
-              left_out:
-                description: Why this row should not be invited. Absent if it can be invited.
-                enum: [duplicate, deactivated, bot, bad_address, nobody, has_account, invited]
-    ResetLink:
-      type: object
-      required: [code, url, expires_at]
-      properties:
-        code: {type: string, pattern: "^[0-9a-z]+$"}
-        url: {type: string, description: "The password reset link, which opens the web app. Its base URL is the same as for invitation links."}
-        expires_at: {$ref: "#/components/schemas/Timestamp"}
-        sent_to: {type: string, description: The address that a separate link was emailed to. Absent if no email was sent.}
-    AuditEntry:
-      type: object
-      required: [timestamp, user_id, action, target, address]
-      properties:
-        timestamp: {$ref: "#/components/schemas/Timestamp"}
-        user_id:
-          description: The user who performed the action. Null if no user was signed in.
-          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
-        application: {type: string, description: "The name of the API key that performed the action or issued the user's token, `kodama` for the command line, or `mail` for email delivery."}
-        action:
-          type: string
-          description: |
-            The action, such as `settings_changed`. `docs/reference/audit-actions.md` lists all of them. Later versions may add more.
-        target: {type: string, description: "The ID of the action's target, or its name if there is no ID. Empty if the target is the server."}
-        address: {type: string, description: The client's address. Empty for actions on the server's own machine.}
-        detail: {type: string, description: Human-readable details.}
-        operation: {type: string, description: "The endpoint, Slack method or command, such as `POST /auth/login`. Absent for background work."}
-        issuer_id: {$ref: "#/components/schemas/Id", description: The administrator who issued the acting user's token.}
-        rooms:
-          type: array
-          description: The affected rooms.
-          items:
-            type: object
-            required: [room_id]
-            properties:
-              room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: string, description: The current name. Absent if the room has none or was deleted.}
-        changes:
-          type: array
-          description: |
-            The old and new values. A value is absent if there is none, or if it is not recorded or was erased. A list is separated by
-            `, `. After 1,000 items, it ends with the number of omitted ones, such as `+25`.
-          items:
-            type: object
-            required: [field]
-            properties:
-              field: {type: string}
-              before: {type: string}
-              after: {type: string}
-        repeats: {type: integer, description: "The number of similar later actions that have no entry of their own, because the user reached a daily limit."}
-        last_repeated_at: {$ref: "#/components/schemas/Timestamp"}
-    AuditPage:
-      type: object
-      required: [entries]
-      properties:
-        entries:
-          type: array
-          maxItems: 200
-          items: {$ref: "#/components/schemas/AuditEntry"}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    AccountExpiry:
-      type: [string, "null"]
-      description: An RFC 3339 time. The server deactivates the account within 5 seconds of it. An empty string removes the end date.
     Group:
       type: object
+      description: A named set of users that can be mentioned with `@handle`.
       required: [group_id, handle, name, members_count, source]
       properties:
         group_id: {$ref: "#/components/schemas/Id"}
@@ -13283,12 +13445,6 @@ components:
       properties:
         groups: {type: array, items: {$ref: "#/components/schemas/Group"}}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-    UserPage:
-      type: object
-      required: [users]
-      properties:
-        users: {type: array, items: {$ref: "#/components/schemas/KnownUser"}}
-        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
     ReportRequest:
       type: object
       required: [reason]
@@ -13303,6 +13459,7 @@ components:
       enum: [open, closed]
     Report:
       type: object
+      description: A reported message in the moderation queue.
       required: [report_id, room_id, seq, content, author_id, reporter_id, reason, state, created_at]
       properties:
         report_id: {$ref: "#/components/schemas/Id"}
@@ -13425,6 +13582,181 @@ components:
               dn: {type: string, description: The entry's distinguished name.}
               detail: {type: string}
         problems_count: {type: integer, minimum: 0}
+    AuditEntry:
+      type: object
+      description: "An audit log entry: an administrative action, a sign-in or a rejected attempt."
+      required: [timestamp, user_id, action, target, address]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        user_id:
+          description: The user who performed the action. Null if no user was signed in.
+          oneOf: [{$ref: "#/components/schemas/Id"}, {type: "null"}]
+        application: {type: string, description: "The name of the API key that performed the action or issued the user's token, `kodama` for the command line, or `mail` for email delivery."}
+        action:
+          type: string
+          description: |
+            The action, such as `settings_changed`. `docs/reference/audit-actions.md` lists all of them. Later versions may add more.
+        target: {type: string, description: "The ID of the action's target, or its name if there is no ID. Empty if the target is the server."}
+        address: {type: string, description: The client's address. Empty for actions on the server's own machine.}
+        detail: {type: string, description: Human-readable details.}
+        operation: {type: string, description: "The endpoint, Slack method or command, such as `POST /auth/login`. Absent for background work."}
+        issuer_id: {$ref: "#/components/schemas/Id", description: The administrator who issued the acting user's token.}
+        rooms:
+          type: array
+          description: The affected rooms.
+          items:
+            type: object
+            required: [room_id]
+            properties:
+              room_id: {$ref: "#/components/schemas/Id"}
+              name: {type: string, description: The current name. Absent if the room has none or was deleted.}
+        changes:
+          type: array
+          description: |
+            The old and new values. A value is absent if there is none, or if it is not recorded or was erased. A list is separated by
+            `, `. After 1,000 items, it ends with the number of omitted ones, such as `+25`.
+          items:
+            type: object
+            description: The old and new value of a field. A value is absent if there is none, or if it is not recorded.
+            required: [field]
+            properties:
+              field: {type: string}
+              before: {type: string}
+              after: {type: string}
+        repeats: {type: integer, description: "The number of similar later actions that have no entry of their own, because the user reached a daily limit."}
+        last_repeated_at: {$ref: "#/components/schemas/Timestamp"}
+    AuditPage:
+      type: object
+      description: Newest first.
+      required: [entries]
+      properties:
+        entries:
+          type: array
+          maxItems: 200
+          items: {$ref: "#/components/schemas/AuditEntry"}
+        next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
+    Stats:
+      type: object
+      required: [service, version, total_messages, active_rooms, online_users, connections, timestamp]
+      properties:
+        service: {type: string}
+        version: {type: string}
+        total_messages: {type: integer, format: int64, minimum: 0}
+        active_rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with at least one message.}
+        online_users: {type: integer, format: int64, minimum: 0}
+        connections: {type: integer, format: int64, minimum: 0}
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+    Operations:
+      type: object
+      description: The state of each server process, and recent samples aggregated over all processes.
+      required: [timestamp, interval_ms, processes, samples]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        interval_ms: {type: integer, const: 2000, description: The duration of one sample.}
+        processes:
+          type: array
+          items: {$ref: "#/components/schemas/Process"}
+        samples:
+          type: array
+          description: Oldest first; covers at most the last 15 minutes.
+          maxItems: 450
+          items: {$ref: "#/components/schemas/Sample"}
+    Process:
+      type: object
+      required: [process_id, host, roles, version, ready, failing, started_at, seen_at, connections, rooms, outbox_bytes,
+        partitions, cpu, heap_used_bytes, heap_max_bytes, disk_free_bytes, disk_total_bytes, certificate_ends_at, backup_at, oldest_backup_at]
+      properties:
+        process_id: {type: string}
+        host: {type: string}
+        roles: {type: array, items: {type: string, enum: [gateway, api, worker, push]}}
+        version: {type: string}
+        ready: {type: boolean}
+        failing: {type: array, items: {type: string}, description: "The unavailable dependencies, as reported by `/health/ready`."}
+        started_at: {$ref: "#/components/schemas/Timestamp"}
+        seen_at: {$ref: "#/components/schemas/Timestamp"}
+        connections: {type: integer, format: int64, minimum: 0}
+        rooms: {type: integer, format: int64, minimum: 0, description: The number of rooms with a connection on this process.}
+        outbox_bytes: {type: integer, format: int64, minimum: 0}
+        partitions: {type: integer, minimum: 0, description: The number of ingest log partitions that this process consumes.}
+        cpu: {type: number, minimum: 0, maximum: 1, description: CPU usage as a fraction of the whole machine.}
+        heap_used_bytes: {type: integer, format: int64, minimum: 0}
+        heap_max_bytes: {type: integer, format: int64, minimum: 0}
+        disk_free_bytes:
+          type: [integer, "null"]
+          format: int64
+          minimum: 0
+          description: Free space on the data directory's disk. Null in a cluster, where processes store no data.
+        disk_total_bytes: {type: [integer, "null"], format: int64, minimum: 0}
+        certificate_ends_at:
+          description: When the TLS certificate expires. Null if the port does not use TLS.
+          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+        certificate_overdue_at:
+          description: |
+            When certificate renewal becomes overdue: a quarter of the certificate's lifetime before it expires, but at most 30 days
+            before. Absent if the port does not use TLS.
+          $ref: "#/components/schemas/Timestamp"
+        backup_at:
+          description: When the latest backup in `backup.dir` was created. Null if there is no backup or `backup.dir` is not set.
+          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+        oldest_backup_at:
+          description: When the oldest remaining backup was created. Backups can still contain data that was deleted after this time.
+          oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+    Sample:
+      type: object
+      description: "One interval, aggregated over all processes: counters for the interval and gauges at its end."
+      required: [timestamp, interval_ms, accepted, stored, duplicate, delivered, parked, slow_closes, reconciled, refused,
+        connections, outbox_bytes, window_depth, queue_depth, queue_oldest_ms, ingest_to_ack, ack_to_commit,
+        commit_to_delivery, commit, batch_mean, frame_mean]
+      properties:
+        timestamp: {$ref: "#/components/schemas/Timestamp"}
+        interval_ms: {type: integer, const: 2000}
+        accepted: {type: integer, format: int64, minimum: 0}
+        stored: {type: integer, format: int64, minimum: 0}
+        duplicate: {type: integer, format: int64, minimum: 0}
+        delivered: {type: integer, format: int64, minimum: 0, description: The number of message copies queued for recipients' connections.}
+        parked: {type: integer, format: int64, minimum: 0}
+        slow_closes: {type: integer, format: int64, minimum: 0}
+        reconciled: {type: integer, format: int64, minimum: 0}
+        refused: {type: object, additionalProperties: {type: integer, format: int64, minimum: 1}}
+        connections: {type: integer, format: int64, minimum: 0}
+        outbox_bytes: {type: integer, format: int64, minimum: 0}
+        window_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are accepted but not yet durable.}
+        queue_depth: {type: integer, format: int64, minimum: 0, description: The number of messages that are durable but not yet committed to the message store.}
+        queue_oldest_ms: {type: integer, format: int64, minimum: 0}
+        ingest_to_ack: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
+        ack_to_commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
+        commit_to_delivery: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
+        commit: {oneOf: [{$ref: "#/components/schemas/Hop"}, {type: "null"}]}
+        batch_mean: {type: number, minimum: 0, description: The mean number of messages per database transaction.}
+        frame_mean: {type: number, minimum: 0, description: The mean number of messages per batch written to the ingest log.}
+    Hop:
+      type: object
+      description: The latency of one pipeline step. A sample has null instead if there were no measurements.
+      required: [count, p50_ms, p95_ms, p99_ms]
+      properties:
+        count: {type: integer, format: int64, minimum: 1}
+        p50_ms: {type: number, minimum: 0}
+        p95_ms: {type: number, minimum: 0}
+        p99_ms: {type: number, minimum: 0}
+    UsageStatistics:
+      type: object
+      required: [days, active_users, complete]
+      properties:
+        days:
+          type: array
+          description: Oldest first, ending today.
+          items:
+            type: object
+            description: One day in UTC. The sizes are absent before the server's first sample.
+            required: [date, active_users, messages]
+            properties:
+              date: {type: string, format: date}
+              active_users: {type: integer, minimum: 0}
+              messages: {type: integer, minimum: 0, description: "The messages sent on this day, even if they were deleted later."}
+              file_bytes: {type: integer, format: int64, description: The size of all uploaded files. Absent before the first sample.}
+              database_bytes: {type: integer, format: int64, description: The size of the PostgreSQL database. Absent before the first sample.}
+        active_users: {type: integer, minimum: 0, description: "The distinct active users of the period, without deleted users."}
+        complete: {type: boolean, description: "False while messages remain to be counted, as after a large import."}
     Health:
       type: object
       required: [status, checks]
@@ -13434,7 +13766,6 @@ components:
           type: object
           description: The availability of each dependency, by name.
           additionalProperties: {type: boolean}
-
   examples:
     Session:
       value:

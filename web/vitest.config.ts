@@ -1,16 +1,17 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { texts } from "./app/build/texts/plugin.ts";
 import { SOURCES } from "./e2e/src/sources.ts";
 import { TierJUnitReporter } from "./junit-reporter.ts";
+import { texts } from "./packages/react/build/texts/plugin.ts";
 
 /** Browser test files that start their own servers. They run first, so that no worker idles at the end. */
 const SLOWEST = /e2e\/test\/(cluster|screens|proxies)\.test\.ts$/;
+const TESTS = "{src,test}/**/*.test.{ts,tsx}";
 /** App tests that create a whole chat, which leaves listeners on the window. */
 const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts", "src/chat/requests.test.ts"];
 
 /** JUnit class names are paths within a workspace. */
-const WORKSPACE = /^(app|e2e|packages\/client)\//;
+const WORKSPACE = /^(app|e2e|packages\/\w+)\//;
 
 /** Media uses CPU time for as long as a test runs, so two of these slow each other down. */
 const CALLS = /e2e\/test\/call-/;
@@ -51,7 +52,7 @@ function app(name: string, files: { include: string[]; exclude?: string[]; isola
       name,
       pool: "threads",
       environment: "jsdom",
-      setupFiles: ["test/setup.ts"],
+      setupFiles: ["../packages/react/test/setup.ts"],
       restoreMocks: true,
       ...files,
     },
@@ -82,7 +83,8 @@ export default defineConfig({
         },
       },
       { test: { ...COMMON, name: "grafana", pool: "threads", include: ["grafana/*.test.ts"] } },
-      app("app", { include: ["{src,test}/**/*.test.{ts,tsx}"], exclude: NEEDS_OWN_WINDOW }),
+      { test: { ...COMMON, name: "openapi", pool: "threads", include: ["openapi/*.test.ts"] } },
+      app("app", { include: [TESTS, `../packages/react/${TESTS}`], exclude: NEEDS_OWN_WINDOW }),
       app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
       {
         ...SOURCES,

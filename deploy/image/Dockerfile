@@ -2,18 +2,26 @@
 #   docker build -f deploy/image/Dockerfile -t kodama .
 #   docker run -p 8080:8080 -v kodama:/data kodama
 
-FROM node:24.18.0-bookworm-slim AS web
+FROM node:24.18.0-bookworm-slim AS nodejs
+
+FROM nodejs AS web
 WORKDIR /src/web
 COPY web/package.json web/package-lock.json web/.npmrc ./
 COPY web/packages/client/package.json packages/client/
+COPY web/packages/react/package.json packages/react/
 COPY web/app/package.json app/
 COPY web/embed/package.json embed/
 COPY web/e2e/package.json e2e/
 RUN npm ci
 COPY web ./
 COPY locales /src/locales
-COPY docs/README.md /src/docs/
-COPY docs/user /src/docs/user
+RUN npm run build
+
+FROM nodejs AS site
+WORKDIR /src/site
+COPY site/package.json site/package-lock.json site/.npmrc ./
+RUN npm ci
+COPY . /src/
 RUN npm run build
 
 FROM maven:3.9.16-eclipse-temurin-25 AS server
@@ -23,6 +31,8 @@ COPY --from=web /src/web/app/dist web/app/dist
 # Needed only in a linked Git worktree, whose references are outside the build context.
 ARG SOURCE_COMMIT
 RUN --mount=type=cache,target=/root/.m2 mvn -B -q -Dquick -pl cassandra -am package
+COPY --from=site /src/site/target/dist site/target/dist
+RUN "$JAVA_HOME/bin/jar" --create --no-manifest --file server/target/manual.zip -C site/target/dist . && chmod 644 server/target/manual.zip
 # The build starts the server once, and its embedded PostgreSQL does not run as root.
 RUN install -d -o nobody /opt/kodama && deploy/image/manual /manual
 USER nobody
@@ -42,7 +52,7 @@ COPY --from=server /opt/kodama/java /opt/kodama/java
 COPY --from=server /opt/kodama/lib /opt/kodama/lib
 COPY --from=server /opt/kodama/cassandra /opt/kodama/cassandra
 COPY --from=server /manual /usr/share/doc/kodama
-COPY --from=server /opt/kodama/kodama /opt/kodama/jvm-options /opt/kodama/
+COPY --from=server /opt/kodama/kodama /opt/kodama/jvm-options /opt/kodama/manual.zip /opt/kodama/
 COPY --from=server /opt/kodama/kodama.jar /opt/kodama/kodama.aot /opt/kodama/kodama.aot.sums /opt/kodama/
 ENV PATH=/opt/kodama:/usr/bin KODAMA_DATA_DIR=/data KODAMA_LOG_FORMAT=json
 USER 10001:10001

@@ -13,7 +13,9 @@
 set -eu
 
 # All commands that the server's scripts and adapters use. A test verifies this list.
-commands='ping select eval evalsha publish subscribe pubsub|numsub time info
+# The second line is needed only on a Redis Cluster.
+commands='ping select eval evalsha publish subscribe unsubscribe pubsub|numsub time info
+  spublish ssubscribe sunsubscribe asking cluster|nodes cluster|myid
   get set expire pexpire
   hget hset hdel hgetall hvals
   sadd srem smembers spop

@@ -8,6 +8,7 @@ const kodama = process.env.KODAMA_URL ?? "http://localhost:8080";
 async function admin(what, body) {
   const headers = { Authorization: `Bearer ${process.env.KODAMA_KEY}`, "Content-Type": "application/json" };
   const answer = await fetch(`${kodama}/api/v1/admin/${what}`, { method: "POST", headers, body: JSON.stringify(body) });
+  if (!answer.ok) throw new Error(`POST /admin/${what} returned ${answer.status}: ${await answer.text()}`);
   return (await answer.json())[what];
 }
 
@@ -21,14 +22,19 @@ const [room] = await admin("rooms", {
   rooms: [{ room_type: "group", name: "Order 4711", external_id: "4711", member_ids: people.map((one) => one.user_id) }],
 });
 
+async function sendToken(person, response) {
+  if (!person) return response.writeHead(401).end();
+  const [token] = await admin("tokens", { user_ids: [person.user_id] });
+  response.writeHead(200, { "Content-Type": "text/plain", "Cache-Control": "no-store" }).end(token.access_token);
+}
+
 const pages = { "/seller": "widget.html", "/customer": "page.html" };
 
-createServer(async (request, response) => {
+createServer((request, response) => {
   // A real application would identify the user from its own session here.
   const person = people.find((one) => request.url.startsWith(`/${one.username}`));
   if (request.url.endsWith("/chat-token")) {
-    const [token] = await admin("tokens", { user_ids: [person.user_id] });
-    response.end(token.access_token);
+    sendToken(person, response).catch(() => response.writeHead(502).end());
   } else if (pages[request.url]) {
     const page = readFileSync(new URL(pages[request.url], import.meta.url), "utf8");
     response.setHeader("Content-Type", "text/html; charset=utf-8");

@@ -56,21 +56,23 @@ build() { # build MODULE JAR SOURCE…
 
 web_page=$home/web/app/dist/index.html web_marker=$home/web/target/dist.incomplete
 
-# Ignores tests, and the files that the type check generates for them.
+# Ignores tests.
 web_sources() { # web_sources FILE: prints a source that is newer
-  find "$home/web" "$home/locales" "$home/docs/user" \( -name node_modules -o -name dist -o -name coverage -o -name target \
-    -o -name '*.test.*' -o -path "$home/web/e2e" -o -path "$home/web/packages/client/test" \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null
+  find "$home/web" "$home/locales" \( -name node_modules -o -name dist -o -name coverage -o -name target \
+    -o -name '*.test.*' -o -path "$home/web/e2e" -o -path "$home/web/packages/*/test" \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null
 }
 
-install_web() {
-  local marker=$home/web/node_modules/.package-lock.json
-  [ ! -f "$marker" ] || [ "$home/web/package-lock.json" -nt "$marker" ] || return 0
-  echo "Installing the web app's dependencies into $home/web/node_modules …" >&2
+install_dependencies() { # install_dependencies FOLDER NAME
+  local marker=$1/node_modules/.package-lock.json
+  [ ! -f "$marker" ] || [ "$1/package-lock.json" -nt "$marker" ] || return 0
+  echo "Installing $2's dependencies into $1/node_modules …" >&2
   # Node ignores the system's certificate authorities, which a company's proxy or mirror may need.
   NODE_EXTRA_CA_CERTS=${NODE_EXTRA_CA_CERTS:-$(ca_bundle)} \
-    quietly "Failed to install the web app's dependencies." npm ci --prefer-offline --no-audit --no-fund --prefix "$home/web"
+    quietly "Failed to install $2's dependencies." npm ci --prefer-offline --no-audit --no-fund --prefix "$1"
   touch "$marker"
 }
+
+install_web() { install_dependencies "$home/web" 'the web app'; }
 
 build_web() {
   if [ -f "$web_page" ]; then
@@ -88,6 +90,24 @@ build_web() {
   touch "$web_marker"
   quietly "Failed to build the web app." npm run build --prefix "$home/web"
   rm -f "$web_marker"
+}
+
+# Not part of the server's build, which it would delay. Directories count as sources, so that a removed page is noticed.
+build_manual() {
+  local archive=$home/server/target/manual.zip
+  if [ -f "$archive" ] && [ -z "$(find "$home"/{docs,*.md,{*,web/packages/*}/README.md} "$home"/site/{src,public,*.js*,.vitepress/*} \
+    -newer "$archive" -print -quit)" ]; then
+    echo "The manual is up to date." >&2
+    return 0
+  fi
+  require_tools jdk node
+  install_dependencies "$home/site" 'the manual'
+  echo "Building the manual …" >&2
+  quietly "Failed to build the manual." npm run build --prefix "$home/site"
+  mkdir -p "$(dirname "$archive")"
+  "$JAVA_HOME/bin/jar" --create --no-manifest --file "$archive.new" -C "$home/site/target/dist" .
+  chmod 644 "$archive.new"
+  mv "$archive.new" "$archive" # a running server never reads a partial archive
 }
 
 build_server() {

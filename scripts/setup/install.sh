@@ -45,6 +45,7 @@ alternative() {
     namespaces) echo "run the tests on Linux with iproute2 and nftables, as a user who may create user namespaces" ;;
     tmpfs) echo "run the tests as root on Linux, outside a container or in a privileged one" ;;
     kubernetes) echo "run deploy/check/kubernetes/cluster check, which names the missing prerequisite" ;;
+    fcitx) echo "run the tests on Debian or Ubuntu with the packages $packages" ;;
     fonts) echo "install fontconfig, a Japanese font and a color emoji font" ;;
     *) echo "put these on PATH: $executables" ;;
   esac

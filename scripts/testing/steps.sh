@@ -80,6 +80,8 @@ lint_shell() {
     -type f -exec grep --null -lE '^(#!.*sh$|# shellcheck shell=)' {} + | xargs -0 shellcheck
 }
 
+check_manual() { ./kodama manual && cd site && npm test && ../web/node_modules/.bin/biome check; }
+
 lint_workflows() { "$(scripts/programs path actionlint)" .github/workflows/*.yml; }
 
 # The JVM archives the classes of a server run when it ends. Servers that tests start then need half the time.

@@ -2,7 +2,7 @@
 # The steps of each tier, in queue order: builds and linters, the default tier, then the system tier's longest suites first.
 # The columns are the step's name, the steps it needs, its lock, and its budget in CPU seconds on a 2.0 GHz Xeon.
 
-# The modules of the default tier. The system tier adds Cassandra, the load generator and the history checker.
+# The modules of the default tier. The system tier adds Cassandra, the load generator, the history checker and the generated client.
 core=server,deploy/check
 
 # The step that prepares a fast start of server processes.
@@ -49,6 +49,7 @@ queue_system_tier() {
   # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
   # shellcheck disable=SC2034  # read by run_queue
   ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
+  ! has node || enqueue manual web-build manual 60 check_manual
   suite browser-system "$servers" - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
   suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
   suite server-system "$servers" - 1300 server_tests "${single[@]}" '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
@@ -60,13 +61,14 @@ queue_system_tier() {
   # The run has a fixed length. On a busy machine, it would have time for fewer faults.
   suite fault-injection "$servers" alone 200 java_tests -Psystem-tier -pl verify -am -Dtest=VerifyIT -Dsurefire.failIfNoSpecifiedTests=false
   # Runs last, because the launcher may rebuild the JARs that other steps use.
-  [[ $OSTYPE != linux* ]] || enqueue cost-check class-archive alone 80 ./kodama bench cost
+  [[ $OSTYPE != linux* ]] || enqueue cost-check class-archive alone 105 ./kodama bench cost
 }
 
 queue_package_check() {
   $package || return 0
   enqueue old-package - - 0 deploy/package/checks/old-package 0.2.0 # fills its cache while a slot waits for the Java build
-  enqueue package-check class-archive,old-package - 400 env PACKAGE_COMPRESSION_LEVEL=1 ./kodama package --check target/packages
+  # The lock lets it reuse the build of the step "manual".
+  enqueue package-check class-archive,old-package manual 400 env PACKAGE_COMPRESSION_LEVEL=1 ./kodama package --check target/packages
 }
 
 queue_long_tier() { # the speed budgets need an idle machine

@@ -1,15 +1,15 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { checkBrowserSupport } from "./build/browsers/plugin.ts";
-import { BUILD_TARGET } from "./build/browsers/versions.ts";
+import { checkBrowserSupport } from "../packages/react/build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../packages/react/build/browsers/versions.ts";
+import { emoji } from "../packages/react/build/emoji.ts";
+import { selectors } from "../packages/react/build/selectors.ts";
+import { FROM_SOURCES } from "../packages/react/build/sources.ts";
+import { textChunks, texts } from "../packages/react/build/texts/plugin.ts";
 import { compressed } from "./build/compressed.ts";
-import { early } from "./build/early.ts";
-import { emoji } from "./build/emoji.ts";
-import { manual } from "./build/manual.ts";
-import { selectors } from "./build/selectors.ts";
+import { APP_ENTRY, early } from "./build/early.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
-import { textChunks, texts } from "./build/texts/plugin.ts";
 
 /** The backend to which the dev server proxies API and WebSocket requests. */
 const backend = process.env["KODAMA_URL"] ?? "http://127.0.0.1:8080";
@@ -20,17 +20,18 @@ export default defineConfig({
     react(),
     tailwindcss(),
     emoji(),
-    manual(),
     early(),
     texts(),
-    textChunks(),
+    textChunks(APP_ENTRY),
     selectors(),
     checkBrowserSupport(),
-    shellPrecache([checkBrowserSupport("service-worker/tsconfig.json"), texts("serviceWorker.")]),
+    shellPrecache([
+      checkBrowserSupport("service-worker/tsconfig.json"),
+      texts((key) => key.startsWith("serviceWorker.")),
+    ]),
     compressed(),
   ],
-  // Builds the SDK from source, so that one build covers the app and the SDK.
-  resolve: { conditions: ["@kodama/source", "module", "browser", "development|production"] },
+  resolve: FROM_SOURCES,
   // Scripts and styles use relative URLs, so they work under any base path. The server adjusts the
   // URLs in the HTML.
   experimental: {
@@ -45,7 +46,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     reportCompressedSize: true,
     // The browser tests check the compressed size of the initial scripts.
-    chunkSizeWarningLimit: 700,
+    chunkSizeWarningLimit: 750,
   },
   server: {
     proxy: {

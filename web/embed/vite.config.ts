@@ -1,20 +1,22 @@
 import { join } from "node:path";
+import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { checkBrowserSupport } from "../app/build/browsers/plugin.ts";
-import { BUILD_TARGET } from "../app/build/browsers/versions.ts";
 import { compressed } from "../app/build/compressed.ts";
-import { texts } from "../app/build/texts/plugin.ts";
+import { checkBrowserSupport } from "../packages/react/build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../packages/react/build/browsers/versions.ts";
+import { FROM_SOURCES } from "../packages/react/build/sources.ts";
 
-/** Builds into the web app's output folder, which the server serves. Build the web app first. */
+/** Builds into the web app's output folder, which the server serves. Build `@kodama/react` and the web app first. */
 export default defineConfig({
   base: "./",
-  plugins: [texts("widget."), checkBrowserSupport(), compressed()],
-  resolve: { conditions: ["@kodama/source", "module", "browser", "development|production"] },
+  plugins: [react(), checkBrowserSupport(), compressed()],
+  resolve: FROM_SOURCES,
   build: {
     target: BUILD_TARGET,
     outDir: "../app/dist/embed",
     emptyOutDir: true,
     assetsInlineLimit: 0,
+    reportCompressedSize: false,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: {

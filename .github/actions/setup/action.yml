@@ -21,5 +21,5 @@ runs:
         path: |
           /root/.m2/repository
           ~/.npm
-        key: ${{ github.job }}-${{ hashFiles('**/pom.xml', 'web/package-lock.json') }}
+        key: ${{ github.job }}-${{ hashFiles('**/pom.xml', 'web/package-lock.json', 'site/package-lock.json') }}
         restore-keys: ${{ github.job }}-

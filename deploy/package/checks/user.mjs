@@ -5,6 +5,7 @@
 //   node user.mjs STATE upload [FILE…]     sends a PDF, a JPEG and the given images; each must get a thumbnail
 //   node user.mjs STATE search             finds messages in English and Japanese
 //   node user.mjs STATE verify             the session, every message and every file are still there
+//   node user.mjs STATE manual             opens a page of the manual
 //   node user.mjs STATE relay              prints a username and a password for the TURN relay
 import assert from "node:assert/strict";
 import { createHash, randomUUID } from "node:crypto";
@@ -130,6 +131,11 @@ async function verify() {
   for (const [route, expected] of state.files) assert.equal(digest(await request(route)), expected, `${route} has changed`);
 }
 
+async function manual() {
+  const page = String(await request("../../manual/admin/backup.html"));
+  assert(page.includes('href="/manual/admin/'), "the manual's links lack the server's path");
+}
+
 async function relay() {
   const [server] = (await json("admin/calls/relay")).ice_servers;
   assert(server, "no relay is configured");
@@ -137,7 +143,7 @@ async function relay() {
 }
 
 try {
-  await { "sign-up": signUp, chat, upload, search, verify, relay }[command](...operands);
+  await { "sign-up": signUp, chat, upload, search, verify, manual, relay }[command](...operands);
   writeFileSync(stateFile, JSON.stringify(state));
 } catch (error) {
   console.error(error.message, error.cause?.message ?? "");

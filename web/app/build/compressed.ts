@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { brotliCompressSync, gzipSync } from "node:zlib";
+import { promisify } from "node:util";
+import { brotliCompress, gzipSync } from "node:zlib";
 import type { Plugin } from "vite";
 
 const TEXT_FILE = /\.(html|js|css|svg|webmanifest)$/;
@@ -19,18 +20,20 @@ export function compressed(): Plugin {
     configResolved(config) {
       folder = resolve(config.root, config.build.outDir);
     },
-    closeBundle(error) {
+    async closeBundle(error) {
       if (error || !existsSync(folder)) {
         return; // Another failure here would hide the first.
       }
-      for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
-        const file = join(folder, name);
-        if (TEXT_FILE.test(name) && statSync(file).size >= MIN_BYTES) {
-          const content = readFileSync(file);
-          writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
-          writeFileSync(`${file}.br`, brotliCompressSync(content));
-        }
-      }
+      const files = readdirSync(folder, { recursive: true, encoding: "utf8" })
+        .map((name) => join(folder, name))
+        .filter((file) => TEXT_FILE.test(file) && statSync(file).size >= MIN_BYTES);
+      await Promise.all(files.map(compress));
     },
   };
+}
+
+async function compress(file: string): Promise<void> {
+  const content = readFileSync(file);
+  writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
+  writeFileSync(`${file}.br`, await promisify(brotliCompress)(content));
 }

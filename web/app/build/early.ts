@@ -1,33 +1,9 @@
+import { join } from "node:path";
 import type { Plugin, Rolldown } from "vite";
+import { isInMainChunk, lazyChunkOf } from "./chunks.ts";
 
+export const APP_ENTRY = join(import.meta.dirname, "../src/main");
 const SOURCE = "/src/early.ts";
-const CONVERSATION = "/timeline/Conversation.tsx";
-/** Modules that both a conversation and the inbox load right after their messages. */
-const TOOLS = /\/(PinBar|MessageTools|DeliveryWarnings)\.tsx$/;
-
-/** Returns the entry points that import a module statically, directly or not. */
-function entriesOf(id: string, graph: Rolldown.ChunkingContext): string[] {
-  const found = new Set([id]);
-  const entries = [];
-  for (const next of found) {
-    const { importers = [], dynamicImporters = [], isEntry } = graph.getModuleInfo(next) ?? {};
-    importers.forEach((importer) => void found.add(importer));
-    if (isEntry || dynamicImporters.length > 0) {
-      entries.push(next);
-    }
-  }
-  return entries;
-}
-
-/** What the conversation shares with other lazy code would otherwise become many small chunks. */
-function isInMainChunk(id: string, graph: Rolldown.ChunkingContext): boolean {
-  if (graph.getModuleInfo(id)?.isEntry || TOOLS.test(id)) {
-    return true;
-  }
-  // Through its index file, every module of a library appears to be imported.
-  const entries = /\/app\/src\/|@tanstack/.test(id) ? entriesOf(id, graph) : [];
-  return entries.length > 1 && entries.some((entry) => entry.endsWith(CONVERSATION));
-}
 
 /**
  * Defines the startup chunks. `src/early.ts` and its imports form one chunk that runs as soon as it
@@ -55,6 +31,7 @@ export function early(): Plugin {
                   name: (id, graph) => (isInMainChunk(id, graph) ? "index" : null),
                   priority: 1,
                 },
+                { debugName: "lazy", name: lazyChunkOf, includeDependenciesRecursively: false },
               ],
             },
           },

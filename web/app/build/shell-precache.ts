@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, parse } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
-import { BUILD_TARGET } from "./browsers/versions.ts";
+import { BUILD_TARGET } from "../../packages/react/build/browsers/versions.ts";
+import { FROM_SOURCES } from "../../packages/react/build/sources.ts";
 
 /** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];
@@ -11,29 +12,28 @@ const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.s
 const PRECACHED_ASSET = /\.css$|\/texts-.*-(initial|lazy)-/;
 
 /**
- * The chunks that `src/early.ts` loads (sign-in), plus those that mentions,
- * reading, editing, uploads and settings need offline.
+ * The modules that `src/early.ts` loads (sign-in), plus those that mentions,
+ * reading, editing, uploads, recording and settings need offline.
  */
 const PRECACHED_CHUNKS = [
   "AuthPage",
   "copy",
   "recovery",
-
-  "Conversation",
+  "TitledRoomPage",
   "richText",
   "InboxPane",
   "ThreadPanel",
   "ThreadConversation",
   "ThreadSummary",
   "Quote",
-  "SavedPage",
-  "ScheduledMessages",
+  "SavedPane",
   "ComposerFiles",
-  "ComposerSuggestions",
+  "SuggestionList",
+  "VoiceRecorder",
   "uploadStorage",
   "resumable-upload",
   "SettingsPage",
-  "SwitcherResults",
+  "PaletteResults",
   "NotificationSettings",
 ];
 
@@ -52,10 +52,10 @@ export function shellPrecache(workerPlugins: Plugin[]): Plugin {
       root = config.root;
     },
     async generateBundle(_options, bundle) {
-      const names = Object.values(bundle).map((file) => file.type === "chunk" && file.name);
+      const names = Object.values(bundle).flatMap(moduleNames);
       const missing = PRECACHED_CHUNKS.filter((name) => !names.includes(name));
       if (missing.length > 0) {
-        this.error(`No chunk is named ${missing.join(", ")}. Update PRECACHED_CHUNKS.`);
+        this.error(`No module is named ${missing.join(", ")}. Update PRECACHED_CHUNKS.`);
       }
       const shell = new Set(PUBLIC_FILES);
       const digest = createHash("sha256");
@@ -68,7 +68,8 @@ export function shellPrecache(workerPlugins: Plugin[]): Plugin {
       };
       for (const file of Object.values(bundle)) {
         digest.update(file.fileName);
-        if (file.type === "chunk" && (file.isEntry || PRECACHED_CHUNKS.includes(file.name))) {
+        const isNeeded = moduleNames(file).some((name) => PRECACHED_CHUNKS.includes(name));
+        if (file.type === "chunk" && (file.isEntry || isNeeded)) {
           addWithImports(file.fileName);
         } else if (file.type === "asset" && PRECACHED_ASSET.test(file.fileName)) {
           shell.add(`/${file.fileName}`);
@@ -96,6 +97,11 @@ export function shellPrecache(workerPlugins: Plugin[]): Plugin {
   };
 }
 
+/** Includes the chunk's own name, because a chunk that only re-exports a module does not contain it. */
+function moduleNames(file: Rolldown.OutputChunk | Rolldown.OutputAsset): string[] {
+  return file.type === "chunk" ? [file.name, ...file.moduleIds.map((id) => parse(id).name)] : [];
+}
+
 /** Bundles the worker as one classic script, because not every browser supports module workers. */
 async function bundleWorker(root: string, plugins: Plugin[]): Promise<string> {
   const [{ output }] = (await build({
@@ -103,7 +109,7 @@ async function bundleWorker(root: string, plugins: Plugin[]): Promise<string> {
     configFile: false,
     logLevel: "warn",
     plugins,
-    resolve: { conditions: ["@kodama/source"] },
+    resolve: FROM_SOURCES,
     build: {
       write: false,
       target: BUILD_TARGET,

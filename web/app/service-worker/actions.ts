@@ -1,7 +1,7 @@
 import type { KodamaApi } from "@kodama/client";
+import { sanitizeText } from "@kodama/react/internal/features/drafts/sanitize";
 import { storeCallAnswer } from "../src/browser/callAnswer";
-import { sanitizeText } from "../src/features/drafts/sanitize";
-import { hasUnread } from "../src/features/notifications/badge";
+import { inboxCount } from "../src/features/notifications/badge";
 import { type NotificationData, setBadge, show, type Target } from "./notifications";
 import { reply } from "./replies";
 import { BASE, worker } from "./scope";
@@ -53,16 +53,16 @@ function markRead({ userId, roomId, seq, threadSeq }: Target, onlyShown = false)
       (mention) => !onlyShown && mention.seq < seq && mention.threadSeq === threadSeq,
     );
     await api.markMentionsRead(roomId, { seqs: [...earlier.map((mention) => mention.seq), seq] });
-    await countUnreadRooms(api).then(setBadge, () => undefined); // The next push corrects the badge.
+    await fetchInboxCount(api).then(setBadge, () => undefined); // The next push corrects the badge.
   });
 }
 
-async function countUnreadRooms(api: KodamaApi): Promise<number> {
+async function fetchInboxCount(api: KodamaApi): Promise<number> {
   let count = 0;
   let cursor: string | undefined;
   do {
     const page = await api.rooms({ cursor, limit: 200 });
-    count += page.rooms.filter(hasUnread).length;
+    count += inboxCount(page.rooms);
     cursor = page.nextCursor;
   } while (cursor);
   return count;

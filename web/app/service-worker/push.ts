@@ -12,6 +12,8 @@ interface Push {
   readonly room_id?: string;
   readonly seq?: string;
   readonly thread_seq?: string;
+  readonly inbox_count?: string;
+  /** Used only without `inbox_count`, which servers before 0.5.0 do not send. */
   readonly badge?: string;
   readonly call_id?: string;
   readonly reason?: string;
@@ -57,7 +59,8 @@ async function notify(push: Push): Promise<void> {
     kind === "message" && userId && roomId && seq ? { userId, roomId, seq, threadSeq } : undefined;
   await closeNotifications(tag); // iOS does not replace notifications by tag.
   await show(push.title, { body, tag, renotify: true, data: { path, target } });
-  if (push.badge !== undefined) {
-    await setBadge(Number(push.badge));
+  const count = push.inbox_count ?? push.badge;
+  if (count !== undefined) {
+    await setBadge(Number(count));
   }
 }

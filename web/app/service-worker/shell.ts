@@ -1,5 +1,5 @@
-import { matchLanguage } from "../src/i18n/languages";
-import { SIGN_IN_STATUSES } from "../src/requests/proxySession";
+import { matchLanguage } from "@kodama/react/internal/i18n/languages";
+import { SIGN_IN_STATUSES } from "@kodama/react/internal/requests/proxySession";
 import { BASE, worker } from "./scope";
 
 /** Defined by `build/shell-precache.ts`. */
@@ -93,7 +93,7 @@ export function isServerPath(path: string): boolean {
   return [
     "/api/",
     "/api-docs",
-    "/manual/",
+    "/manual",
     // The cached page's opener policy would detach an OAuth popup from its client.
     "/authorize/",
     "/sign-in/",

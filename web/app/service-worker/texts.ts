@@ -1,7 +1,11 @@
 import { importTexts } from "virtual:texts";
+import {
+  createTranslator,
+  type KeyWithPrefix,
+  type Translate,
+} from "@kodama/react/internal/i18n/format";
+import { matchLanguage } from "@kodama/react/internal/i18n/languages";
 import { loadPushDevice } from "../src/browser/workerStorage";
-import { createTranslator, type KeyWithPrefix, type Translate } from "../src/i18n/format";
-import { matchLanguage } from "../src/i18n/languages";
 import { worker } from "./scope";
 
 /** Returns the translator for this device's notifications. The worker's script has the texts. */

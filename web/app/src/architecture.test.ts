@@ -1,11 +1,13 @@
-import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { SOURCES } from "../test/sources";
 
 type Dependencies = Readonly<Record<string, readonly string[]>>;
 
-const SOURCE = import.meta.dirname;
 const MAX_FILES_PER_FOLDER = 40;
+
+/** The folders that connect the features, and may import everything. */
+const COMPOSITION = [".", "conversation", "embedded", "public"];
 
 /** The shared folders, each with the shared folders that it may import. None may import a feature. */
 const SHARED: Dependencies = {
@@ -17,6 +19,7 @@ const SHARED: Dependencies = {
   markdown: ["i18n", "requests", "text", "ui"],
   requests: ["i18n", "ui"],
   chat: ["browser", "i18n", "requests", "text", "ui"],
+  commands: ["browser", "chat", "i18n", "text", "ui"],
   content: ["chat", "i18n", "markdown"],
 };
 
@@ -33,7 +36,7 @@ const FEATURES: Dependencies = {
     "users",
   ],
   agents: [],
-  attachments: ["drafts"],
+  attachments: ["drafts", "voice"],
   blocks: ["attachments", "channels", "integrations"],
   calls: ["messages", "notifications"],
   channels: [],
@@ -42,25 +45,28 @@ const FEATURES: Dependencies = {
     "attachments",
     "channels",
     "drafts",
-    "emoji",
+    "input",
     "integrations",
     "messages",
     "moderation",
     "scheduled",
     "users",
+    "voice",
   ],
   drafts: [],
   emoji: [],
   importexport: [],
-  inbox: ["composer", "drafts", "messages", "rooms", "timeline"],
+  inbox: ["drafts", "listdetail", "messages", "notifications", "rooms"],
+  input: ["channels", "drafts", "emoji", "integrations", "users"],
   integrations: [],
   invitations: [],
+  listdetail: ["composer"],
   mcp: ["integrations", "signin"],
 
-  messages: ["drafts", "emoji", "integrations", "moderation", "notifications", "users"],
+  messages: ["drafts", "emoji", "input", "integrations", "moderation", "users"],
   moderation: ["users"],
   notifications: ["users"],
-  offline: ["inbox"],
+  offline: [],
   rooms: [
     "attachments",
     "calls",
@@ -73,9 +79,9 @@ const FEATURES: Dependencies = {
     "notifications",
     "users",
   ],
-  saved: ["messages"],
-  scheduled: ["drafts", "messages"],
-  search: ["integrations", "messages", "users"],
+  saved: ["listdetail", "messages"],
+  scheduled: ["input", "messages"],
+  search: ["attachments", "integrations", "listdetail", "messages", "users"],
   settings: ["attachments", "compliance", "emoji", "mcp", "moderation", "signin", "users"],
   signin: [],
   threads: ["agents", "composer", "integrations", "messages", "timeline"],
@@ -94,28 +100,32 @@ const FEATURES: Dependencies = {
   ],
   users: [],
   views: ["blocks"],
+  voice: ["calls"],
 };
 
 /** The language list and the key types that are generated from the catalogs. */
 const LOCALE_DATA = /\/(locales\/languages\.json|generated\/keys)$/;
 
-const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" }).filter(
-  (file) => /\.tsx?$/.test(file) && !/\.test\./.test(file),
-);
+const files = SOURCES.map(({ file }) => file);
 
-const imports = files.flatMap((file) =>
-  [...readFileSync(join(SOURCE, file), "utf8").matchAll(/(?:from |import ?\(?)"(\.[^"]+)"/g)].map(
-    ([, path = ""]) => ({ file, target: join(dirname(file), path) }),
+/** A folder counts as one module, whether its files are in the web app or in `@kodama/react`. */
+const imports = SOURCES.flatMap(({ file, code, isShared }) =>
+  [...code.matchAll(/(?:from |import ?\(?)"(?:(\.[^"]+)|@kodama\/react\/internal\/([^"]+))"/g)].map(
+    ([, path = "", internal]) => ({
+      file,
+      isShared,
+      target: internal ?? join(dirname(file), path),
+    }),
   ),
 );
 
-/** Returns the feature or shared folder of a file. The entry scripts at the root count as `app`. */
+/** Returns the feature or shared folder of a file. */
 function moduleOf(file: string): string {
   const [folder = ".", feature = ""] = dirname(file).split("/");
   if (folder === "features") {
     return feature;
   }
-  return folder === "." ? "app" : folder;
+  return COMPOSITION.includes(folder) ? "app" : folder;
 }
 
 function mayImport(file: string, target: string): boolean {
@@ -168,9 +178,23 @@ test("every declared dependency between features is used", () => {
 });
 
 test("no folder has more than 40 source files", () => {
-  const folders = files.map((file) => dirname(file));
+  const folders = SOURCES.map(
+    ({ file, isShared }) => `${isShared ? "react" : "app"}/${dirname(file)}`,
+  );
   const sizeOf = (folder: string) => folders.filter((other) => other === folder).length;
   expect([...new Set(folders)].filter((folder) => sizeOf(folder) > MAX_FILES_PER_FOLDER)).toEqual(
     [],
   );
+});
+
+test("the package imports nothing from the web app", () => {
+  const wrong = imports.filter(({ isShared, target }) => isShared && target.includes("/app/"));
+  expect(wrong).toEqual([]);
+});
+
+test("the package leaves the page's URL, history and title alone", () => {
+  const page =
+    /\bhistory\.(pushState|replaceState|back|go)\(|document\.title|location\.(pathname|hash|assign)/;
+  const wrong = SOURCES.filter(({ isShared, code }) => isShared && page.test(code));
+  expect(wrong.map(({ file }) => file)).toEqual([]);
 });

@@ -1,13 +1,14 @@
 import { importTexts } from "virtual:texts";
 import { firstPage, KodamaApi, Session } from "@kodama/client";
+import { parseRoute } from "@kodama/react/internal/browser/routes";
+import { readStorage } from "@kodama/react/internal/browser/storage";
+import { openingPage } from "@kodama/react/internal/chat/openingPage";
+import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "@kodama/react/internal/i18n/languages";
+import { watchProxySession } from "@kodama/react/internal/requests/proxySession";
 import { SERVER } from "./browser/base";
 import { currentLease } from "./browser/offlineLease";
 import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";
-import { isAtInbox, parseRoute } from "./browser/router";
-import { readStorage } from "./browser/storage";
-import { openingPage } from "./chat/openingPage";
-import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "./i18n/languages";
-import { watchProxySession } from "./requests/proxySession";
+import { isAtInbox } from "./browser/router";
 
 /*
  * This small, separate script runs while the other scripts are still loading. It restores the
@@ -71,7 +72,7 @@ const unwatch = session.state.subscribe(() => {
 });
 void session.restore();
 if (parseRoute(location.pathname).page === "room") {
-  import("./features/timeline/Conversation").catch(() => undefined);
+  import("./features/timeline/TitledRoomPage").catch(() => undefined);
 }
 void importTexts(language, "initial");
 // Warm up date formatting while idle: the first call takes 20 ms or more.

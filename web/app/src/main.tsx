@@ -1,16 +1,23 @@
+import { NavigationContext } from "@kodama/react/internal/browser/navigation";
+import { syncPreferences } from "@kodama/react/internal/browser/preferences";
+import { writeStorage } from "@kodama/react/internal/browser/storage";
+import { purgeSavedDrafts } from "@kodama/react/internal/features/drafts/savedDrafts";
+import {
+  LanguageProvider,
+  loadLanguage,
+  syncLanguage,
+  useLanguage,
+} from "@kodama/react/internal/i18n/i18n";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "./app/App";
 import { CrashScreen } from "./app/CrashScreen";
 import { BASE } from "./browser/base";
 import { leaseOf, purgeOfflineCopy } from "./browser/offlineLease";
-import { syncPreferences } from "./browser/preferences";
+import { BROWSER_NAVIGATION } from "./browser/router";
 import { storeSharedText } from "./browser/shareTarget";
-import { writeStorage } from "./browser/storage";
 import { session } from "./early";
-import { purgeSavedDrafts } from "./features/drafts/savedDrafts";
 import { handleNotificationClicks } from "./features/notifications/push";
-import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "./i18n/i18n";
 import { syncTheme } from "./theme/theme";
 import "./styles.css";
 
@@ -44,7 +51,9 @@ void loadLanguage(useLanguage.getState().language).then(() =>
     <StrictMode>
       <LanguageProvider>
         <CrashScreen>
-          <App session={session} />
+          <NavigationContext value={BROWSER_NAVIGATION}>
+            <App session={session} />
+          </NavigationContext>
         </CrashScreen>
       </LanguageProvider>
     </StrictMode>,

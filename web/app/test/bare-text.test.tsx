@@ -1,8 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { render } from "@testing-library/react";
 import { parseAst } from "vite";
 import { describe, expect, it } from "vitest";
+import { SOURCES_AND_TESTS } from "./sources";
 
 const name = "Ann";
 
@@ -111,13 +110,9 @@ function bareTexts(node: unknown, found: Syntax[] = []): readonly Syntax[] {
 }
 
 describe("the sources", () => {
-  const root = join(import.meta.dirname, "../src");
-  const files = readdirSync(root, { recursive: true, encoding: "utf8" });
-
-  it.each(files.filter((file) => file.endsWith(".tsx")))(
-    "wraps each text in an element in %s",
-    (file) => {
-      const source = readFileSync(join(root, file), "utf8");
+  it.each(SOURCES_AND_TESTS.filter(({ file }) => file.endsWith(".tsx")))(
+    "wraps each text in an element in $file",
+    ({ code: source }) => {
       const bare = bareTexts(parseAst(source, { lang: "tsx" })).map((part) => {
         const before = source.slice(0, part.start).split("\n");
         return `line ${before.length}: ${source.slice(part.start).split("\n")[0]}`;

@@ -1,6 +1,8 @@
 import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import languages from "../../../locales/languages.json";
+import { SOURCE } from "../../packages/react/build/sources.ts";
 import {
   CATALOG_DIRECTORY,
   compile,
@@ -9,8 +11,9 @@ import {
   pseudo,
   readCatalog,
   textsOf,
-} from "../build/texts/catalogs.ts";
-import { findUsage } from "../build/texts/usage.ts";
+} from "../../packages/react/build/texts/catalogs.ts";
+import { findUsage } from "../../packages/react/build/texts/usage.ts";
+import { APP_ENTRY } from "../build/early.ts";
 
 const tags = languages.map(({ tag }) => tag);
 const english = readCatalog("en");
@@ -78,16 +81,15 @@ test("English and Japanese are complete", () => {
 });
 
 test("the app uses each of its keys, and loads it with the code that needs it", () => {
-  const keys = Object.keys(textsOf("en")).filter(
-    (key) => !/^(server|widget|serviceWorker)\./.test(key),
-  );
-  const usage = findUsage(keys);
+  const keys = Object.keys(textsOf("en")).filter((key) => !/^(server|serviceWorker)\./.test(key));
+  const usage = findUsage(APP_ENTRY, keys);
+  const embedded = findUsage(join(SOURCE, "index"), keys);
 
-  expect(keys.filter((key) => !usage.has(key))).toEqual([]);
+  expect(keys.filter((key) => !usage.has(key) && !embedded.has(key))).toEqual([]);
   expect(usage.get("connection.offline")).toBe("initial");
   expect(usage.get("error.rate_limited")).toBe("initial");
   expect(usage.get("profile.language")).toBe("lazy");
-  expect(usage.get("section.audit")).toBe("admin");
+  expect(usage.get("audit.none")).toBe("admin");
 });
 
 test("a missing or empty text falls back to English", () => {

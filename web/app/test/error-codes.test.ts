@@ -18,7 +18,7 @@ const EXCEPTIONS = [
   // The stored detail of an audit entry.
   "web/app/src/features/admin/audit/AuditItem.tsx .test(detail)",
   // Browsers use one error name for a refusal by the user and by the operating system.
-  "web/app/src/features/calls/media/devices.ts .test(message)",
+  "web/packages/react/src/features/calls/media/devices.ts .test(message)",
 ];
 
 test.each([
@@ -32,7 +32,13 @@ test.each([
 });
 
 test("clients recognize errors by code and reason, never by text", () => {
-  const found = ["web/app/src", "web/embed/src", "web/packages/client/src", "client/src/main"]
+  const found = [
+    "web/app/src",
+    "web/embed/src",
+    "web/packages/client/src",
+    "web/packages/react/src",
+    "client/src/main",
+  ]
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true }).map((name) => `${folder}/${name}`),
     )

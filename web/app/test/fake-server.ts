@@ -1,9 +1,9 @@
 import { KodamaApi, type Room, type Session } from "@kodama/client";
+import { Chat } from "@kodama/react/internal/chat/chat";
 import { expect, onTestFinished } from "vitest";
+import { until } from "../../packages/react/test/until";
+import { member, message, OTHER, room, SELF } from "../../packages/react/test/values";
 import { PLUGINS } from "../src/app/plugins";
-import { Chat } from "../src/chat/chat";
-import { until } from "./until";
-import { member, message, OTHER, room, SELF } from "./values";
 
 type Bodies = Record<string, object>;
 
@@ -35,6 +35,8 @@ export class FakeServer {
   };
   /** Imitates release 0.3.0, which has no `head`, `include` or combined routes. */
   isOld = false;
+  /** The protocol features that the server ignores. */
+  unknownFeatures: readonly string[] = [];
   /** Runs once, between reading the next response and delivering it. */
   duringNextRequest: (() => void) | undefined;
   readonly chat: Chat;
@@ -106,7 +108,8 @@ export class FakeServer {
   #onFrame(frame: { type: string; features?: string[]; room_ids?: string[] }): void {
     const rooms = this.rooms.map((room) => ({ ...room, ...this.head }));
     if (frame.type === "hello") {
-      const features = frame.features?.filter((name) => name !== "head" || !this.isOld);
+      const unknown = this.isOld ? ["head", "profiles", "mentions"] : this.unknownFeatures;
+      const features = frame.features?.filter((name) => !unknown.includes(name));
       this.send({
         type: "welcome",
         userId: SELF,

@@ -12,11 +12,12 @@ const PROPERTIES =
 /** Styles that are correct in both text directions. */
 const EXCEPTIONS = [
   // Legends that fill the width.
-  "app/src/features/admin/settings/DefaultChannels.tsx float-left",
   "app/src/features/invitations/RoomPicker.tsx float-left",
-  // The alignment that the author of a table chose.
-  "app/src/markdown/RichBlock.tsx text-left",
-  "app/src/markdown/RichBlock.tsx text-right",
+  // The alignment that the author of a table chose, in the editor and in the message.
+  "packages/react/src/features/input/rich/rich-text.css : left;",
+  "packages/react/src/features/input/rich/rich-text.css : right;",
+  "packages/react/src/markdown/RichBlock.tsx text-left",
+  "packages/react/src/markdown/RichBlock.tsx text-right",
 ];
 
 function physicalStyles(file: string, source: string): string[] {
@@ -37,7 +38,7 @@ test.each([
 });
 
 test("styles use start and end (ms-2, inset-e-0, text-start), not left and right", () => {
-  const found = ["app/src", "embed/src"]
+  const found = ["app/src", "embed/src", "packages/react/src"]
     .flatMap((folder) =>
       readdirSync(join(WEB, folder), { recursive: true }).map((file) => `${folder}/${file}`),
     )

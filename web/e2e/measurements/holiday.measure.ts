@@ -4,7 +4,7 @@ import { account } from "../src/accounts.js";
 import { composer, sidebar, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { createHolidayData } from "../src/holiday.js";
-import { cards } from "../src/inbox.js";
+import { rows as inboxRows } from "../src/inbox.js";
 import { KodamaServer } from "../src/server.js";
 
 const SAMPLES = 20;
@@ -69,7 +69,7 @@ test("time from input to paint with the holiday data", async () => {
   const visitor = await Visitor.openIn(browser, server.url);
   const { page } = visitor;
   await visitor.openSignedIn(ann);
-  await cards(page).getByRole("article").first().waitFor();
+  await inboxRows(page).first().waitFor();
   await page.waitForLoadState("networkidle");
   const press = (key: string) => () => timeToPaint(page, () => page.keyboard.press(key));
   const open = (sample: number) => {

@@ -134,9 +134,9 @@ export function tabBar(page: Page) {
   return page.getByRole("navigation", { name: "Main navigation" });
 }
 
-/** The overlay that Ctrl+K opens. */
+/** The command palette. */
 export function switcher(page: Page) {
-  return page.getByRole("dialog", { name: "Go to a conversation" });
+  return page.getByRole("dialog", { name: "Search and commands" });
 }
 
 /** The room details panel. */
@@ -165,13 +165,28 @@ export async function signOut(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Sign out" }).click();
 }
 
-/** Waits until messages respond to keys and long presses. That code loads after the messages. */
+/** Waits until messages respond to keys and long presses. That code and the editor load after the messages. */
 export async function messageToolsReady(page: Page, part = "#main"): Promise<void> {
   await page.locator(`${part}[data-message-tools]`).waitFor({ state: "attached" });
+  await page.locator(`${part} [data-provisional]`).waitFor({ state: "detached" });
+}
+
+/** Excludes the text area that stands in until the editor has loaded, so that no key is sent to it. */
+export function settled(input: Locator) {
+  return input.and(input.page().locator(":not([data-provisional])"));
 }
 
 export function composer(page: Page) {
-  return page.getByRole("textbox", { name: /^Message to / });
+  return settled(page.getByRole("textbox", { name: /^Message to / }));
+}
+
+/** Returns the visible text of a message input, with a line break between blocks. */
+export function textIn(input: Locator): Promise<string> {
+  return input.evaluate((element) =>
+    element instanceof HTMLTextAreaElement
+      ? element.value
+      : [...element.querySelectorAll("p, pre")].map((line) => line.textContent).join("\n"),
+  );
 }
 
 export function messages(page: Page) {
@@ -210,15 +225,16 @@ export async function sendMessage(page: Page, text: string): Promise<void> {
 
 /** The search field for users, rooms and messages. */
 export function searchField(page: Page) {
-  return page.getByRole("main").getByRole("searchbox");
+  return page.getByRole("search").getByRole("searchbox");
 }
 
 export async function openSearch(page: Page): Promise<void> {
   await sidebar(page).getByRole("button", { name: "Search" }).click();
+  await switcher(page).getByRole("button", { name: "Search messages" }).click();
   await searchField(page).waitFor();
 }
 
-/** Finds a user by username and opens the direct room with them. */
+/** Finds a user by username and opens the direct conversation with them. */
 export async function startDirect(page: Page, username: string): Promise<void> {
   await openSearch(page);
   await searchField(page).fill(username);

@@ -92,8 +92,8 @@ export async function sharedContexts(): Promise<BrowserContext[]> {
 }
 
 /** Starts the full Chromium for benchmarks and screenshots. The caller closes it. */
-export function launchFullBrowser(): Promise<Browser> {
-  return chromium.launch({ executablePath: chromiumPath(), args: BASE_ARGS });
+export function launchFullBrowser(args: readonly string[] = []): Promise<Browser> {
+  return chromium.launch({ executablePath: chromiumPath(), args: [...BASE_ARGS, ...args] });
 }
 
 /** Starts the full Chromium with a persistent profile directory. */

@@ -52,7 +52,10 @@ export function slapdPath(): string {
 type Program =
   | "caddy"
   | "coturn"
+  | "desktop"
+  | "fcitx"
   | "firefox"
+  | "libreoffice"
   | "mosquitto"
   | "namespaces"
   | "nginx"

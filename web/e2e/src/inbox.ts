@@ -1,11 +1,13 @@
 import type { Page } from "playwright-core";
 
-/** The rendered cards of the inbox. */
-export function cards(page: Page) {
-  return page.locator("#main [role=group][id^=card-]");
+/** The rendered rows of the inbox or of Later. */
+export function rows(page: Page) {
+  return page.locator("a[data-row]");
 }
 
-/** Opens the room or thread of the card that contains a text in the side panel. */
-export async function showContext(page: Page, text: string): Promise<void> {
-  await cards(page).filter({ hasText: text }).getByRole("button", { name: "Show context" }).click();
+/** Opens the conversation of the row that contains a text. */
+export async function openRow(page: Page, text: string): Promise<void> {
+  await rows(page)
+    .filter({ hasText: text })
+    .click({ position: { x: 20, y: 20 } });
 }

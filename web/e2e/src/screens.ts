@@ -17,14 +17,14 @@ export function overflowing(page: Page): Promise<readonly string[]> {
       }
       return false;
     };
-    const wide = [...document.body.querySelectorAll("*")].filter((element) => {
+    // The content of a hidden pane is not laid out again when the window's width changes.
+    const rendered = [...document.body.querySelectorAll("*")].filter((it) => it.checkVisibility());
+    const wide = rendered.filter((element) => {
       const { left, right } = element.getBoundingClientRect();
       return (document.dir === "rtl" ? -left : right - window.innerWidth) > 1 && !cut(element);
     });
     const page = document.documentElement;
-    const broken = [...document.querySelectorAll("time")].filter(
-      (element) => element.offsetHeight > 24,
-    );
+    const broken = rendered.filter((it) => it instanceof HTMLTimeElement && it.offsetHeight > 24);
     return [
       ...broken.map((element) => `a time on several lines: ${element.textContent}`),
       ...(page.scrollWidth > page.clientWidth ? [`the page: ${page.scrollWidth}`] : []),
@@ -41,9 +41,10 @@ export function clipped(page: Page): Promise<readonly string[]> {
   return page.evaluate(() =>
     [
       ...document.body.querySelectorAll(
-        "*:not(input, select, textarea, .overflow-x-auto, .sr-only)",
+        "*:not(input, select, [data-message-input], textarea, .overflow-x-auto, .sr-only)",
       ),
     ]
+      .filter((element) => element.checkVisibility())
       // Inline and visually hidden elements have no width to exceed.
       .filter((element) => element.clientWidth > 1 && element.scrollWidth > element.clientWidth + 2)
       .filter((element) => {
@@ -84,7 +85,19 @@ export async function checkScreen(page: Page, name: string): Promise<void> {
   }
 }
 
-/** Opens each section in the navigation of the Administration area, and yields once it has loaded. */
+/** Opens a page of the Administration area from its navigation, and then one of its tabs. */
+export async function openAdminPage(page: Page, name: string, tab?: string): Promise<void> {
+  const link = (within: string, name: string) =>
+    page
+      .getByRole("navigation", { name: within, exact: true })
+      .getByRole("link", { name, exact: true });
+  await link("Administration", name).click();
+  if (tab !== undefined) {
+    await link(name, tab).click();
+  }
+}
+
+/** Opens each tab of each page of the Administration area, and yields once it has loaded. */
 export async function* adminSections(page: Page): AsyncGenerator<string> {
   await page.goto("/manage");
   const links = page.getByRole("navigation", { name: "Administration" }).locator("li a");
@@ -92,15 +105,22 @@ export async function* adminSections(page: Page): AsyncGenerator<string> {
   for (const [index, name] of (await links.allTextContents()).entries()) {
     await links.nth(index).click();
     await page.getByRole("heading", { name, level: 1 }).waitFor();
-    await page.waitForFunction(
-      () => !document.querySelector("main :is([aria-busy=true], .animate-spin)"),
-    );
-    // `overflowing` ignores the content of a scrolling element.
-    const content = page.locator("main [data-scroller]");
-    expect.soft(await content.evaluate((it) => it.scrollWidth - it.clientWidth), name).toBe(0);
-    yield `Administration > ${name}`;
+    const tabs = page.getByRole("navigation", { name, exact: true }).getByRole("link");
+    const [, ...others] = await tabs.allTextContents();
+    for (const [position, title] of [name, ...others].entries()) {
+      if (position > 0) {
+        await tabs.nth(position).click();
+      }
+      await page.waitForFunction(
+        () => !document.querySelector("main :is([aria-busy=true], .animate-spin)"),
+      );
+      // `overflowing` ignores the content of a scrolling element.
+      const content = page.locator("main [data-scroller]");
+      expect.soft(await content.evaluate((it) => it.scrollWidth - it.clientWidth), title).toBe(0);
+      yield `Administration > ${title}`;
+    }
     if ((await links.count()) === 0) {
-      await page.goBack();
+      await page.getByRole("link", { name: "Back to Administration" }).click();
     }
   }
 }

@@ -50,7 +50,7 @@ export const JAR_ARGS = [
   ...["--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"],
   // The classes of an earlier run speed up startup.
   AOT_CACHE ? `-XX:AOTCache=${AOT_CACHE}` : `-XX:SharedArchiveFile=${ARCHIVE}`,
-  ...["-XX:+UseCompactObjectHeaders", "-Xlog:aot=off", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
+  ...["-XX:+UseCompactObjectHeaders", "-Xlog:aot*=off", "-Xlog:cds=off", "-Xlog:cds+dynamic=off"],
   ...["-jar", JAR],
 ];
 
@@ -61,7 +61,11 @@ export const API_KEY = "a key for the browser tests";
 export const TURN_SECRET = "a-turn-secret-for-the-browser-tests";
 export const TURN_PASSWORD = "a-static-turn-password";
 
+/** Signs the requests to an application's backend. It has no effect without a backend URL. */
+export const BACKEND_SECRET = `whsec_${btoa("a secret for the browser tests")}`;
+
 const SECRETS = {
+  KODAMA_BACKEND_SECRET: BACKEND_SECRET,
   KODAMA_API_KEY: API_KEY,
   KODAMA_CALLS_TURN_SECRET: TURN_SECRET,
   KODAMA_CALLS_TURN_PASSWORD: TURN_PASSWORD,

@@ -10,7 +10,7 @@ export function translate(): void {
     if (!parent || created.has(text) || !text.nodeValue?.trim()) {
       return;
     }
-    if (parent.closest("[translate=no], script, style, textarea, svg")) {
+    if (parent.closest("[translate=no], script, style, textarea, [contenteditable], svg")) {
       return;
     }
     const font = document.createElement("font");

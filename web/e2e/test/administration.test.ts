@@ -10,6 +10,7 @@ import {
   Visitor,
 } from "../src/browser.js";
 import { startIdentityProvider } from "../src/identity-provider.js";
+import { openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
 
@@ -39,10 +40,11 @@ test("an administrator secures a new server and offboards a user, using only the
   await field("Password").fill(PASSWORD);
   await page.keyboard.press("Enter");
   const invitation = await field("Invite link").inputValue();
-  await button(page, "Open conversation").click();
+  await button(page, "Continue").click();
+  await page.getByRole("region", { name: "Set up your server" }).getByText("0 of 5").waitFor();
   await follow("Administration");
 
-  await follow("Email");
+  await openAdminPage(page, "Server", "Email");
   await field("SMTP server").fill("127.0.0.1");
   await field("Port").fill(String(smtp.port));
   await field("Encryption").selectOption("None");
@@ -52,7 +54,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await button(page, "Test connection").click();
   await expect.poll(() => smtp.emails.join()).toContain("ada@hinoki.example");
 
-  await follow("Single sign-on");
+  await openAdminPage(page, "Sign-in", "Single sign-on");
   await field("Provider ID").fill("company");
   await button(page, "Add provider").click();
   await field("Name on the sign-in button").fill("Hinoki ID");
@@ -61,7 +63,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await save();
 
   // The administrator's own session still comes from a password.
-  await follow("Sign-in policy");
+  await openAdminPage(page, "Sign-in");
   await page.getByRole("switch", { name: "Require single sign-on" }).check();
   await button(page, "Save").first().click();
   await page.getByText("The server rejected these settings").waitFor();
@@ -76,7 +78,7 @@ test("an administrator secures a new server and offboards a user, using only the
   await button(page, "Sign out").click();
   await page.getByRole("button", signIn).click();
   await follow("Administration");
-  await follow("Sign-in policy");
+  await openAdminPage(page, "Sign-in");
   await page.getByRole("switch", { name: "Require single sign-on" }).check();
   await save();
 
@@ -101,7 +103,7 @@ test("an administrator secures a new server and offboards a user, using only the
 
   await follow("Users");
   await field("Role").selectOption("Member");
-  await follow("Usage");
+  await openAdminPage(page, "Overview");
   await page
     .getByRole("figure", { name: "Active users" })
     .locator("figcaption")
@@ -118,6 +120,6 @@ test("an administrator secures a new server and offboards a user, using only the
 
   await member.getByRole("button", signIn).click();
   await member.getByText("Sign-in failed").waitFor();
-  await follow("Audit log");
+  await openAdminPage(page, "Compliance");
   await page.getByRole("listitem").getByText("User deactivated").waitFor();
 });

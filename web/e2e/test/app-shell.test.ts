@@ -6,7 +6,6 @@ import {
   composer,
   delivery,
   message,
-  messageToolsReady,
   NEW_CONTEXT,
   sendMessage,
   sidebar,
@@ -14,10 +13,13 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { rows } from "../src/inbox.js";
 
 const url = inject("url");
 /** The budget of compressed JavaScript before the first page is usable. */
 const MAX_SCRIPT_BYTES = 250_000;
+const MAX_SETTINGS_SCRIPTS = 14;
+const MAX_CHUNKS = 100;
 
 /** Signs in to a new context. `path` leads to a conversation with one message. */
 async function signedIn(options: ContextOptions, isUnread = false) {
@@ -70,6 +72,8 @@ test.each([
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Network.enable");
   await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
+  // The editor loads when the page is idle, and the page must be usable without it.
+  await page.addInitScript(() => Object.assign(globalThis, { requestIdleCallback: () => 0 }));
   const scripts: Request[] = [];
   const calls: string[] = [];
   page.on("requestfinished", (request) => {
@@ -81,11 +85,11 @@ test.each([
   });
 
   await page.goto(isInbox ? "/" : path);
-  await message(page, "Here we are").waitFor();
+  await (isInbox ? rows(page).getByText("Here we are") : message(page, "Here we are")).waitFor();
   const control = isInbox ? "[role=radiogroup]" : "[data-composer] textarea";
   await page.locator(`html[lang=${language}] ${control}`).waitFor();
   if (!isInbox) {
-    await messageToolsReady(page);
+    await page.locator("#main[data-message-tools]").waitFor({ state: "attached" });
   }
 
   const sizes = await Promise.all(scripts.map((script) => script.sizes()));
@@ -101,6 +105,23 @@ test.each([
   // Prefetched requests are not repeated.
   expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(isInbox ? 0 : 1);
   await page.context().close();
+});
+
+test("groups the lazy scripts by page", async () => {
+  const { page } = await conversation(NEW_CONTEXT);
+  const scripts: string[] = [];
+  page.on("request", (request) => {
+    if (request.resourceType() === "script") {
+      scripts.push(request.url());
+    }
+  });
+  await page.getByRole("link", { name: "Settings", exact: true }).click();
+  await page.getByRole("heading", { name: "Notifications", exact: true }).waitFor();
+  expect(scripts.length, scripts.join("\n")).toBeLessThanOrEqual(MAX_SETTINGS_SCRIPTS);
+
+  const worker = await (await fetch(`${url}/sw.js`)).text();
+  const chunks = new Set(worker.match(/\/assets\/(?!texts-)[\w-]+\.js/g));
+  expect(chunks.size).toBeLessThanOrEqual(MAX_CHUNKS);
 });
 
 test("repeats no request before it is connected", async () => {

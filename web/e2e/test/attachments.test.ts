@@ -8,6 +8,7 @@ import {
   messageToolsReady,
   openDetails,
   sendMessage,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -196,7 +197,7 @@ test("resumes an upload after a reload and sends its message", async () => {
   await message(page, "From the park").waitFor();
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.getByText("Sends when the upload finishes").waitFor({ state: "detached" });
-  expect(await composer(page).inputValue()).toBe("");
+  expect(await textIn(composer(page))).toBe("");
 });
 
 test("sends a message once its files are uploaded, whichever room is open", async () => {
@@ -213,7 +214,7 @@ test("sends a message once its files are uploaded, whichever room is open", asyn
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.goBack();
   await message(page, "From the park").waitFor();
-  expect(await composer(page).inputValue()).toBe("");
+  expect(await textIn(composer(page))).toBe("");
 });
 
 async function percent(page: Page): Promise<number> {

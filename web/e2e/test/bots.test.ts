@@ -5,7 +5,7 @@ import { expect, inject, onTestFinished, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { botRoom } from "../src/bot-room.js";
-import { composer, delivery, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, delivery, message, sendMessage, textIn, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
@@ -93,7 +93,7 @@ test("a bot handles slash commands and button presses", async () => {
   await field.fill("/deploy nowhere");
   await field.press("Enter");
   await page.getByRole("alert").getByText("The bot did not respond.").waitFor();
-  expect(await field.inputValue()).toBe("/deploy nowhere");
+  expect(await textIn(field)).toBe("/deploy nowhere");
   await field.fill("/etc/hosts");
   await field.press("Enter");
   await message(page, "/etc/hosts").waitFor();

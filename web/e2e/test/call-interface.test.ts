@@ -1,7 +1,15 @@
 import type { Locator, Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { button, closeDialog, composer, message, sidebar, signOut } from "../src/browser.js";
+import {
+  button,
+  closeDialog,
+  composer,
+  message,
+  sidebar,
+  signOut,
+  textIn,
+} from "../src/browser.js";
 import {
   answerCall,
   callBar,
@@ -89,7 +97,7 @@ test("a call works by keyboard, and ringing does not interrupt typing", async ()
   await press("Escape", "Tab", "Enter");
   await focused(composer(callee));
   await callBar(caller).waitFor({ state: "detached" });
-  expect(await composer(callee).inputValue()).toBe("One moment");
+  expect(await textIn(composer(callee))).toBe("One moment");
 });
 
 test("a call rings before its code is downloaded, and its video fits a phone and the full screen", async () => {

@@ -11,7 +11,7 @@ import {
   liveTracks,
   startCall,
 } from "../src/calls.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 
 const open = callers();
@@ -26,21 +26,20 @@ afterAll(() => server?.close());
 
 test("an administrator sets and removes the meeting link template", async () => {
   const page = await open(admin, "/manage", { baseURL: server.url });
-  const openSection = (name: string) => page.getByRole("link", { name }).click();
   const field = page.getByLabel("Meeting link template");
   const save = async (template: string, response: string) => {
     await field.fill(template);
     await field.press("Enter");
     await page.getByText(response).waitFor();
   };
-  await openSection("Calls");
+  await openAdminPage(page, "Integrations", "Calls");
   await save("https://meet.example.com/", "and contains {id}.");
   await save("https://meet.example.com/{id}", "Meeting links are on.");
   expect((await admin.api.server()).meetings).toBe(true);
 
-  await openSection("Audit log");
+  await openAdminPage(page, "Compliance");
   await page.getByText("Meeting link template: https://meet.example.com/{id}").waitFor();
-  await openSection("Calls");
+  await openAdminPage(page, "Integrations", "Calls");
   expect(await field.inputValue()).toBe("https://meet.example.com/{id}");
   await save("", "Meeting links are off.");
   expect((await admin.api.server()).meetings).toBeUndefined();

@@ -24,7 +24,7 @@ import {
 import type { Host } from "../src/network/host.js";
 import { Network, PUBLIC_PREFIX } from "../src/network/network.js";
 import { callScenario } from "../src/network/scenario.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer, TURN_SECRET } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
@@ -37,7 +37,7 @@ async function route(page: Page) {
 
 /** Runs the relay test and expects one result for each pattern. */
 async function expectResults(page: Page, ...patterns: RegExp[]): Promise<void> {
-  await page.getByRole("link", { name: "Calls", exact: true }).click();
+  await openAdminPage(page, "Integrations", "Calls");
   await button(page, "Test relay").click();
   const results = page.getByRole("list", { name: "Test results" });
   await results.waitFor({ timeout: 90_000 });

@@ -33,7 +33,7 @@ test("two users register, find each other and chat", { tags: "journey" }, async 
   // The message is unread, and the recipient sees an unread badge.
   const item = sidebar(ken.page).getByRole("link", { name: `Ann ${run}` });
   await item.getByText("1 unread message").waitFor();
-  await expect.poll(() => ken.page.title()).toBe("(1) Kodama");
+  await expect.poll(() => ken.page.title()).toBe("(1) Inbox · Kodama");
   expect(await delivery(ann.page, "Good morning!", "acked").count()).toBe(1);
 
   await item.click();

@@ -101,7 +101,8 @@ test("the manual's example carries audio, and the widget shows the ended call", 
   await page.goto("/host");
   await page
     .frameLocator("iframe")
-    .getByText(/^通話が終了しました（\d+分\d+秒）$/)
+    .getByRole("article")
+    .filter({ hasText: /通話.*\d:\d\d/ })
     .waitFor();
   expect(callers.flatMap((caller) => caller.consoleErrors)).toEqual([]);
 });

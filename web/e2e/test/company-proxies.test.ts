@@ -7,6 +7,8 @@ import {
   message,
   NEW_CONTEXT,
   sendMessage,
+  settled,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -113,7 +115,7 @@ test("the app works behind a proxy that requires a cookie, and survives its expi
     await page.getByRole("heading", { name: PROXY_SIGN_IN }).waitFor();
     await page.goto(signInPath);
     await delivery(page, `Unsent (${rule})`, "acked").waitFor();
-    expect(await composer(page).inputValue()).toBe(`Draft (${rule})`);
+    expect(await textIn(composer(page))).toBe(`Draft (${rule})`);
   }
   expect(await stored(ken, roomId)).toEqual([
     "The plan",
@@ -145,9 +147,9 @@ test("seven widgets poll through the proxy without using all of the browser's co
     page.setContent(`<body>${widget.repeat(7)}`),
   ]);
   const rooms = page.locator("iframe.kodama-room");
-  await rooms.last().contentFrame().getByRole("textbox").fill("From a widget");
+  await settled(rooms.last().contentFrame().getByRole("textbox")).fill("From a widget");
   await page.keyboard.press("Enter");
   for (const room of await rooms.all()) {
-    await room.contentFrame().getByText("From a widget").waitFor();
+    await room.contentFrame().getByRole("log").getByText("From a widget").waitFor();
   }
 });

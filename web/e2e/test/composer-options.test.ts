@@ -7,6 +7,7 @@ import {
   composer,
   message,
   sendMessage,
+  textIn,
 } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { visitors } from "../src/visitors.js";
@@ -33,7 +34,7 @@ test("the formatting toolbar and polls work by keyboard and fit a phone", async 
   await press("Control+a", "Tab", "Enter");
   await button(page, "Bold").press("ArrowRight");
   await button(page, "Italic").and(page.locator(":focus")).press("Enter");
-  expect(await composer(page).inputValue()).toBe("*Lunch*");
+  expect(await composer(page).locator("em").textContent()).toBe("Lunch");
 
   await button(page, "Message options").press("Enter");
   await page.locator("[role=menuitem]:focus").waitFor();
@@ -60,5 +61,6 @@ test("editing a rejected poll keeps the text of its options", async () => {
   await ken.api.moderation.block(ann.userId);
   await closeDialog(page, "Send");
   await button(message(page, "Lunch?"), "Edit").click();
-  await expect.poll(() => composer(page).inputValue()).toBe("Lunch?\n- Soba\n- Curry");
+  await expect.poll(() => textIn(composer(page))).toBe("Lunch?\nSoba\nCurry");
+  expect(await composer(page).locator("li").count()).toBe(2);
 });

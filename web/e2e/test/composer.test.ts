@@ -9,6 +9,7 @@ import {
   sendMessage,
   sidebar,
   signOut,
+  textIn,
   Visitor,
 } from "../src/browser.js";
 
@@ -48,7 +49,7 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await devtools.send("Input.insertText", { text: "日本語" });
 
   expect(await composer(page).getAttribute("data-keys")).toContain("Enter:true");
-  expect(await composer(page).inputValue()).toBe("日本語");
+  expect(await textIn(composer(page))).toBe("日本語");
   expect(await messages(page).count()).toBe(0);
 
   await page.keyboard.type("です");
@@ -57,7 +58,7 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await page.keyboard.press("Enter");
 
   await delivery(page, "日本語です", "acked").waitFor();
-  expect(await composer(page).inputValue()).toBe("");
+  expect(await textIn(composer(page))).toBe("");
   expect(await stored()).toEqual(["日本語です"]);
 });
 
@@ -83,7 +84,7 @@ test("keeps a draft across a reload", async () => {
   await page.reload();
 
   await composer(page).waitFor();
-  expect(await composer(page).inputValue()).toBe("まだ書きかけ");
+  expect(await textIn(composer(page))).toBe("まだ書きかけ");
   await page.goto("/");
   await sidebar(page)
     .getByRole("link", { name: "Ken" })
@@ -112,7 +113,7 @@ test("continues a draft with its option, poll and file on another device", async
 
   await messages(page).getByText("plan").first().waitFor();
   await button(page, "Remove plan.txt").waitFor({ state: "detached" });
-  expect(await composer(page).inputValue()).toBe("");
+  expect(await textIn(composer(page))).toBe("");
   expect(await stored()).toEqual(["Closed on Friday"]);
 });
 
@@ -134,18 +135,18 @@ test("keeps a long draft in one tab while another sends a short message", async 
     await composer(short).pressSequentially(text);
     await composer(short).press("Enter");
     await delivery(short, text, "acked").waitFor();
-    expect(await composer(short).inputValue()).toBe("");
+    expect(await textIn(composer(short))).toBe("");
   }
 
-  expect(await composer(long).inputValue()).toMatch(/^A long draft/);
+  expect(await textIn(composer(long))).toMatch(/^A long draft/);
   await long.reload();
   await composer(long).waitFor();
-  expect(await composer(long).inputValue()).toMatch(/^A long draft/);
+  expect(await textIn(composer(long))).toMatch(/^A long draft/);
   // After its tab closes, the next tab gets the draft.
   await long.close();
   const next = await visitor.tab(path);
   await composer(next).waitFor();
-  expect(await composer(next).inputValue()).toMatch(/^A long draft/);
+  expect(await textIn(composer(next))).toMatch(/^A long draft/);
   expect(await stored()).toEqual(["ok", "sure"]);
 });
 
@@ -154,14 +155,14 @@ test("clears a draft in one tab when another tab sends it", async () => {
   await composer(writing).fill("On my way");
   const offered = await visitor.tab(new URL(writing.url()).pathname);
   await composer(offered).waitFor();
-  expect(await composer(offered).inputValue()).toBe("On my way");
+  expect(await textIn(composer(offered))).toBe("On my way");
 
   // The offered draft follows further typing.
   await composer(writing).fill("On my way home");
-  await expect.poll(() => composer(offered).inputValue()).toBe("On my way home");
+  await expect.poll(() => textIn(composer(offered))).toBe("On my way home");
   await composer(offered).press("Enter");
   await delivery(offered, "On my way home", "acked").waitFor();
-  await expect.poll(() => composer(writing).inputValue()).toBe("");
+  await expect.poll(() => textIn(composer(writing))).toBe("");
   await composer(writing).press("Enter");
 
   // The same works in the other direction.
@@ -169,10 +170,10 @@ test("clears a draft in one tab when another tab sends it", async () => {
   await writing.reload();
   await offered.reload();
   await composer(offered).waitFor();
-  expect(await composer(offered).inputValue()).toBe("Soon there");
+  expect(await textIn(composer(offered))).toBe("Soon there");
   await composer(writing).press("Enter");
   await delivery(writing, "Soon there", "acked").waitFor();
-  await expect.poll(() => composer(offered).inputValue()).toBe("");
+  await expect.poll(() => textIn(composer(offered))).toBe("");
 
   expect(await stored()).toEqual(["On my way home", "Soon there"]);
 });

@@ -4,7 +4,7 @@ import { button, chooseFromMenu, closeDialog, sidebar } from "../src/browser.js"
 import { skipIfMissing } from "../src/executables.js";
 import { BASE_DN, startOpenLdap } from "../src/openldap.js";
 import { freePort } from "../src/ports.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, openAdminPage } from "../src/screens.js";
 import { API_KEY, KodamaServer } from "../src/server.js";
 import { visitors } from "../src/visitors.js";
 
@@ -47,7 +47,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   const admin = await account(server.url, "Ada");
   const page = await open(admin, "/manage", options);
   const lastSync = page.getByRole("region", { name: "Last sync" });
-  await page.getByRole("link", { name: "Directory", exact: true }).click();
+  await openAdminPage(page, "Sign-in", "Directory");
   await button(page, "Test connection").click();
   await page.getByText("Group search").waitFor();
   await button(page, "Dry run").click();
@@ -63,7 +63,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await ken.getByLabel("Password", { exact: true }).fill(PASSWORD);
   await button(ken, "Sign in").click();
   await sidebar(ken).waitFor();
-  await page.getByRole("link", { name: "User groups", exact: true }).click();
+  await openAdminPage(page, "Users", "User groups");
   await chooseFromMenu(page, "Actions for Sales", "Members");
   await page.getByText("ken sato").waitFor();
   expect(await button(page, "Remove").count()).toBe(0);
@@ -71,7 +71,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await closeDialog(page);
 
   await stop();
-  await page.getByRole("link", { name: "Directory", exact: true }).click();
+  await openAdminPage(page, "Sign-in", "Directory");
   await button(page, "Test connection").click();
   await page.getByRole("img", { name: "Failed" }).waitFor();
   context.onTestFinished(await startOpenLdap(port, [person("noor", "noor@example.com")]));

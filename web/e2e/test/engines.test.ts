@@ -1,26 +1,18 @@
-import { connect } from "node:net";
-import { expect, inject, onTestFinished, test } from "vitest";
-import { account, direct, PASSWORD, sendMany, stored } from "../src/accounts.js";
+import { expect, inject, test } from "vitest";
+import { type Account, account, direct, PASSWORD, sendMany, stored } from "../src/accounts.js";
+import { Visitor } from "../src/browser.js";
+import { outlineOf } from "../src/editor.js";
 import { skipIfMissing } from "../src/executables.js";
-import { KEYS } from "../src/network/engine.js";
+import { Chromium } from "../src/network/chromium.js";
+import { type Engine, KEYS } from "../src/network/engine.js";
 import { Firefox } from "../src/network/firefox.js";
-import { Host, splice } from "../src/network/host.js";
+import { isolatedHost } from "../src/network/isolatedHost.js";
 import { WebKit } from "../src/network/webkit.js";
 
 const url = inject("url");
-const COMPOSER = "main [data-composer] textarea";
+const COMPOSER = "main [data-composer] .ProseMirror";
+const EDIT = "main article .ProseMirror";
 const THREAD = "[data-part=panel]";
-
-/** Creates a host that can reach only the server. */
-async function isolatedHost(): Promise<Host> {
-  const host = await Host.create();
-  onTestFinished(() => host.close());
-  const port = Number(new URL(url).port);
-  const proxy = await host.listen(port);
-  onTestFinished(() => void proxy.close());
-  proxy.on("connection", (socket) => splice(socket, connect(port, "127.0.0.1")));
-  return host;
-}
 
 /** Runs in the page. Records errors, and removes APIs that iOS 16.4 lacks. */
 function preparePage(): void {
@@ -48,11 +40,60 @@ function attachFile(): void {
   input.dispatchEvent(new Event("change", { bubbles: true }));
 }
 
+/** Writes, sends and edits a formatted message in the open direct room of Ann and Ken. */
+async function writeFormattedMessage(browser: Engine, ann: Account, ken: Account, roomId: string) {
+  const name = `shed-${ann.username.slice(-5)}`;
+  const channel = await ann.api.createRoom({ roomType: "channel", name, memberIds: [] });
+  const { backspace, enter, shift, up } = KEYS;
+  const outline = (selector: string) =>
+    browser.evaluate<undefined, string>(
+      `() => (${outlineOf})(document.querySelector('${selector}'))`,
+    );
+  const lastMessage = async () => (await ken.api.messages(roomId)).messages.at(-1);
+
+  await browser.focus(COMPOSER);
+  await browser.type(COMPOSER, "**Bold**, `code` and *stars*");
+  await browser.find(`${COMPOSER} em`, "stars");
+  await browser.type(COMPOSER, `${backspace} for @Ke`);
+  await browser.find("[role=option][aria-selected=true]", ken.username);
+  await browser.type(COMPOSER, `${enter}in #${name.slice(0, -1)}`);
+  await browser.find("[role=option][aria-selected=true]", name);
+  await browser.type(COMPOSER, `${enter}today${shift}${enter}- rake${enter}hoe${enter}${enter}`);
+  await browser.type(COMPOSER, `\`\`\`${enter}dig  *x*${enter}sow${enter}\`\`\`Done`);
+  const shown = [
+    `strong(Bold), code(code) and *stars* for chip(@Ken) in chip(#${name}) today`,
+    "ul(li(rake)li(hoe))pre(dig  *x*\nsow)Done",
+  ].join("");
+  await expect.poll(() => outline(COMPOSER)).toBe(shown);
+
+  await browser.type(COMPOSER, enter);
+  const content = [
+    `**Bold**, \`code\` and \\*stars\\* for @${ken.username} in [#${name}](${url}/r/${channel.roomId}) today`,
+    ...["- rake", "- hoe", "```", "dig  *x*", "sow", "```", "Done"],
+  ].join("\n");
+  await expect.poll(lastMessage).toMatchObject({ content, mentions: [{ userId: ken.userId }] });
+  await browser.find(`main[data-message-tools] article[data-seq="${(await lastMessage())?.seq}"]`);
+
+  await browser.type(COMPOSER, up);
+  await expect.poll(() => outline(EDIT)).toBe(shown);
+  await browser.type(EDIT, ` _now_${enter}`);
+  await expect.poll(lastMessage).toMatchObject({ content: `${content} _now_` });
+}
+
+test("writes and edits a formatted message in chromium", async () => {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ken, ann);
+  const visitor = await Visitor.open(url);
+  await visitor.openSignedIn(ann, `/r/${roomId}`);
+  await writeFormattedMessage(new Chromium(visitor.page), ann, ken, roomId);
+  expect(visitor.consoleErrors).toEqual([]);
+});
+
 test.for([
   ["webkit", WebKit],
   ["firefox", Firefox],
 ] as const)(
-  "signs in, reads, sends a file, replies in a thread and searches in %s",
+  "signs in, reads, sends a file, replies in a thread, formats a message and searches in %s",
   async ([program, engine], context) => {
     skipIfMissing(context, program, "namespaces");
     const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
@@ -61,7 +102,7 @@ test.for([
     await sendMany(url, ken, roomId, [...history, "Who has the **spade**?"]);
     await expect.poll(() => stored(ken, roomId)).toHaveLength(history.length + 1);
     await ann.api.markRead(roomId, history.length);
-    const browser = await engine.launch(await isolatedHost());
+    const browser = await engine.launch(await isolatedHost(url));
     const fill = async (selector: string, keys: string) => {
       await browser.focus(selector);
       await browser.type(selector, keys);
@@ -72,7 +113,7 @@ test.for([
     await fill("input[name=username]", ann.username);
     await fill("input[name=password]", PASSWORD + KEYS.enter);
     await fill(`nav a[href="/r/${roomId}"]`, KEYS.enter);
-    await browser.find(COMPOSER); // The inbox shows the message too.
+    await browser.find(COMPOSER);
     await browser.find("[role=log] article strong", "spade");
 
     await browser.evaluate(attachFile);
@@ -88,16 +129,19 @@ test.for([
     await browser.find(found);
     await fill(`main article[data-seq="${history.length + 2}"]`, KEYS.down);
     await browser.type(found, "t");
-    await fill(`${THREAD} textarea`, `thanks${KEYS.enter}`);
+    await fill(`${THREAD} .ProseMirror`, `thanks${KEYS.enter}`);
     await browser.find(`${THREAD} article`, "thanks");
     await browser.focus(found);
     await fill("main button[aria-label=More]", KEYS.enter);
     await browser.type("[role=menu]", KEYS.escape);
 
+    await writeFormattedMessage(browser, ann, ken, roomId);
+
     await expect.poll(async () => (await ann.api.search("spade")).messages).toHaveLength(1);
     await browser.press("nav button", "Search");
-    await browser.type("input[type=search]", "spade");
-    await browser.find("main mark", "spade");
+    await browser.type("dialog input[type=search]", "spade");
+    await browser.press("dialog button", "Search messages");
+    await browser.find("[data-row] mark", "spade");
 
     expect(await browser.evaluate(() => Reflect.get(window, "errors"))).toEqual([]);
   },

@@ -1,7 +1,7 @@
 import type { Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { composer, message, sidebar, Visitor } from "../src/browser.js";
+import { composer, message, sidebar, textIn, Visitor } from "../src/browser.js";
 import { storedText } from "../src/offline-copy.js";
 
 const url = inject("url");
@@ -75,6 +75,6 @@ test.for([
     await page.getByTestId("new-line").waitFor();
     await message(page, "h81").waitFor();
     await composer(page).pressSequentially("tence");
-    expect(await composer(page).inputValue()).toBe("half a sentence");
+    expect(await textIn(composer(page))).toBe("half a sentence");
   },
 );

@@ -83,8 +83,9 @@ test("@handle and @here count and highlight only for the users that they mention
   await sender.getByRole("option", { name: "online", selected: true }).waitFor();
   await sender.keyboard.type("\nlunch is ready\n");
 
-  await reader.getByRole("radio", { name: "Mentions 2" }).waitFor();
-  await reader.getByRole("article").getByText("@here lunch is ready").waitFor();
+  const mentions = reader.getByRole("list", { name: "Mentions" }).getByRole("listitem");
+  await mentions.getByText("@here lunch is ready").waitFor();
+  await expect.poll(() => mentions.count()).toBe(2);
   await sidebar(reader).getByRole("link", { name: "Ann mentioned you" }).click();
   await expect.poll(async () => (await ken.api.room(roomId)).unreadMentions ?? 0).toBe(0);
   const highlighted = () =>

@@ -88,7 +88,7 @@ test("an invited guest is marked, and is offered only what guests may do", async
 
 test("an administrator makes a user a guest with an end date", async () => {
   const { username } = await account(url, "Noor");
-  const page = await open(admin, "/manage");
+  const page = await open(admin, "/manage/users");
   await page.getByRole("searchbox").fill(username);
   const row = page.getByRole("rowheader");
   await expect.poll(() => row.count()).toBe(1);

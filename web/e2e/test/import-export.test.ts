@@ -1,6 +1,7 @@
 import { expect, inject, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { openAdminPage } from "../src/screens.js";
 
 const CONVERSATION =
   "[LINE] Chat history with Yuzu\n\nMon, 05/11/2026\n9:02PM\tYuzu\tHi\n9:03PM\tMaru\tHello\n";
@@ -21,11 +22,11 @@ test("exports all conversations with progress, then previews an import and runs 
   expect(download.suggestedFilename()).toBe("kodama-html.zip");
   expect(await download.failure()).toBeNull();
   await page.getByText("Export complete").waitFor();
-  await page.getByRole("link", { name: "Audit log", exact: true }).click();
+  await openAdminPage(page, "Compliance");
   const told = page.getByText("All conversations exported").and(page.locator(":not(option)"));
   await told.first().waitFor();
 
-  await page.getByRole("link", { name: "Import", exact: true }).click();
+  await openAdminPage(page, "Import and export");
 
   const choosing = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "Choose a file" }).click();

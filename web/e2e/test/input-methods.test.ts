@@ -1,6 +1,6 @@
 import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
-import { composer, delivery, message, sendMessage, Visitor } from "../src/browser.js";
+import { composer, delivery, message, sendMessage, textIn, Visitor } from "../src/browser.js";
 import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
@@ -49,7 +49,7 @@ test("Enter only commits Chinese, but also sends Korean and Vietnamese", async (
   await press("Dead", "BracketLeft");
   await compose(["^"]);
   await commit("ê", "KeyE");
-  expect(await box.inputValue()).toBe("你好ok嗎ê");
+  expect(await textIn(box)).toBe("你好ok嗎ê");
   await box.clear();
 
   for (const [text, steps] of [
@@ -61,7 +61,7 @@ test("Enter only commits Chinese, but also sends Korean and Vietnamese", async (
     const timestamp = Date.now() / 1000;
     await commit(text, "Enter");
     await press("Enter", "Enter", { text: "\r", windowsVirtualKeyCode: 13, timestamp });
-    expect(await box.inputValue()).toBe("");
+    expect(await textIn(box)).toBe("");
     await delivery(page, text, "acked").waitFor();
   }
   expect(await stored()).toEqual(["한", "việt"]);
@@ -72,7 +72,7 @@ test("completes a mention from an unfinished Korean syllable", async () => {
   await page.keyboard.type("@김");
   await compose(["ㅁ", "미"]);
   await page.getByRole("option").filter({ hasText: peer.username }).click();
-  expect(await box.inputValue()).toBe(`@${peer.username} `);
+  expect(await textIn(box)).toBe("@김민수 ");
 });
 
 test("shortcuts work on other keyboard layouts, and AltGr types letters", async () => {
@@ -82,12 +82,12 @@ test("shortcuts work on other keyboard layouts, and AltGr types letters", async 
     await press(letter, code, { type: "rawKeyDown", modifiers: ALT_GR });
     await press(letter, code, { type: "char", text: letter });
   }
-  expect(await box.inputValue()).toBe("ę@ł");
+  expect(await textIn(box)).toBe("ę@ł");
 
   await box.fill("مهم");
   await box.selectText();
   await press("ث", "KeyE", { modifiers: CTRL });
-  await expect.poll(() => box.inputValue()).toBe("`مهم`");
+  await expect.poll(() => box.locator("code").textContent()).toBe("مهم");
 
   await box.clear();
   await sendMessage(page, "Bonjour");

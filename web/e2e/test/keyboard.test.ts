@@ -9,6 +9,7 @@ import {
   message,
   sidebar,
   switcher,
+  textIn,
   Visitor,
 } from "../src/browser.js";
 
@@ -122,7 +123,7 @@ test("supports all everyday tasks without a mouse", async () => {
   await keyboard.press("Escape");
   await arrived(composer(page));
   await keyboard.type("x");
-  expect(await composer(page).inputValue()).toBe("x");
+  expect(await textIn(composer(page))).toBe("x");
   await keyboard.press("Backspace");
   await keyboard.press("Alt+ArrowDown");
   await page.getByRole("heading", { name: `${name}-one` }).waitFor();

@@ -77,10 +77,10 @@ function box(element: Locator): Promise<DOMRect> {
 test("the main screens fit with longer texts and from right to left", async () => {
   await expectFit(await open(null, "/"), "input[name=password]");
   const page = await open(ann, "/inbox");
-  await expectFit(page, "main article");
+  await expectFit(page, "[data-row]");
   for (const [path, content] of [
     [room, "[role=log] article"],
-    [`${room}/thread/1`, "[data-part=panel] textarea"],
+    [`${room}/thread/1`, "[data-part=panel] [data-message-input]"],
     [`${room}/about`, "[role=tabpanel] button"],
 
     ["/settings", "[role=switch]"],
@@ -91,10 +91,10 @@ test("the main screens fit with longer texts and from right to left", async () =
   }
   await page.goto("/search");
   await searchField(page).fill("everyone");
-  await expectFit(page, "main mark");
+  await expectFit(page, "[data-row] mark");
   await page.keyboard.press("Control+/");
   await expectFit(page, "[role=dialog] kbd");
-  await expectFit(await open({ username: inject("admin") }, "/manage/settings"), "[role=switch]");
+  await expectFit(await open({ username: inject("admin") }, "/manage/messages"), "[role=switch]");
 });
 
 test("Arabic mirrors the layout, and user text keeps its own direction", async () => {

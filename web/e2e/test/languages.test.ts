@@ -66,6 +66,6 @@ test("shows the widget in the browser's language and direction", async () => {
 
   await page.goto("/embed/room.html");
 
-  await page.getByRole("button", { name: arabic["widget.send"] }).waitFor();
-  expect(await page.locator("html[lang=ar]").getAttribute("dir")).toBe("rtl");
+  await page.getByText(arabic["embedded.connecting"]).waitFor();
+  expect(await page.locator(".kodama > [lang=ar]").getAttribute("dir")).toBe("rtl");
 });

@@ -2,7 +2,15 @@ import { randomUUID } from "node:crypto";
 import type { Locator, Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, details, message, openDetails, sidebar, Visitor } from "../src/browser.js";
+import {
+  composer,
+  details,
+  message,
+  openDetails,
+  sidebar,
+  textIn,
+  Visitor,
+} from "../src/browser.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -74,7 +82,7 @@ test("closes one layer at a time with Back on a phone", async () => {
   expect(new URL(page.url()).pathname).toBe("/");
 });
 
-test("lists unread rooms first and does not reorder them while the user looks", async () => {
+test("keeps rooms in their place when they are read, and filters the unread ones", async () => {
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const conversation = await direct(ann, ken);
@@ -91,15 +99,17 @@ test("lists unread rooms first and does not reorder them while the user looks", 
   const { page } = visitor;
   await visitor.openSignedIn(ann);
 
-  // Direct rooms first, then mentions, then the rest.
-  await expect.poll(() => listed(page)).toEqual(["Ken", "Alpha", "Zeta", "Beta"]);
+  // Direct rooms first, then channels by name.
+  await expect.poll(() => listed(page)).toEqual(["Ken", "Alpha", "Beta", "Zeta"]);
   await sidebar(page).getByText("Ken mentioned you").waitFor();
   await sidebar(page).getByRole("link", { name: "Alpha" }).click();
   await message(page, "are you there?").waitFor();
   await sidebar(page).getByText("Ken mentioned you").waitFor({ state: "detached" });
-  expect(await listed(page)).toEqual(["Ken", "Alpha", "Zeta", "Beta"]);
+  expect(await listed(page)).toEqual(["Ken", "Alpha", "Beta", "Zeta"]);
+  await expect.poll(async () => (await ann.api.room(alpha.roomId)).unread).toBe(0);
   await sidebar(page).getByRole("link", { name: "Beta" }).click();
-  await expect.poll(() => listed(page)).toEqual(["Ken", "Zeta", "Alpha", "Beta"]);
+  await sidebar(page).getByRole("button", { name: "Unread only" }).click();
+  await expect.poll(() => listed(page)).toEqual(["Ken", "Beta", "Zeta"]);
 });
 
 test("receives text shared by another app into a conversation", async () => {
@@ -113,5 +123,5 @@ test("receives text shared by another app into a conversation", async () => {
   await page.getByRole("link", { name: "Ken" }).tap();
 
   await composer(page).waitFor();
-  expect(await composer(page).inputValue()).toBe("Tea\nhttps://example.org/tea");
+  expect(await textIn(composer(page))).toBe("Tea\nhttps://example.org/tea");
 });

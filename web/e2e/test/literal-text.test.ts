@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
-import { composer, message, openSearch, searchField, Visitor } from "../src/browser.js";
+import { composer, message, openSearch, searchField, textIn, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
@@ -25,7 +25,7 @@ test("sends code and addresses as typed, without mentions in them", async () => 
 
   // The first emoji proves that the emoji and the tokenizer have loaded.
   await composer(page).pressSequentially(":tada:");
-  await expect.poll(() => composer(page).inputValue()).toBe("🎉");
+  await expect.poll(() => textIn(composer(page))).toBe("🎉");
   await composer(page).pressSequentially(typed);
   await page.keyboard.press("Enter");
 

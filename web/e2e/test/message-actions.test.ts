@@ -4,11 +4,13 @@ import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
+  chooseForMessage,
   composer,
   message,
   messages,
   messageToolsReady,
   NEW_CONTEXT,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -110,7 +112,7 @@ test("lets the author edit a message while keeping their draft", {
   await editor.press("Enter");
 
   await message(theirs, "At ten").getByText("edited").waitFor();
-  expect(await composer(mine).inputValue()).toBe("a draft");
+  expect(await textIn(composer(mine))).toBe("a draft");
   expect(await message(theirs, "At nine").count()).toBe(0);
   await message(mine, "When?").hover();
   await act(mine, "More").click();
@@ -164,9 +166,9 @@ test("deletes a message for all users unless it is undone", async () => {
 test("shows pinned messages below the title and jumps to them", async () => {
   const roomId = await openConversation([ken, "The address"], [ken, "The menu"]);
   const [mine, theirs] = await both(roomId);
-  await choose(mine, "The address", "Pin");
+  await chooseForMessage(mine, "The address", "Pin");
   await theirs.getByRole("button", { name: "The address 1/1" }).waitFor();
-  await choose(mine, "The menu", "Pin");
+  await chooseForMessage(mine, "The menu", "Pin");
   await theirs.getByRole("button", { name: "The menu 1/2" }).waitFor();
   for (let i = 0; i < 40; i++) {
     await ann.api.sendMessage(roomId, { clientId: randomUUID(), content: `later ${i}` });

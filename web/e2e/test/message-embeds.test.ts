@@ -132,7 +132,7 @@ test("a due reminder stays on the page until it is opened", async (context) => {
   await page.getByRole("link", { name: "Later" }).click();
   await ann.api.changes.edit(roomId, 1, "Order the cedar");
   await page
-    .getByRole("article")
+    .getByRole("listitem")
     .filter({ hasText: "cedar" })
     .getByText("Reminder set for")
     .waitFor();
@@ -181,7 +181,7 @@ test("topics, poll options, forwards and quotes read like a message", async () =
   await searchField(page).fill("gate");
   await page.keyboard.press("Enter");
   await page
-    .locator("[data-message]", { hasText: "Please note" })
+    .locator("[data-row]", { hasText: "Please note" })
     .locator("mark", { hasText: "gate" })
     .waitFor();
   await checkScreen(page, "forwarded-search");

@@ -12,8 +12,9 @@ import {
   openMenu,
   selectDetailsTab,
   sendMessage,
+  textIn,
 } from "../src/browser.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, openAdminPage } from "../src/screens.js";
 import { visitors } from "../src/visitors.js";
 
 const url = inject("url");
@@ -68,7 +69,11 @@ test("a block collapses messages and closes the direct room on all devices", asy
   await blocked.goto("/people");
   await blocked.getByRole("searchbox").fill(ann.username);
   await blocked.getByRole("button", { name: ann.username }).click();
-  await blocked.getByRole("alert").getByText("You cannot send messages to this user.").waitFor();
+  await blocked.getByRole("dialog").getByRole("button", { name: "Message" }).click();
+  await sendMessage(blocked, "Still there?");
+  await message(blocked, "Still there?")
+    .getByText("You cannot send messages to this user.")
+    .waitFor();
 
   await page.goto("/settings");
   await button(page, "Blocked users").click();
@@ -76,7 +81,7 @@ test("a block collapses messages and closes the direct room on all devices", asy
   await checkScreen(page, "block-list");
   await button(page, "Unblock").click();
   await page.getByText("No blocked users").waitFor();
-  expect(await composer(second).inputValue()).toBe("A draft");
+  expect(await textIn(composer(second))).toBe("A draft");
 });
 
 test("a report from a phone reaches an administrator, who deletes the message", async () => {
@@ -125,13 +130,13 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await member.getByText("you can send again in").waitFor();
   await sendMessage(member, "Second");
   await member.getByRole("alert").getByText("Slow mode is on.").waitFor();
-  expect(await composer(member).inputValue()).toBe("Second");
+  expect(await textIn(composer(member))).toBe("Second");
   await checkScreen(member, "slow-countdown");
 
   // A fresh page continues the countdown.
   const fresh = await open(ken, path, NEW_CONTEXT);
   await fresh.getByText("you can send again in").waitFor();
-  await expect.poll(() => composer(fresh).inputValue()).toBe("Second");
+  await expect.poll(() => textIn(composer(fresh))).toBe("Second");
 
   // A page whose clock is ahead learns the remaining time from the rejection.
   await fresh.clock.setSystemTime(Date.now() + 3_600_000);
@@ -139,7 +144,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await composer(fresh).press("Enter");
   await message(fresh, "Second").getByText("Slow mode is on.").waitFor();
   await fresh.getByText("you can send again in").waitFor();
-  await expect.poll(() => composer(member).inputValue()).toBe("");
+  await expect.poll(() => textIn(composer(member))).toBe("");
   await composer(member).fill("Third");
 
   await selectDetailsTab(owner, "Members");
@@ -157,7 +162,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await button(owner, "Lift ban").click();
   await owner.getByText("No banned users").waitFor();
   await button(member, "Join channel").click();
-  expect(await composer(member).inputValue()).toBe("Third");
+  expect(await textIn(composer(member))).toBe("Third");
 });
 
 test("a blocked word rejects a message and an edit, and both keep their text", async (context) => {
@@ -165,13 +170,13 @@ test("a blocked word rejects a message and an edit, and both keep their text", a
     async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })),
   );
   const { ann, path } = await channel();
-  const settings = await open(admin, "/manage/settings");
+  const settings = await open(admin, "/manage/messages");
   await button(settings, "Edit words").click();
   await settings.getByLabel("One word or phrase per line").fill("zorblat\n\n ぞるぶら \nzorblat");
   await checkScreen(settings, "words-dialog");
   await closeDialog(settings, "Save");
   await settings.getByText("2 words").waitFor();
-  await settings.getByRole("link", { name: "Audit log", exact: true }).click();
+  await openAdminPage(settings, "Compliance");
   await settings.getByText("Blocked words:").first().waitFor();
   await checkScreen(settings, "words-audit");
 
@@ -179,7 +184,7 @@ test("a blocked word rejects a message and an edit, and both keep their text", a
   await sendMessage(page, "You Zorblat");
   await message(page, "You Zorblat").getByText("contains a blocked word").waitFor();
   await button(message(page, "You Zorblat"), "Edit").click();
-  await expect.poll(() => composer(page).inputValue()).toBe("You Zorblat");
+  await expect.poll(() => textIn(composer(page))).toBe("You Zorblat");
   await sendMessage(page, "You rock");
   await page.locator("article[data-seq]").waitFor();
   await messageToolsReady(page);

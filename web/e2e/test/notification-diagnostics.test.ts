@@ -68,7 +68,7 @@ test("explains notifications to the user, and without content to an administrato
   await page.getByRole("combobox", { name: "Language" }).selectOption("日本語");
   await expect.poll(() => ann.api.emailNotificationSettings()).toMatchObject({ language: "ja" });
 
-  const manage = await open(admin, "/manage", { baseURL });
+  const manage = await open(admin, "/manage/users", { baseURL });
   await chooseFromMenu(manage, "Actions for Ann", "Notification delivery");
   await manage.getByText("Notifications were off for this conversation.").waitFor();
   await manage.getByLabel("Message link").fill("yesterday");

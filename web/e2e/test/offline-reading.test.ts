@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import type { Locator, Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
-import { type Account, account, registeredInBrowser, sendMany } from "../src/accounts.js";
+import { type Account, account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   message,
   openSearch,
@@ -12,7 +12,7 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { BLANK_PATH, type ContextOptions } from "../src/contexts.js";
-import { cards, showContext } from "../src/inbox.js";
+import { openRow, rows } from "../src/inbox.js";
 import { storedText } from "../src/offline-copy.js";
 
 const url = inject("url");
@@ -96,7 +96,7 @@ test("shows rooms, lists and messages offline with an expired token, until reten
   await main.getByText("fleeting question").waitFor();
   expect(await main.getByRole("alert").count()).toBe(0);
   await main.getByText(/^Threads/).click();
-  await showContext(page, "fleeting note");
+  await openRow(page, "fleeting note");
   await page.getByRole("complementary").getByText("fleeting reply").waitFor();
 
   await page.clock.setSystemTime(Date.now() + 25 * HOUR_MS);
@@ -189,6 +189,27 @@ test("prefetches the next unread room", async () => {
   expect((await ann.api.room(roomId)).unread).toBe(2);
 });
 
+test("shows unopened direct messages and mentions offline, and leaves them unread", async () => {
+  const { ann, ken, visitor, page, createRoom } = await team(WITH_SERVICE_WORKER);
+  const plans = await createRoom("Plans", ["the background", `@${ann.username} please`, "last"]);
+  const { roomId } = await direct(ken, ann);
+  await sendMany(url, ken, roomId, ["the first half", "the second half"]);
+  await expect.poll(async () => (await ann.api.room(roomId)).unread).toBe(2);
+  await visitor.openSignedIn(ann);
+  await copyOf(page).toContain("the first half");
+  await copyOf(page).toContain("the background");
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
+  expect((await ann.api.room(roomId)).unread).toBe(2);
+  expect((await ann.api.room(plans)).unreadMentions).toBe(1);
+
+  await page.context().setOffline(true);
+  await page.reload();
+  await openRow(page, "the second half");
+  await message(page, "the first half").getByText("the first half").waitFor();
+  await openRow(page, "please");
+  await message(page, "the background").waitFor();
+});
+
 test("Back and closing the search restore the position in a room and in a list", async () => {
   const { ann, visitor, page, createRoom } = await team();
   const roomId = await createRoom("Long", numbered(130));
@@ -217,15 +238,15 @@ test("Back and closing the search restore the position in a room and in a list",
 
   await roomLink(page, "Inbox").click();
   await page.getByRole("radio", { name: "Mentions" }).click();
-  await cards(page).first().waitFor();
-  const mention = cards(page).filter({ hasText: "m10." });
+  await rows(page).first().waitFor();
+  const mention = rows(page).filter({ hasText: "m10." });
   while ((await mention.count()) === 0) {
     await page.keyboard.press("j");
   }
-  await mention.scrollIntoViewIfNeeded();
+  await mention.click({ position: { x: 20, y: 20 } });
   await returnsTo(mention, async () => {
-    await mention.getByRole("link", { name: "Other" }).click();
-    await page.locator("[role=log][aria-busy=false]").waitFor();
+    await roomLink(page, "Long").click();
+    await rows(page).first().waitFor({ state: "detached" });
     await page.goBack();
   });
 });

@@ -9,6 +9,7 @@ import {
   openDetails,
   sidebar,
   signOut,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -66,7 +67,7 @@ test("explains a panel that cannot be loaded, and shows it when the network retu
 
   await details(page).getByRole("heading").first().waitFor();
   expect(await dialog.count()).toBe(0);
-  expect(await composer(page).inputValue()).toBe("Half a thought");
+  expect(await textIn(composer(page))).toBe("Half a thought");
 });
 
 test("keeps working if the script of the unsent text banner cannot be loaded", async () => {
@@ -83,7 +84,7 @@ test("keeps working if the script of the unsent text banner cannot be loaded", a
   await composer(page).fill("Still here");
   await failed;
   await page.reload();
-  await expect.poll(() => composer(page).inputValue()).toBe("Still here");
+  await expect.poll(() => textIn(composer(page))).toBe("Still here");
   await messageToolsReady(page);
   await composer(page).press("Enter");
 

@@ -111,7 +111,8 @@ async function use(url: string, path = ""): Promise<void> {
   await page.keyboard.press("Enter");
   const link = await page.getByLabel("Invite link", { exact: true }).inputValue();
   expect(link).toMatch(`${url}${path}/invite/`);
-  await page.getByRole("button", { name: "Open conversation" }).click();
+  await page.getByRole("button", { name: "Continue" }).click();
+  await page.getByRole("link", { name: "Everyone" }).first().click();
   await composer(page).waitFor();
   await sendMessage(page, "Through the proxy");
   await message(page, "Through the proxy").waitFor();

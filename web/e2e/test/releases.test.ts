@@ -5,6 +5,7 @@ import { chat } from "../../../server/src/test/resources/releases/1/programs/cha
 import { helpDesk } from "../../../server/src/test/resources/releases/2/programs/help-desk.js";
 import { community } from "../../../server/src/test/resources/releases/3/programs/community.js";
 import { catchUp } from "../../../server/src/test/resources/releases/4/programs/catch-up.js";
+import { marketplace } from "../../../server/src/test/resources/releases/5/programs/marketplace.js";
 import { registeredInBrowser } from "../src/accounts.js";
 
 it("runs a client program written for release 1", async () => {
@@ -49,4 +50,16 @@ it("runs a client program written for release 4", async () => {
   );
 
   expect(messages).toEqual(["Welcome", "The budget is approved"]);
+});
+
+it("runs a client program written for release 5", async () => {
+  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+
+  const data = await marketplace(
+    admin.api,
+    WebSocket as unknown as typeof globalThis.WebSocket,
+    randomUUID().slice(0, 8),
+  );
+
+  expect(data).toEqual([{ price_cents: 4200 }]);
 });

@@ -11,7 +11,7 @@ import {
   Visitor,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
-import { showContext } from "../src/inbox.js";
+import { openRow } from "../src/inbox.js";
 import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
@@ -100,12 +100,15 @@ test("shows new mentions and replies, and opens a thread as a page on a phone", 
   await page.getByRole("link", { name: "Inbox" }).getByText("2 new").waitFor();
   await page.getByRole("link", { name: "Inbox" }).tap();
   await page.getByRole("radio", { name: "Mentions" }).tap();
-  await page.getByRole("list", { name: "Mentions" }).getByText("New").waitFor();
+  await page
+    .getByRole("list", { name: "Mentions" })
+    .getByRole("img", { name: "Mentions you" })
+    .waitFor();
   await page.getByRole("radio", { name: "Threads" }).tap();
-  await showContext(page, "At noon");
+  await openRow(page, "At noon");
   await thread(page).getByRole("article").filter({ hasText: "Where?" }).waitFor();
   // The inbox is underneath and inert.
-  expect(await page.locator("[inert] #main").count()).toBe(1);
+  expect(await page.locator("#main[inert]").count()).toBe(1);
   await page.goBack();
   await page.getByRole("radio", { name: "Threads", exact: true }).waitFor();
 });

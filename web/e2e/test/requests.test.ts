@@ -43,6 +43,8 @@ class Traffic {
   readonly #requests: Request[] = [];
   readonly #frames = new Set<string | undefined>();
   socket: WebSocketRoute | undefined;
+  /** The text of all frames. */
+  received = "";
 
   constructor(page: Page) {
     this.#page = page;
@@ -58,6 +60,7 @@ class Traffic {
     await page.routeWebSocket(/\/ws$/, (socket) => {
       socket.connectToServer().onMessage((frames) => {
         socket.send(frames);
+        this.received += frames;
         for (const [, type] of String(frames).matchAll(/"type":"(\w+)"/g)) {
           this.#frames.add(type);
           if (type === "welcome") {
@@ -221,3 +224,60 @@ test("makes the requests that the workday benchmark simulates", async () => {
     expect.soft(await traffic.take(), name).toEqual(expected[name]);
   }
 });
+
+test.each(["unopened", "retained"])(
+  "follows mentions of many and profiles without a request (%s room)",
+  async (kind) => {
+    const [ann, ken, mei] = await Promise.all([
+      account(url, "Ann"),
+      account(url, "Ken"),
+      account(url, "Mei"),
+    ]);
+    const roomId = await createRoom(ken, ann, "Garden", 1);
+    const visitor = await Visitor.open(url, NEW_CONTEXT);
+    const { page } = visitor;
+    const traffic = new Traffic(page);
+    await traffic.start();
+    await visitor.openSignedIn(ann);
+    await traffic.frame("welcome");
+    const garden = sidebar(page).getByRole("link", { name: "Garden" });
+    if (kind === "retained") {
+      await garden.click();
+      await message(page, "Garden 1.").waitFor();
+      await traffic.frame("head");
+      await sidebar(page).getByRole("link", { name: "Later" }).click();
+    }
+    await traffic.take();
+    const send = (content: string) =>
+      ken.api.sendMessage(roomId, { clientId: randomUUID(), content });
+    const expectMentions = async (count: number) => {
+      await garden.getByText(`@${count}`, { exact: true }).waitFor();
+      await garden.getByText("Ken mentioned you").waitFor();
+      expect((await ann.api.room(roomId)).unreadMentions).toBe(count);
+      expect(await traffic.take()).toEqual([]);
+    };
+
+    await send("@all Water the roses");
+    await expectMentions(1);
+    await send("@here Lunch");
+    await expectMentions(2);
+    await ken.api.changes.edit(roomId, 1, "@all Welcome");
+    await expectMentions(3);
+    await ken.api.changes.edit(roomId, 2, "Water the roses");
+    await expectMentions(2);
+    await ken.api.changes.delete(roomId, 1);
+    await expectMentions(1);
+
+    await mei.api.updateMe({ displayName: "Mei Sato" });
+    await ken.api.updateMe({ displayName: "Ken Ito" });
+    await garden.getByText("Ken Ito mentioned you").waitFor();
+    expect(await traffic.take()).toEqual([]);
+    expect(traffic.received).not.toContain("Mei Sato");
+
+    await sidebar(page).getByRole("link", { name: "Inbox" }).click();
+    await page.getByRole("radio", { name: "Mentions" }).click();
+    const list = page.getByRole("list", { name: "Mentions" });
+    await list.getByText("Lunch").waitFor();
+    expect(await list.getByText(/Welcome|roses/).count()).toBe(0);
+  },
+);

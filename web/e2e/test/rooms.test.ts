@@ -38,7 +38,8 @@ test("an owner manages a group, and each member sees the changes", async () => {
 
   // Create a group with Ken, who sees it immediately, then invite Mei.
   await page.getByRole("button", { name: "New conversation" }).click();
-  await page.getByRole("menuitem", { name: "New private channel" }).click();
+  await page.getByRole("menuitem", { name: "New channel" }).click();
+  await dialog.getByRole("switch", { name: "Private channel" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("Tea");
   await dialog.getByRole("searchbox").fill(ken.username);
   await dialog.getByRole("button", { name: `@${ken.username}` }).click();

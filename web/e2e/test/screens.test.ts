@@ -69,8 +69,10 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await sidebar(page).waitFor();
   yield "home";
   await startDirect(page, ken.username);
+  yield "a direct conversation before its first message";
   for (const text of HARD) {
     await sendMessage(page, text);
+    await page.waitForURL(/\/r\//);
   }
   // Several short messages in a row from another user.
   const { roomId } = (await ken.api.rooms()).rooms[0] ?? { roomId: "" };
@@ -85,7 +87,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await searchField(page).fill(admin.username);
   await page.getByText(`@${admin.username}`).waitFor();
   yield "search";
-  await searchField(page).fill("nobody said that");
+  await searchField(page).fill("zqxv wkjh");
   await page.getByText("No messages match").waitFor();
   yield "search without results";
   await searchField(page).fill("from:");
@@ -118,6 +120,11 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await page.goto("/people");
   await page.getByText("@").first().waitFor();
   yield "people";
+  await page.getByText("@").first().click();
+  await dialog.getByText("Username").waitFor();
+  yield "profile card";
+  await page.keyboard.press("Escape");
+  await dialog.waitFor({ state: "detached" });
   await page.getByRole("button", { name: "Invite" }).click();
   await dialog.waitFor();
   yield "invite people";
@@ -134,7 +141,8 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await dialog.waitFor();
   yield "keyboard shortcuts";
   await giveUp();
-  await choose("New conversation", "New private channel");
+  await choose("New conversation", "New channel");
+  await dialog.getByRole("switch", { name: "Private channel" }).click();
   await dialog.getByLabel("Name", { exact: true }).fill("木霊 Tea");
   await dialog.getByRole("searchbox").fill(ken.username);
   await dialog.getByRole("button", { name: `@${ken.username}` }).click();

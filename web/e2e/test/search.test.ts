@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { expect, inject, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
-import { message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
+import { button, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
+import { rows } from "../src/inbox.js";
+import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
@@ -55,8 +57,9 @@ test("searches a conversation in Japanese, opens a result and returns", {
 
   await hits.last().getByRole("link").click();
   await message(page, "花見は土曜日です").waitFor();
-  expect(new URL(page.url()).pathname).toBe(`/r/${roomId}/1`);
+  expect(new URL(page.url()).pathname).toBe(`/search/r/${roomId}/1`);
   await page.goBack();
+  await page.getByRole("log").waitFor({ state: "hidden" });
   await expect.poll(() => hits.count()).toBe(2);
   expect(await searchField(page).inputValue()).toContain(`from:${ken.username}`);
 
@@ -95,9 +98,90 @@ test("is a separate page with infinite scrolling on a phone", {
   // Back returns to the same position in the results, and then to the room list.
   await page.getByRole("link", { name: "Back to search" }).tap();
   await expect.poll(() => hits.count()).toBe(70);
+  await requested.waitFor();
   const { y = -1 } = (await requested.boundingBox()) ?? {};
   expect(y > 0 && y < PHONE.viewport.height).toBe(true);
   await page.goBack();
   await sidebar(page).waitFor();
+  expect(visitor.consoleErrors).toEqual([]);
+});
+
+test("shows ten results with ten keys, and keeps the search in the URL", async () => {
+  // The word has no 7, which the query below would match.
+  const word = `w${randomUUID().slice(0, 8).replaceAll("7", "x")}`;
+  const texts = Array.from({ length: 10 }, (_, i) => `${word} item ${i + 1}.`);
+  // The room's name matches too, and is listed above the messages.
+  const { ann, roomId } = await talk(`Keys ${word}`, texts);
+  const visitor = await Visitor.open(url);
+  const { page } = visitor;
+  await visitor.openSignedIn(ann);
+  const selected = page.locator("[data-row][aria-current]");
+  const focused = (text: string) => selected.and(page.locator(":focus")).getByText(text).waitFor();
+
+  await openSearch(page);
+  await page.keyboard.type(word);
+  const keys = ["Enter", "j", "ArrowDown", "j", "j", "j", "j", "j", "j", "j"];
+  for (const [index, key] of keys.entries()) {
+    await page.keyboard.press(key);
+    await focused(`item ${10 - index}.`);
+    await message(page, `item ${10 - index}.`).waitFor();
+    expect(page.url()).toBe(`${url}/search/r/${roomId}/${10 - index}#q=${word}`);
+  }
+  await page.keyboard.press("k");
+  await focused("item 2.");
+  await checkScreen(page, "search-result");
+  await page.reload();
+  await focused("item 2.");
+
+  // Closing the conversation keeps a query that was changed beside it.
+  await searchField(page).fill(`${word} 7`);
+  await expect.poll(() => rows(page).first().textContent()).toContain("item 7.");
+  await page.keyboard.press("ArrowDown");
+  await focused("item 7.");
+  await page.keyboard.press("Escape");
+  await page.waitForURL(`${url}/search#q=${word}+7`);
+  await page.getByRole("combobox", { name: "Sort by" }).selectOption("Best match");
+  await page.getByRole("radio", { name: "Files" }).click();
+  await page.getByRole("region", { name: "Files" }).getByText("No files found").last().waitFor();
+  const link = `${url}/search#q=${word}+7&sort=best&tab=files`;
+  expect(page.url()).toBe(link);
+
+  await sidebar(page).getByRole("link", { name: "Later" }).click();
+  await searchField(page).waitFor({ state: "detached" });
+  await page.goBack();
+  for (const tab of [page, await visitor.tab(link)]) {
+    await tab.getByRole("radio", { name: "Files", checked: true }).waitFor();
+    expect(await searchField(tab).inputValue()).toBe(`${word} 7`);
+    expect(await tab.getByRole("combobox", { name: "Sort by" }).inputValue()).toBe("best");
+  }
+  expect(visitor.consoleErrors).toEqual([]);
+});
+
+test("finds a word inside a text file, lists the file and previews it", async () => {
+  const { ann, ken, roomId } = await talk(`Files ${randomUUID().slice(0, 8)}`, ["Hello"]);
+  const notes = new File(["Agenda\nThe greenhouse needs a new thermostat."], "notes.txt");
+  const { fileId } = await ken.api.files.send(roomId, notes);
+  await ken.api.sendMessage(roomId, {
+    clientId: randomUUID(),
+    content: "Minutes",
+    fileIds: [fileId],
+  });
+  const find = async () => (await ann.api.search("thermostat", { close: true })).closeMatches;
+  await expect.poll(find).toHaveLength(1);
+  const visitor = await Visitor.open(url);
+  const { page } = visitor;
+  await visitor.openSignedIn(ann, "/search#q=thermostat");
+  const hit = page.getByRole("region", { name: "Close matches" }).getByRole("link");
+
+  await hit.filter({ hasText: "notes.txt" }).locator("mark").getByText("thermostat").waitFor();
+  await page.getByRole("radio", { name: "Files" }).click();
+  await page.getByRole("combobox", { name: "File type" }).selectOption("Spreadsheets");
+  await hit.waitFor({ state: "detached" });
+  await page.getByRole("combobox", { name: "File type" }).selectOption("Documents");
+  await hit.getByText("greenhouse").click();
+  await checkScreen(page, "search-files");
+  await button(message(page, "Minutes"), "Preview notes.txt").click();
+  await page.getByRole("dialog").getByText("needs a new thermostat").waitFor();
+  await checkScreen(page, "text-preview");
   expect(visitor.consoleErrors).toEqual([]);
 });

@@ -12,6 +12,7 @@ import {
   message,
   numberedMessages,
   sendMessage,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -87,7 +88,7 @@ test("sends messages written during a server outage exactly once and in order", 
     await sendMessage(here.page, text);
     await delivery(here.page, text, "queued").waitFor();
   }
-  expect(await composer(here.page).inputValue()).toBe("");
+  expect(await textIn(composer(here.page))).toBe("");
 
   await server.run(ALLOW_LOOPBACK);
   for (const { page } of [here, there]) {

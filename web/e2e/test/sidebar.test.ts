@@ -151,8 +151,21 @@ test("a phone leaves a room by a long press, and keeps the tab bar on all tabs",
     await tabBar(page).getByRole("link", { name }).click();
     await tabBar(page).locator("[aria-current]", { hasText: name }).waitFor();
   }
-  await page.goto(
-    (await page.getByRole("link", { name: "User guide" }).getAttribute("href")) ?? "",
+  // The test servers have no manual. The site's own tests check that this page exists.
+  expect(await page.getByRole("link", { name: "User guide" }).getAttribute("href")).toBe(
+    "/manual/user/getting-started.html",
   );
-  await page.getByRole("navigation", { name: "User guide" }).waitFor();
+});
+
+test("the palette leads to a setting, and /remind sets a private reminder", async () => {
+  const { ann, roomId, page } = await group();
+  await composer(page).fill("/remind me tomorrow to call Ben");
+  await composer(page).press("Enter");
+  await page.getByText("Reminder set for").waitFor();
+  const [note] = (await ann.api.savedMessages()).messages;
+  expect(note).toMatchObject({ content: "call Ben", remindAt: expect.any(String) });
+  expect(note?.roomId).not.toBe(roomId);
+  await page.keyboard.press("Control+k");
+  await page.keyboard.type("qiuet hours\n");
+  await page.getByRole("switch", { name: "Quiet hours" }).and(page.locator(":focus")).waitFor();
 });

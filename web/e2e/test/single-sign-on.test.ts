@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { button, Visitor } from "../src/browser.js";
 import { startOidcProvider } from "../src/oidc-provider.js";
-import { checkScreen } from "../src/screens.js";
+import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
 
@@ -48,7 +48,7 @@ test("an existing team moves to single sign-on, and each person keeps one accoun
   const field = (label: string) => page.getByLabel(label, { exact: true });
   const saved = page.getByText("Saved", { exact: true });
   await visitor.openSignedIn(ada, "/manage");
-  await page.getByRole("link", { name: "Single sign-on", exact: true }).click();
+  await openAdminPage(page, "Sign-in", "Single sign-on");
   await field("Provider ID").fill("company");
   await button(page, "Add provider").click();
   await field("Issuer URL").fill(provider.issuer);
@@ -58,7 +58,7 @@ test("an existing team moves to single sign-on, and each person keeps one accoun
   await button(page, "Save").click();
   await saved.waitFor();
 
-  await page.getByRole("link", { name: "Sign-in policy" }).click();
+  await openAdminPage(page, "Sign-in", "Policy");
   await page.getByRole("switch", { name: "Require single sign-on" }).check();
   await page.getByRole("switch", { name: "Admit all single sign-on users" }).check();
   await page.getByRole("checkbox", { name: /^Ada/ }).check();

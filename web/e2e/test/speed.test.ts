@@ -35,7 +35,7 @@ test("shows a usable conversation within a second of navigation", {
     await page.addInitScript(() => {
       const check = () => {
         const messages = document.querySelectorAll("[role=log] article");
-        if (messages.length > 0 && document.querySelector("textarea") !== null) {
+        if (messages.length > 0 && document.querySelector("[data-message-input]") !== null) {
           document.documentElement.dataset["usableMs"] = String(performance.now());
         } else {
           requestAnimationFrame(check);

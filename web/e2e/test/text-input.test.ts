@@ -1,6 +1,6 @@
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, delivery, messages, Visitor } from "../src/browser.js";
+import { composer, delivery, messages, textIn, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
@@ -49,9 +49,9 @@ test("autocompletes mentions by part of a name, and emoji by shortcode", async (
   await page.getByRole("option").first().waitFor();
   await page.keyboard.press("Enter");
   await composer(page).pressSequentially(":tada:");
-  await expect.poll(() => composer(page).inputValue()).toBe(`はい@${haru.username} ok 👏🎉`);
-  await page.keyboard.press("Control+Z");
-  expect(await composer(page).inputValue()).toContain(":tada");
+  await expect.poll(() => textIn(composer(page))).toBe("はい@佐藤 はる ok 👏🎉");
+  await page.keyboard.press("Backspace");
+  expect(await textIn(composer(page))).toContain(":tada:");
   await page.keyboard.press("Control+Enter");
   await delivery(page, "👏", "acked").waitFor();
   expect(await stored()).toEqual([expect.stringContaining(`はい@${haru.username} ok 👏`)]);

@@ -4,6 +4,7 @@ import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
 import { message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { holdConnection } from "../src/held-connection.js";
 import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
@@ -153,4 +154,41 @@ test("warns the sender about users that a message does not reach", async () => {
   await page.getByRole("main").locator("header").getByText("Deactivated").waitFor();
   await admin.api.admin.changePerson(namesake.userId, { deactivated: false });
   await warning.waitFor({ state: "detached" });
+});
+
+test("a room opens behind a long run of replies with at most three history requests", async () => {
+  const mia = await account(url, "Mia");
+  const roomId = await group(ken, mia);
+  await post(ken, roomId, "The plan");
+  await stored(roomId, 1);
+  for (let batch = 0; batch < 9; batch++) {
+    await Promise.all(Array.from({ length: 50 }, () => post(ken, roomId, "Reply", 1)));
+  }
+  await stored(roomId, 451);
+  await mia.api.markRead(roomId, 150);
+
+  // Ken has nothing unread. Ann's first unread message is before the run, and Mia has read a part of it.
+  for (const [index, reader] of [ken, ann, mia].entries()) {
+    const visitor = await Visitor.open(url);
+    const { page } = visitor;
+    const requests: string[] = [];
+    page.on("request", (request) => requests.push(request.url()));
+    // The worst order: the app has the newest page before it learns that the room is unread.
+    const newest = page.waitForEvent("requestfinished", (request) =>
+      request.url().includes("/messages?limit="),
+    );
+    await page.route("**/api/v1/rooms", (route) => newest.then(() => route.continue()));
+    const { connect } = await holdConnection(page); // A connection discards prefetched responses.
+    await visitor.openSignedIn(reader, `/r/${roomId}`);
+    await message(page, "The plan").waitFor();
+    connect();
+    if (reader !== ken) {
+      await post(ken, roomId, `Live ${index}`);
+      await message(page, `Live ${index}`).waitFor();
+    }
+    // The live message is fetched if it precedes the connection.
+    const history = requests.filter((request) => /\/messages\?(?!after_seq=45\d)/.test(request));
+    expect(history.length, history.join("\n")).toBeLessThanOrEqual(3);
+    await page.close();
+  }
 });

@@ -99,7 +99,9 @@ test("shows each reader once, at the last message they read", async () => {
     .getByRole("button", { name: /^(Ken and Mei|Mei and Ken) have/ })
     .click();
   expect(await page.getByRole("dialog").getByRole("listitem").count()).toBe(2);
-  expect(await message(page, "one").getByRole("button").count()).toBe(0);
+  expect(await message(page, "one").getByRole("button", { name: "read up to here" }).count()).toBe(
+    0,
+  );
 });
 
 test("shows membership events between messages, without a request of their own", async () => {

@@ -9,8 +9,10 @@ import {
   message,
   messageToolsReady,
   NEW_CONTEXT,
+  textIn,
   Visitor,
 } from "../src/browser.js";
+import { openRow } from "../src/inbox.js";
 import { checkScreen } from "../src/screens.js";
 
 const url = inject("url");
@@ -44,7 +46,7 @@ test("typing after a link or a click goes to the nearest composer", async () => 
   await keyboard.press("Shift+Tab");
   await message(page, "Second").getByText("Second").click();
   await keyboard.type(SENTENCE);
-  expect(await composer(page).inputValue()).toBe(`1 ${SENTENCE}`);
+  expect(await textIn(composer(page))).toBe(`1 ${SENTENCE}`);
 
   await message(page, "Second").getByText("Second").click();
   await keyboard.press("ArrowUp");
@@ -54,7 +56,7 @@ test("typing after a link or a click goes to the nearest composer", async () => 
   await reply.and(page.locator(":focus")).waitFor();
   await thread.getByRole("article").getByText("First").click();
   await keyboard.type(SENTENCE);
-  expect(await reply.inputValue()).toBe(SENTENCE);
+  expect(await textIn(reply)).toBe(SENTENCE);
 
   // An IME needs the focus before its first key.
   const devtools = await page.context().newCDPSession(page);
@@ -63,7 +65,7 @@ test("typing after a link or a click goes to the nearest composer", async () => 
     await keyboard.insertText(text);
     await thread.getByRole("article").getByText("First").click();
   }
-  expect(await reply.inputValue()).toBe(`${SENTENCE}はい`);
+  expect(await textIn(reply)).toBe(`${SENTENCE}はい`);
   expect(await page.getByRole("log").getByRole("button", { pressed: true }).count()).toBe(0);
 
   await reply.fill("@ken أولا راجع ملف README ثم أخبرني أخيرا!");
@@ -72,11 +74,12 @@ test("typing after a link or a click goes to the nearest composer", async () => 
 
 test("the inbox shows matched keywords, and typing after a click starts a reply", async () => {
   const page = await open("/inbox", "Two invoices, one **INVOICE**", "See `invoice.pdf`");
+  await openRow(page, "invoice");
   await message(page, "See").getByText("Keyword: invoice").waitFor();
   await expect.poll(() => page.locator("mark").allTextContents()).toEqual(["INVOICE"]);
   await page.locator("mark").click();
   await page.keyboard.type(`each ${SENTENCE}`);
-  expect(await composer(page).inputValue()).toBe(`each ${SENTENCE}`);
+  expect(await textIn(composer(page))).toBe(`each ${SENTENCE}`);
   await checkScreen(page, "keywords");
 });
 
@@ -87,7 +90,7 @@ test("unsaved settings keep Save in view, and survive a link, Back and a reload"
   const follow = (name: string) => page.getByRole("link", { name, exact: true }).click();
   const title = (name: string) => page.getByRole("heading", { name, level: 1 }).waitFor();
   await page.getByLabel("Allowed file types").fill("pdf");
-  await follow("Settings");
+  await follow("Server");
   await closeDialog(page, "Discard");
 
   await page.getByLabel("Team name").fill("Unsaved");
@@ -100,9 +103,9 @@ test("unsaved settings keep Save in view, and survive a link, Back and a reload"
   await page.evaluate(() => void setTimeout(() => location.reload()));
   await warning;
   expect(await page.getByLabel("Team name").inputValue()).toBe("Unsaved");
-  expect(page.url()).toMatch(/settings$/);
+  expect(page.url()).toMatch(/server$/);
 
   await page.evaluate(() => history.back());
   await closeDialog(page, "Discard");
-  await title("Uploads");
+  await title("Messages and files");
 });

@@ -11,7 +11,7 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
-import { showContext } from "../src/inbox.js";
+import { openRow } from "../src/inbox.js";
 import { Reader } from "./model/reader.js";
 import { Random, World } from "./model/world.js";
 
@@ -48,7 +48,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   const { page } = visitor;
   await visitor.openSignedIn(ann, "/foryou");
 
-  await showContext(page, "in the thread");
+  await openRow(page, "in the thread");
   await expectRoom({ mentions: [{ seq: 2 }] });
   const reply = page.getByRole("complementary", { name: "Thread" }).getByRole("textbox");
   await reply.fill("my reply");
@@ -59,7 +59,7 @@ test("reading and writing in a thread on a phone leaves the room unread", async 
   expect(await ann.api.room(roomId)).toMatchObject({ readSeq: 0, unread: 2 });
 
   await page.getByRole("button", { name: "Back to the conversation" }).click();
-  await showContext(page, "in the room");
+  await openRow(page, "in the room");
   await expectRoom({ unread: 0, unreadMentions: 0 });
 });
 
@@ -77,7 +77,7 @@ test("a mention stays until it is on screen, and the sidebar leads to it", async
   await message(page, "filler 59").waitFor();
   await send(`@${ann.username} at the end`);
   await expectRoom({ readSeq: 63, mentions: [{ seq: 62 }, { seq: 1 }] });
-  await expect.poll(() => page.title()).toMatch(/^\(1\)/);
+  await expect.poll(() => page.title()).toMatch(/^\(2\)/);
 
   await badge(page).and(page.locator("[href$='/1']")).click();
   await expectRoom({ mentions: [{ seq: 62 }] });
@@ -219,7 +219,7 @@ test.each([
 ])("an open page looks like a fresh page: seed %i, %s", async (seed, path, tab) => {
   const ann = await account(url, "Ann");
   const world = await World.create(url, seed, ann);
-  // The inbox renders only the cards in view.
+  // The inbox renders only the rows in view.
   const viewport = { width: 1280, height: 5000 };
   const [visitor, other] = await Promise.all([
     Visitor.open(url, { ...WITH_SERVICE_WORKER, viewport }),

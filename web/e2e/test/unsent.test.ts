@@ -9,6 +9,7 @@ import {
   message,
   sendMessage,
   signOut,
+  textIn,
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
@@ -50,7 +51,7 @@ test("keeps an edit through a reload and a conflict with another device", async 
   await page.keyboard.type(" with @");
   await page.getByRole("option", { name: /Ken/ }).click();
   const text = `At nine with @${ken.username}`;
-  await expect.poll(() => editor(page).inputValue()).toBe(`${text} `);
+  await expect.poll(() => textIn(editor(page))).toBe("At nine with @Ken ");
 
   await ann.api.changes.edit(roomId, 1, "At ten");
   await page.reload();
@@ -72,7 +73,7 @@ test("keeps a draft that another device replaces, and asks before sign-out destr
   const visitors = [await Visitor.open(url, WITH_SERVICE_WORKER), await Visitor.open(url)] as const;
   await Promise.all(visitors.map((visitor) => visitor.openSignedIn(mei, `/r/${roomId}`)));
   const [{ page: desktop }, { page: phone }] = visitors;
-  const draftOf = (page: Page) => expect.poll(() => composer(page).inputValue());
+  const draftOf = (page: Page) => expect.poll(() => textIn(composer(page)));
   await composer(desktop).fill("A long plan for Monday");
   await draftOf(phone).toBe("A long plan for Monday");
 
@@ -127,7 +128,7 @@ test("recovers rejected text in an archived room and after the room is deleted",
   await ken.api.updateRoom(roomId, { archived: false });
   await composer(page).waitFor();
   await message(page, "First message").getByRole("button", { name: "Edit", exact: true }).click();
-  await expect.poll(() => composer(page).inputValue()).toBe("My draft\nFirst message");
+  await expect.poll(() => textIn(composer(page))).toBe("My draft\nFirst message");
 
   await ken.api.deleteRoom(roomId);
   await composer(page).waitFor({ state: "detached" });

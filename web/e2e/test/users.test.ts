@@ -29,15 +29,19 @@ test("guides the first user of a server to an invitation", async () => {
   await page.keyboard.press("Enter");
   const link = await page.getByLabel("Invite link", { exact: true }).inputValue();
   await page.getByRole("img", { name: "QR code" }).waitFor();
+  await page.getByText("Other devices cannot open this link").waitFor();
+  const next = await page.getByRole("button", { name: "Continue" }).boundingBox();
+  expect(next && next.y + next.height).toBeLessThan(page.viewportSize()?.height ?? 0);
 
   const invited = await Visitor.open(server.url);
   await invited.page.goto(new URL(link).pathname);
   await invited.page.getByRole("heading", { name: "Ada invited you to Hinoki" }).waitFor();
   await invited.page.getByText("Everyone").waitFor();
-  await page.getByRole("button", { name: "Open conversation" }).click();
+  await page.getByRole("button", { name: "Continue" }).click();
+  await page.getByRole("link", { name: "Everyone" }).first().click();
   await composer(page).waitFor();
   await sidebar(page).getByText("Hinoki", { exact: true }).waitFor();
-  await expect.poll(() => page.title()).toBe("Hinoki");
+  await expect.poll(() => page.title()).toBe("#Everyone · Hinoki");
   ada = await registeredInBrowser(server.url, "ada");
   expect((await ada.api.admin.settings()).registration).toBe("invite");
   expect([...visitor.consoleErrors, ...invited.consoleErrors]).toEqual([]);
@@ -99,6 +103,7 @@ test("lets an administrator deactivate, reactivate and remove a user", async () 
   };
   await visitor.openSignedIn(ada, "/people");
   await page.getByRole("link", { name: "Administration" }).click();
+  await page.getByRole("link", { name: "Users", exact: true }).click();
   await page.getByRole("searchbox", { name: "Find people" }).fill(eve.username);
 
   await choose("Deactivate");

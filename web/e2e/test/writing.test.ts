@@ -1,3 +1,4 @@
+import type { Locator } from "playwright-core";
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
@@ -6,8 +7,11 @@ import {
   chooseFromMenu,
   closeDialog,
   composer,
+  delivery,
   message,
+  messageToolsReady,
   sendMessage,
+  textIn,
 } from "../src/browser.js";
 import { visitors } from "../src/visitors.js";
 
@@ -22,30 +26,85 @@ async function conversation() {
   await ken.api.updateMe({ workingHours: { days, from: "09:00", to: "18:00", timeZone: "UTC" } });
   const { roomId } = await direct(ann, ken);
   const stored = async () => (await ann.api.messages(roomId)).messages;
-  return { ann, stored, page: await open(ann, `/r/${roomId}`) };
+  return { ann, ken, stored, page: await open(ann, `/r/${roomId}`) };
 }
 
-test("continues and ends a list, and undo turns a rich paste into text", async () => {
-  const { page } = await conversation();
+/** Pastes as the browser would, without the system's clipboard. */
+function paste(input: Locator, text: string, html: string): Promise<void> {
+  return input.evaluate(
+    (element, types) => {
+      const clipboardData = new DataTransfer();
+      for (const [type, data] of Object.entries(types)) {
+        clipboardData.setData(type, data);
+      }
+      element.dispatchEvent(
+        new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }),
+      );
+    },
+    { "text/plain": text, "text/html": html },
+  );
+}
+
+test("writes formatting, chips, a list and code, and an edit that changes nothing sends nothing", async () => {
+  const { ann, ken, page, stored } = await conversation();
+  const name = `seeds-${ann.username}`;
+  const channel = await ann.api.createRoom({ roomType: "channel", name });
   const box = composer(page);
-  await box.fill("- rake");
-  await box.press("Shift+Enter");
-  await page.keyboard.type("hoe");
-  await box.press("Shift+Enter");
-  await box.press("Shift+Enter");
-  await box.evaluate((field) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", "Dig now");
-    clipboardData.setData(
-      "text/html",
-      '<style>p{}</style><span style="font-weight:700">Dig</span> now',
-    );
-    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  await box.pressSequentially("_Hi_ @Ke");
+  await page.getByRole("option", { name: ken.username }).click();
+  await page.keyboard.type(`see #${name.slice(0, -1)}`);
+  await page.getByRole("option", { name }).waitFor();
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Shift+Enter");
+  await page.keyboard.type("- rake\nhoe\n\n```sh\nls *.txt\n```docs");
+  expect(await textIn(box)).toBe(`Hi @Ken see #${name} \nrake\nhoe\nls *.txt\ndocs`);
+  await page.keyboard.press("Shift+Home");
+  await page.keyboard.press("Control+k");
+  await page.getByLabel("Link address").fill("example.com");
+  expect(await violations(page, "editor")).toEqual([]);
+  await page.keyboard.press("Enter");
+  await page.keyboard.press("Enter");
+
+  await delivery(page, "rake", "acked").waitFor();
+  const [sent] = await stored();
+  expect(sent).toMatchObject({
+    content: `*Hi* @${ken.username} see [#${name}](${url}/r/${channel.roomId}) \n- rake\n- hoe\n\`\`\`sh\nls *.txt\n\`\`\`\n[docs](https://example.com/)`,
+    mentions: [{ userId: ken.userId }],
   });
-  await button(page, "Paste as text instead").waitFor();
-  expect(await box.inputValue()).toBe("- rake\n- hoe\n**Dig** now");
-  await box.press("ControlOrMeta+z");
-  expect(await box.inputValue()).toBe("- rake\n- hoe\nDig now");
+
+  await messageToolsReady(page);
+  await box.press("ArrowUp");
+  const edit = page.getByRole("log").getByRole("textbox");
+  await edit.locator("[data-mention]").waitFor();
+  await edit.press("Enter");
+  await edit.waitFor({ state: "detached" });
+  await sendMessage(page, "marker");
+  await delivery(page, "marker", "acked").waitFor();
+  expect((await stored()).find(({ seq }) => seq === sent?.seq)).toEqual(sent);
+});
+
+test("a rich paste loads nothing, and can be undone or turned into text", async () => {
+  const { page } = await conversation();
+  const seen: string[] = [];
+  page.on("request", (request) => request.url().includes("pasted") && seen.push(request.url()));
+  page.on("console", (line) => line.type() === "error" && seen.push(line.text()));
+  const box = composer(page);
+  const html = `<style>@import "/pasted.css"</style><link rel="stylesheet" href="/pasted.css">
+    <img src="/pasted.png" onerror="console.error('ran')"><iframe src="/pasted"></iframe>
+    <span style="font-weight:700;background:url(/pasted.png)">Dig</span> now`;
+  await box.fill("Typed ");
+  await paste(box, "Dig now", html);
+  expect(await box.locator("strong").textContent()).toBe("Dig");
+  await button(page, "Paste as text instead").click();
+  expect([await textIn(box), await box.locator("strong").count()]).toEqual(["Typed Dig now", 0]);
+
+  await paste(box, "!", `${"<div>".repeat(100_000)}!`);
+  await page.getByText("too complex to paste").waitFor();
+  await paste(box, "line\n".repeat(1_000_000), "");
+  await page.getByText("too long for a message").waitFor();
+  await box.press("Enter");
+  await delivery(page, "Typed Dig now!", "acked").waitFor();
+  expect(seen).toEqual([]);
 });
 
 test("formats Japanese text during an IME composition, and undo reverts a shortcut", async () => {
@@ -60,18 +119,36 @@ test("formats Japanese text during an IME composition, and undo reverts a shortc
     selectionEnd: 2,
   });
   await button(page, "Block quote").click();
-  expect(await box.inputValue()).toBe("> これは大事");
+  expect(await box.locator("blockquote").textContent()).toBe("これは大事");
 
-  const select = () => box.evaluate((area: HTMLTextAreaElement) => area.setSelectionRange(5, 7));
-  await select();
+  await box.press("Shift+ArrowLeft");
+  await box.press("Shift+ArrowLeft");
   await box.press("Control+b");
-  await expect.poll(() => box.inputValue()).toBe("> これは**大事**");
+  expect(await box.locator("strong").textContent()).toBe("大事");
   await box.press("Control+z");
-  expect(await box.inputValue()).toBe("> これは大事");
-  await select();
+  expect(await box.locator("strong").count()).toBe(0);
   await box.press("Control+i");
   await button(page, "Send").click();
   expect(await message(page, "大事").locator("em").textContent()).toBe("大事");
+});
+
+test("the text area works until the editor has loaded, and hands over its text and caret", async () => {
+  const { page, stored } = await conversation();
+  await composer(page).waitFor();
+  let release = () => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route("**/assets/RichField-*", (route) => released.then(() => route.continue()));
+  await page.reload();
+  await page.locator("textarea[data-provisional]").pressSequentially("```\nls\n```");
+  await page.keyboard.press("Enter");
+  await page.keyboard.type("a **b**");
+  release();
+  await composer(page).locator("strong").waitFor();
+  await page.keyboard.type("c");
+  await page.keyboard.press("Enter");
+  await expect.poll(stored).toMatchObject([{ content: "```\nls\n```" }, { content: "a **bc**" }]);
 });
 
 test("highlights code with enough contrast, and ticks a checklist", async () => {
@@ -94,7 +171,7 @@ test("schedules a file for the recipient's working hours, then edits, moves and 
   await page.getByRole("radio", { name: "When they start work", checked: true }).waitFor();
   expect(await violations(page, "send later")).toEqual([]);
   await closeDialog(page, "Schedule");
-  expect(await composer(page).inputValue()).toBe("");
+  expect(await textIn(composer(page))).toBe("");
   expect(await waiting()).toMatchObject([
     { sendAt: expect.stringContaining("T09:00"), fileIds: [expect.any(String)] },
   ]);

@@ -5,12 +5,22 @@ export interface TokenRequest {
   readonly kodama: "token";
 }
 
+/** Sent by the iframe when the number of unread messages changes. */
+export interface UnreadReport {
+  readonly kodama: "unread";
+  readonly count: number;
+}
+
 /** Sent by the host page. */
 export interface TokenResponse {
   readonly kodama: "token";
-  /** Absent if no user is signed in to the host application. */
+  /** The HTTP status of the token endpoint, or 0 if it is unreachable. Absent before 0.5.0. */
+  readonly status?: number | undefined;
+  /** The body of a successful response. */
   readonly token?: string | undefined;
+  /** Empty if the page names no room, or names it by `externalId`. */
   readonly roomId: string;
+  readonly externalId?: string | undefined;
   readonly look: Theme;
 }
 

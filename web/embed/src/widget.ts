@@ -1,7 +1,7 @@
-import type { Theme, TokenRequest, TokenResponse } from "./protocol";
+import type { Theme, TokenRequest, TokenResponse, UnreadReport } from "./protocol";
 
 /**
- * Embeds one room in a page, at the position of this script:
+ * Embeds one room, or without `data-room` all of the user's rooms, at the position of this script:
  *
  *   <script src="https://chat.example.com/embed/widget.js" data-room="18236051738700" data-token="/chat-token"></script>
  *
@@ -13,14 +13,17 @@ import type { Theme, TokenRequest, TokenResponse } from "./protocol";
 (() => {
   const script = document.currentScript as HTMLScriptElement;
   const server = new URL(script.src).origin;
-  const { room, token, accent, title } = script.dataset;
+  const { room, externalId, token, accent, title } = script.dataset;
 
   const frame = document.createElement("iframe");
   frame.src = new URL("room.html", script.src).href;
   frame.title = title ?? "Chat";
   frame.className = "kodama-room";
-  frame.setAttribute("sandbox", "allow-scripts allow-same-origin allow-forms allow-popups");
-  frame.setAttribute("allow", "clipboard-write");
+  frame.setAttribute(
+    "sandbox",
+    "allow-scripts allow-same-origin allow-forms allow-popups allow-downloads",
+  );
+  frame.setAttribute("allow", "clipboard-write; fullscreen");
   Object.assign(frame.style, { border: "0", width: "100%", height: "100%", minHeight: "20rem" });
   script.after(frame);
 
@@ -45,21 +48,42 @@ import type { Theme, TokenRequest, TokenResponse } from "./protocol";
     return "white";
   }
 
-  async function fetchToken(): Promise<string | undefined> {
-    const response = await fetch(token ?? "", { headers: { Accept: "text/plain" } });
-    return response.ok ? (await response.text()).trim() : undefined;
+  /** Only this page has the application's cookies. The iframe interprets the result. */
+  async function callTokenEndpoint(): Promise<Pick<TokenResponse, "status" | "token">> {
+    try {
+      const response = await fetch(token ?? "", {
+        headers: { Accept: "text/plain" },
+        cache: "no-store",
+        signal: AbortSignal.timeout(10_000),
+      });
+      return {
+        status: response.status,
+        token: response.ok ? (await response.text()).trim() : undefined,
+      };
+    } catch {
+      return { status: 0 };
+    }
   }
 
-  addEventListener("message", async ({ source, origin, data }: MessageEvent<TokenRequest>) => {
-    if (source === frame.contentWindow && origin === server && data?.kodama === "token") {
-      const accessToken = await fetchToken().catch(() => undefined);
-      const response: TokenResponse = {
-        kodama: "token",
-        token: accessToken,
-        roomId: room ?? "",
-        look: pageTheme(),
-      };
-      frame.contentWindow?.postMessage(response, server);
-    }
-  });
+  addEventListener(
+    "message",
+    async ({ source, origin, data }: MessageEvent<TokenRequest | UnreadReport>) => {
+      if (source !== frame.contentWindow || origin !== server) {
+        return;
+      }
+      if (data?.kodama === "unread") {
+        const detail = { count: data.count };
+        frame.dispatchEvent(new CustomEvent("kodama-unread", { bubbles: true, detail }));
+      } else if (data?.kodama === "token") {
+        const response: TokenResponse = {
+          kodama: "token",
+          ...(await callTokenEndpoint()),
+          roomId: room ?? "",
+          externalId,
+          look: pageTheme(),
+        };
+        frame.contentWindow?.postMessage(response, server);
+      }
+    },
+  );
 })();

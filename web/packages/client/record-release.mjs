@@ -40,7 +40,7 @@ const modules = [...modulesOf(/from "\.\/(.*)\.js"/g), ...baseModules];
 const namedExports = new Set(index.replace(/ from ".*"/g, "").match(/\w+/g));
 const declarations = modules.map((module) =>
   hideConstructors(module, read(module).replace(PRIVATE, ""))
-    .replace(/^import .*\n/gm, "")
+    .replace(/^(import .*|export type \{.*\} from .*)\n/gm, "")
     .replace(/class ApiBase \{\n/, "$&    protected constructor(...own: any[]);\n")
     .replace(HOST, 'type Host = import("@kodama/client").KodamaClient;')
     .replace(

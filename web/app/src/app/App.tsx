@@ -1,15 +1,16 @@
 import type { Session } from "@kodama/client";
+import { parseRoute, type Route } from "@kodama/react/internal/browser/routes";
+import { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { AvatarContext } from "@kodama/react/internal/ui/avatars";
+import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
 import { useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { clearPrefetched } from "../browser/prefetch";
-import { navigate, parseRoute, previousRoute, type Route, useRoute } from "../browser/router";
-import { Chat } from "../chat/chat";
-import { ChatProvider } from "../chat/context";
+import { navigate, previousRoute, useRoute } from "../browser/router";
 import { renewPush, unsubscribePush } from "../features/notifications/push";
 import { syncLocale } from "../features/notifications/syncLocale";
 import { useServerInfo } from "../features/signin/useServerInfo";
-import { useLanguage } from "../i18n/i18n";
-import { AvatarContext } from "../ui/avatars";
-import { lazyPage, withTexts } from "../ui/lazy";
 import ChatPage from "./ChatPage";
 import { PLUGINS } from "./plugins";
 
@@ -72,8 +73,8 @@ export function App({ session }: { readonly session: Session }) {
           <FirstInvitation
             heading
             api={session.api}
-            onDone={(roomId) => {
-              navigate({ page: "room", roomId }, "replace");
+            onDone={() => {
+              navigate({ page: "home" }, "replace");
               finishSetup();
             }}
           />

@@ -1,15 +1,24 @@
+import { CoveredContext, useIsSplit, useWidth } from "@kodama/react/internal/browser/page";
+import { contextOf, type Route } from "@kodama/react/internal/browser/routes";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import type { Extensions } from "@kodama/react/internal/chat/extensions";
+import { Layers } from "@kodama/react/internal/conversation/Layers";
+import { MessageContexts } from "@kodama/react/internal/conversation/MessageContexts";
+import { plainEmojiSlot } from "@kodama/react/internal/conversation/messageSlots";
+import {
+  LazyUnsentBanner,
+  loadRecovery,
+} from "@kodama/react/internal/features/composer/editor/Recoverable";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { Suspense, useCallback, useState } from "react";
 import { loadOnFirstInput } from "../browser/firstInput";
-import { CoveredContext, useWidth } from "../browser/page";
-import { handleInternalLink, navigate, type Route } from "../browser/router";
-import { useChatState } from "../chat/context";
-import { MediaPlayers } from "../features/attachments/players";
+import { handleInternalLink } from "../browser/router";
+import { HomeChecklist } from "../features/admin/checklist/HomeChecklist";
+import { CallBackButton } from "../features/calls/CallBackButton";
 import { Calls } from "../features/calls/Calls";
-import { ChannelLabel } from "../features/channels/ChannelLabel";
-import { LazyUnsentBanner, loadRecovery } from "../features/composer/editor/Recoverable";
-import { TextWithEmoji } from "../features/emoji/EmojiGlyph";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
-import { ModerationDialogs } from "../features/moderation/ModerationDialogs";
 import { NotificationPrompt } from "../features/notifications/NotificationPrompt";
 import { useUnreadAlerts } from "../features/notifications/useUnreadAlerts";
 import { RoomMenuLayer } from "../features/rooms/menu/RoomMenuLayer";
@@ -18,33 +27,32 @@ import { RoomItem } from "../features/rooms/RoomItem";
 import { Sidebar } from "../features/rooms/sidebar/Sidebar";
 import { Welcome } from "../features/rooms/Welcome";
 import { DueReminders } from "../features/saved/DueReminders";
-import { QuickSwitcher } from "../features/search/QuickSwitcher";
+import { Palette } from "../features/search/Palette";
 import { SearchButton } from "../features/search/SearchButton";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
-import { SignOutFallback } from "../features/settings/SignOutFallback";
-import { UserMention } from "../features/users/UserMention";
-import { ModalLayer } from "../features/views/ModalLayer";
-import { useT } from "../i18n/i18n";
-import { ChannelLabelContext } from "../markdown/inline";
-import { EmojiTextContext, MentionContext } from "../markdown/Markdown";
-import { cx } from "../ui/classes";
-import { Loading } from "../ui/Loading";
-import { lazyComponent } from "../ui/lazy";
 import { isTabPage } from "../ui/Tab";
 import { ConnectionBanner } from "./ConnectionBanner";
+import { Commands } from "./commands/Commands";
 import { MainPane } from "./MainPane";
-import { plainEmojiSlot } from "./messageSlots";
 import { OwnAvatar } from "./OwnAvatar";
+import { RouteTitle } from "./RouteTitle";
 import { SidebarLinks } from "./SidebarLinks";
 import { SidePanel } from "./SidePanel";
 import { TabBar } from "./TabBar";
-import { Toasts } from "./Toasts";
 import { usePageShortcuts } from "./usePageShortcuts";
+import { useRouteFocus } from "./useRouteFocus";
 
 const AvailabilityDialog = lazyComponent(
   () => import("../features/notifications/AvailabilityDialog"),
 );
 const ShortcutsDialog = lazyComponent(() => import("../features/settings/ShortcutsDialog"));
+
+const EXTENSIONS: Extensions = {
+  CallBackButton,
+  DiagnosticsDialog: lazyComponent(
+    () => import("../features/notifications/diagnostics/DiagnosticsDialog"),
+  ),
+};
 
 loadOnFirstInput(loadRecovery);
 loadOnFirstInput(async () => (await import("../markdown/copy")).installCopyHandler());
@@ -55,13 +63,11 @@ loadOnFirstInput(async () => (await import("../markdown/copy")).installCopyHandl
  */
 export default function ChatPage(props: { readonly route: Route }) {
   return (
-    <MentionContext value={UserMention}>
-      <EmojiTextContext value={TextWithEmoji}>
-        <ChannelLabelContext value={ChannelLabel}>
-          <ChatLayout {...props} />
-        </ChannelLabelContext>
-      </EmojiTextContext>
-    </MentionContext>
+    <MessageContexts extensions={EXTENSIONS}>
+      <Commands>
+        <ChatLayout {...props} />
+      </Commands>
+    </MessageContexts>
   );
 }
 
@@ -81,7 +87,9 @@ function ChatLayout({ route }: { readonly route: Route }) {
   // The Administration area has its own navigation in place of the room list.
   const isAdminArea = route.page === "manage";
   const isCovered = width === "narrow" && panelRoute !== undefined;
-  const hasPanel = panelRoute !== undefined || (route.page === "inbox" && !!route.context);
+  const context = contextOf(route);
+  const isSplit = useIsSplit();
+  const hasPanel = panelRoute !== undefined || (context !== undefined && !isSplit);
   const [overlay, setOverlay] = useState<"shortcuts" | "switcher" | "availability">();
   const closeOverlay = useCallback(() => setOverlay(undefined), []);
   const isSwitching = overlay === "switcher";
@@ -89,27 +97,34 @@ function ChatLayout({ route }: { readonly route: Route }) {
     <OwnAvatar compact={compact} onPress={() => setOverlay("availability")} />
   );
   useRecordVisit(roomId);
-  useUnreadAlerts(roomId);
+  useRouteFocus(route);
+  useUnreadAlerts(roomId ?? context?.roomId);
   usePageShortcuts(route, setOverlay);
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: a link that is pressed by key is clicked too
     // biome-ignore lint/a11y/noStaticElementInteractions: what is clicked are the links in it
     <div onClick={handleInternalLink} className="flex h-full flex-col">
+      {/* biome-ignore lint/a11y/useValidAnchor: following it would replace a fragment that holds a query */}
       <a
         href="#main"
+        onClick={(event) => {
+          event.preventDefault();
+          document.getElementById("main")?.focus();
+        }}
         className="sr-only z-50 rounded-lg bg-accent px-4 py-2 font-semibold text-accent-ink focus:not-sr-only focus:fixed focus:top-2 focus:inset-s-2"
       >
         {t("app.skip")}
       </a>
+      <RouteTitle route={route.page === "home" && !listAlone ? { page: "inbox" } : route} />
       <Calls />
       <ConnectionBanner />
       <LazyUnsentBanner />
       <DueReminders />
       <div className="flex min-h-0 flex-1 max-md:relative">
         <div
-          {...(listAlone ? { role: "main", id: "main" } : {})}
+          {...(listAlone ? { role: "main", id: "main", tabIndex: -1 } : {})}
           className={cx(
-            "min-h-0 w-full md:w-auto print:hidden",
+            "min-h-0 w-full outline-none md:w-auto print:hidden",
             (isAdminArea || (width === "narrow" && !listAlone)) && "hidden",
           )}
         >
@@ -117,9 +132,16 @@ function ChatLayout({ route }: { readonly route: Route }) {
           <Sidebar
             openRoomId={roomId}
             rail={hasPanel && width === "middle"}
-            searchSlot={(rail) => <SearchButton folded={rail} />}
+            searchSlot={(rail) => (
+              <SearchButton folded={rail} onPress={() => setOverlay("switcher")} />
+            )}
             linksSlot={(rail) => <SidebarLinks rail={rail} />}
-            promptSlot={<NotificationPrompt />}
+            promptSlot={
+              <>
+                <NotificationPrompt />
+                {listAlone && <HomeChecklist compact />}
+              </>
+            }
             emptySlot={
               width === "narrow" ? <Welcome onlyUserSlot={<OnboardingLink />} /> : undefined
             }
@@ -129,31 +151,26 @@ function ChatLayout({ route }: { readonly route: Route }) {
             }
           />
         </div>
-        {!listAlone && (
-          <div
-            inert={isCovered}
-            className={cx("flex min-h-0 min-w-0 flex-1", !isAdminArea && "sheet")}
-          >
-            <CoveredContext value={isCovered || isSwitching}>
-              <Suspense
-                fallback={
-                  <Loading onClose={() => navigate({ page: "home" }, "up")}>
-                    {route.page === "settings" && <SignOutFallback />}
-                  </Loading>
-                }
-              >
-                <MainPane route={route} width={width} />
-              </Suspense>
-            </CoveredContext>
-          </div>
-        )}
+        <div
+          inert={isCovered}
+          className={cx(
+            "flex min-h-0 min-w-0 flex-1",
+            listAlone ? "pointer-events-none absolute inset-0 -z-10" : "relative",
+            !isAdminArea && !listAlone && "sheet",
+          )}
+        >
+          <CoveredContext value={isCovered || isSwitching}>
+            <MainPane route={route} width={width} />
+          </CoveredContext>
+        </div>
         <CoveredContext value={isSwitching}>
           {room && panelRoute && <SidePanel key={room.roomId} room={room} route={panelRoute} />}
         </CoveredContext>
       </div>
       {width === "narrow" && isTabPage(route) && !hasPanel && <TabBar />}
       {isSwitching && (
-        <QuickSwitcher
+        <Palette
+          room={room}
           Room={RoomItem}
           recentSlot={<RecentRooms openRoomId={roomId} />}
           onClose={closeOverlay}
@@ -166,10 +183,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
         )}
       </Suspense>
       <RoomMenuLayer />
-      <MediaPlayers />
-      <ModerationDialogs />
-      <ModalLayer />
-      <Toasts />
+      <Layers />
     </div>
   );
 }

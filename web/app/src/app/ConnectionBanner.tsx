@@ -1,13 +1,14 @@
 import type { ConnectionState } from "@kodama/client";
+import { useHasNetwork } from "@kodama/react/internal/browser/page";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isNetworkRefused } from "@kodama/react/internal/requests/errors";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useEffect, useState } from "react";
-import { useHasNetwork } from "../browser/page";
-import { useChat, useChatState } from "../chat/context";
-import { useT } from "../i18n/i18n";
-import { isNetworkRefused } from "../requests/errors";
 import { ProxySessionBanner, useProxySessionExpired } from "../requests/ProxySessionBanner";
-import { useLoad } from "../requests/useLoad";
-import { Button } from "../ui/Button";
 import { Mascot } from "../ui/Mascot";
+import { HeaderNotice } from "./HeaderNotice";
 import { PollingNotice } from "./PollingNotice";
 
 /** Reconnects shorter than this show no banner. */
@@ -69,8 +70,8 @@ export function ConnectionBanner() {
       <ProxySessionBanner save={() => chat.client.kept()} />
       {isPolling && !isProxyExpired && <PollingNotice />}
       {shown && (
-        <div className="rise flex min-h-10 shrink-0 items-center justify-center gap-2.5 px-4 py-1 text-fine text-ink-soft">
-          <Mascot asleep className="size-7.5 shrink-0" />
+        <HeaderNotice>
+          <Mascot asleep className="size-6 shrink-0 max-md:hidden" />
           {/*
            * The countdown is outside the live region above, so screen readers do not announce it
            * every second.
@@ -94,7 +95,7 @@ export function ConnectionBanner() {
               {t("connection.now")}
             </Button>
           )}
-        </div>
+        </HeaderNotice>
       )}
     </>
   );

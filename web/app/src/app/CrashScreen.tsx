@@ -1,8 +1,8 @@
+import { currentTranslator } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { Component, type ReactNode } from "react";
 import { purgeOfflineCopy } from "../browser/offlineLease";
-import { currentTranslator } from "../i18n/i18n";
-import { Button } from "../ui/Button";
-import { Empty } from "../ui/Notice";
 
 /** An error boundary that shows a reload prompt instead of a blank page. */
 export class CrashScreen extends Component<

@@ -1,9 +1,10 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { BellOff } from "lucide-react";
-import { useChatState } from "../chat/context";
 import { usePausedUntil } from "../features/notifications/pause";
-import { StatusBadge } from "../features/users/UserBadges";
-import { useT } from "../i18n/i18n";
-import { Avatar } from "../ui/Avatar";
 
 /** The button that opens the user's status and notification pause. */
 export function OwnAvatar({
@@ -23,7 +24,10 @@ export function OwnAvatar({
       aria-haspopup="dialog"
       title={t("availability.title")}
       onClick={onPress}
-      className="relative flex min-h-11 min-w-0 shrink-0 items-center gap-2.5 rounded-lg px-1.5 hover:bg-wash md:min-h-9"
+      className={cx(
+        "relative flex min-h-11 min-w-0 items-center gap-2 rounded-lg px-1.5 hover:bg-wash md:min-h-9",
+        compact ? "shrink-0" : "flex-1",
+      )}
     >
       <Avatar id={self.userId} name={self.displayName} size="small" online={online} />
       {!compact && (

@@ -1,7 +1,8 @@
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useState } from "react";
-import { readStorage, writeStorage } from "../browser/storage";
-import { useT } from "../i18n/i18n";
-import { Button } from "../ui/Button";
+import { HeaderNotice } from "./HeaderNotice";
 
 const DISMISSED_KEY = "kodama.pollingNotice";
 
@@ -15,15 +16,12 @@ export function PollingNotice() {
   };
   return (
     !isDismissed && (
-      <div
-        role="status"
-        className="rise flex min-h-10 shrink-0 items-center justify-center gap-2.5 px-4 py-1 text-fine text-ink-soft"
-      >
+      <HeaderNotice role="status">
         <p className="phrases leading-snug">{t("connection.polling")}</p>
         <Button size="small" onClick={dismiss} className="shrink-0">
           {t("app.close")}
         </Button>
-      </div>
+      </HeaderNotice>
     )
   );
 }

@@ -1,9 +1,7 @@
+import { lazyPage } from "@kodama/react/internal/ui/lazy";
 import { loadOnFirstInput } from "../browser/firstInput";
-import { lazyPage } from "../ui/lazy";
 
-const load = async () => ({
-  default: (await import("../features/timeline/Conversation")).RoomPage,
-});
+const load = () => import("../features/timeline/TitledRoomPage");
 
 /** A conversation. `early.ts` loads it if it is the first page, and otherwise the first input does. */
 export const RoomPage = lazyPage(load);

@@ -1,17 +1,14 @@
 import type { Room } from "@kodama/client";
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { ThreadPane } from "@kodama/react/internal/conversation/ThreadPane";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Loading } from "@kodama/react/internal/ui/Loading";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { Suspense } from "react";
-import { navigate, type Route } from "../browser/router";
-import { useChat } from "../chat/context";
-import { useServerList } from "../chat/store/serverList";
-import { findThread } from "../chat/store/threads";
-import { useT } from "../i18n/i18n";
-import { Loading } from "../ui/Loading";
-import { lazyComponent } from "../ui/lazy";
-import { REPLY_SLOTS, Tools } from "./messageSlots";
+import { navigate } from "../browser/router";
+import { useFocusReturn } from "./useRouteFocus";
 
 const RoomDetails = lazyComponent(() => import("../features/rooms/details/RoomDetails"));
-const ThreadPanel = lazyComponent(() => import("../features/threads/ThreadPanel"));
-const ThreadConversation = lazyComponent(() => import("../features/threads/ThreadConversation"));
 
 function closePanel({ roomId }: Room): void {
   navigate({ page: "room", roomId }, "up");
@@ -26,6 +23,7 @@ export function SidePanel({
   readonly route: Extract<Route, { page: "room" }>;
 }) {
   const t = useT();
+  useFocusReturn();
   const isThread = route.panel === "thread";
   return (
     <aside
@@ -47,34 +45,5 @@ export function SidePanel({
         )}
       </Suspense>
     </aside>
-  );
-}
-
-export function ThreadPane({
-  room,
-  rootSeq,
-  seq,
-  onClose,
-}: {
-  readonly room: Room;
-  readonly rootSeq: number;
-  readonly seq: number | undefined;
-  readonly onClose: () => void;
-}) {
-  const { threads, reads } = useChat();
-  const { roomId } = room;
-  const readSeq = useServerList(threads.list, (all) => findThread(all, roomId, rootSeq)?.readSeq);
-  return (
-    <ThreadPanel room={room} rootSeq={rootSeq} onClose={onClose}>
-      <ThreadConversation
-        room={room}
-        rootSeq={rootSeq}
-        seq={seq}
-        readSeq={readSeq}
-        messageSlots={REPLY_SLOTS}
-        Tools={Tools}
-        onRead={(to) => reads.thread(roomId, rootSeq, to)}
-      />
-    </ThreadPanel>
   );
 }

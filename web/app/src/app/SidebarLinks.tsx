@@ -1,26 +1,27 @@
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useServerList } from "@kodama/react/internal/chat/store/serverList";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { Bookmark, Inbox } from "lucide-react";
 import type { ReactNode } from "react";
-import { type Route, useRoute } from "../browser/router";
-import { useChat } from "../chat/context";
-import { useServerList } from "../chat/store/serverList";
-import { useUnreadActivity } from "../features/inbox/useUnreadActivity";
-import { useT } from "../i18n/i18n";
-import { cx } from "../ui/classes";
-import { Link } from "../ui/Link";
+import { useRoute } from "../browser/router";
+import { useInboxCount } from "../features/notifications/useInboxCount";
 
 /** The sidebar links above the room list: the inbox and saved messages. */
 export function SidebarLinks({ rail }: { readonly rail: boolean }) {
   const t = useT();
   const { saved } = useChat();
   const savedCount = useServerList(saved.list, ({ length }) => length);
-  const { mentions, threads } = useUnreadActivity();
+  const count = useInboxCount();
   return (
     <ul className="pt-1 max-md:hidden">
       <li>
         <SidebarLink
           to={{ page: "inbox" }}
           label={t("inbox.title")}
-          count={mentions + threads}
+          count={count}
           isNew
           rail={rail}
         >

@@ -1,8 +1,8 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
 import { Bookmark, Inbox, MessagesSquare, UsersRound } from "lucide-react";
-import { useChatState } from "../chat/context";
-import { useUnreadActivity } from "../features/inbox/useUnreadActivity";
-import { useT } from "../i18n/i18n";
-import { Avatar } from "../ui/Avatar";
+import { useInboxCount } from "../features/notifications/useInboxCount";
 import { Tab } from "../ui/Tab";
 
 const ICON = { size: 23, strokeWidth: 1.75, "aria-hidden": true };
@@ -11,8 +11,7 @@ const ICON = { size: 23, strokeWidth: 1.75, "aria-hidden": true };
 export function TabBar() {
   const t = useT();
   const self = useChatState((state) => state.self);
-  const { mentions, threads } = useUnreadActivity();
-  const count = mentions + threads;
+  const count = useInboxCount();
   return (
     <nav
       aria-label={t("footer.tabs")}

@@ -1,11 +1,11 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { LanguageProvider, useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { SELF } from "../../test/values";
-import type { Chat } from "../chat/chat";
-import { ChatProvider } from "../chat/context";
-import { createChatStore } from "../chat/store/store";
+import { SELF } from "../../../packages/react/test/values";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
-import { LanguageProvider, useLanguage } from "../i18n/i18n";
 import { TabBar } from "./TabBar";
 
 afterEach(() => act(() => useLanguage.setState({ language: "en" })));
@@ -15,7 +15,7 @@ test.each([
   { layout: "wide", language: "ja", people: "メンバー", settings: "設定" },
   { layout: "phone", language: "en", people: "People", settings: "You" },
   { layout: "phone", language: "ja", people: "メンバー", settings: "自分" },
-] as const)("labels its links with visible text ($layout, $language)", (expected) => {
+] as const)("labels its links, on phones with visible text ($layout, $language)", (expected) => {
   useLanguage.setState({ language: expected.language });
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   render(
@@ -27,7 +27,7 @@ test.each([
   );
 
   for (const page of ["people", "settings"] as const) {
-    const label = screen.getByText(expected[page]);
+    const label = screen[expected.layout === "phone" ? "getByText" : "getByTitle"](expected[page]);
     expect(label).not.toHaveClass("sr-only");
     expect(label.closest("a")).toHaveAttribute("href", `/${page}`);
   }

@@ -1,14 +1,14 @@
-import { clearStorage } from "../browser/storage";
-import type { ChatPlugin } from "../chat/chat";
-import { uploadsPlugin } from "../features/attachments/plugin";
+import { clearStorage } from "@kodama/react/internal/browser/storage";
+import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
+import { uploadsPlugin } from "@kodama/react/internal/features/attachments/plugin";
+import { draftsPlugin } from "@kodama/react/internal/features/drafts/plugin";
+import { ephemeralPlugin } from "@kodama/react/internal/features/integrations/bots/commandResponses";
+import { scheduledPlugin } from "@kodama/react/internal/features/scheduled/scheduledList";
 import { callsPlugin } from "../features/calls/store";
-import { draftsPlugin } from "../features/drafts/plugin";
 import { inboxPlugin } from "../features/inbox/plugin";
-import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
 import { applyLargeChannelDefault } from "../features/notifications/largeChannels";
 import { offlinePlugin } from "../features/offline/plugin";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
-import { scheduledPlugin } from "../features/scheduled/scheduledList";
 import { searchPlugin } from "../features/search/plugin";
 import { earlierSessionPlugin } from "../features/signin/earlierSession";
 

@@ -1,18 +1,20 @@
+import { contextOf, type Route } from "@kodama/react/internal/browser/routes";
+import { focusPage } from "@kodama/react/internal/ui/focus";
+import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
 import { useEffect } from "react";
-import { navigate, type Route } from "../browser/router";
+import { navigate } from "../browser/router";
 import { redirectTyping } from "../features/composer/redirectTyping";
-import { focusPage } from "../ui/focus";
-import { onShortcuts } from "../ui/shortcuts";
 
 /**
- * The regions that F6 cycles through: room list, messages, composer, panel, incoming call and call bar.
+ * The regions that F6 cycles through: room list, inbox row, messages, composer, panel, incoming call and call bar.
  * Each has a preferred selector and optionally a fallback.
  */
 const REGIONS = [
   ["[data-part=list] [aria-current=page]", "[data-part=list] button"],
+  ["[data-row][aria-current]"],
   ["#main [role=log][tabindex]", "#main"],
-  ["#main textarea:not([data-control])"],
-  ["[data-part=panel] textarea:not([data-control])", "[data-part=panel] button"],
+  ["#main [data-message-input]"],
+  ["[data-part=panel] [data-message-input]", "[data-part=panel] button"],
   ["[data-part=ringing] button"],
   ["[data-part=call] button"],
 ];
@@ -50,16 +52,13 @@ export function usePageShortcuts(
         previousPart: () => focusRegion(-1),
         shortcuts: () => show("shortcuts"),
         search: () => {
-          if (route.page === "search") {
-            return false; // The search page handles the shortcut.
-          }
           // Switching rooms would discard what the user has entered in a dialog.
           const modal = "[role=dialog][data-state=open]:not([data-floating])";
           return document.querySelector(modal) ?? show("switcher");
         },
         close: () => {
-          if (route.page === "inbox" && route.context) {
-            return false; // The inbox closes its own panel.
+          if (contextOf(route)) {
+            return false; // The list beside the conversation handles the key.
           }
           if (route.page === "room" && route.panel !== undefined) {
             navigate({ page: "room", roomId: route.roomId }, "up");

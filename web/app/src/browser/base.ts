@@ -1,5 +1,7 @@
+import { host } from "@kodama/react/internal/browser/host";
+
 /** The base path if the app is served under a subpath, such as `/chat`. */
-export const BASE = document.documentElement.dataset["base"] ?? "";
+export const BASE = host.base;
 
 /** The server's base URL. */
-export const SERVER = location.origin + BASE;
+export const SERVER = host.origin + BASE;

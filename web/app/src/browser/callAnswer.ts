@@ -1,4 +1,4 @@
-import { WORKER_CACHE } from "./storage";
+import { WORKER_CACHE } from "@kodama/react/internal/browser/storage";
 
 /*
  * Passes a notification's Answer action from the service worker to a page. It is not part of the

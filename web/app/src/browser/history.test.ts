@@ -1,7 +1,8 @@
+import { parseRoute, pathOf, type Route } from "@kodama/react/internal/browser/routes";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { until } from "../../test/until";
+import { until } from "../../../packages/react/test/until";
 import { openLayer } from "./history";
-import { navigate, parseRoute, pathOf, previousRoute, type Route } from "./router";
+import { navigate, previousRoute } from "./router";
 
 const HOME = { page: "home" } as const;
 const ROOM = { page: "room", roomId: "1" } as const;

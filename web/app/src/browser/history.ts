@@ -36,6 +36,11 @@ function stopAtGuard(path: string, resume: () => void) {
   return guard;
 }
 
+/** Returns the path, with the fragment if that holds parameters and not the ID of an element. */
+export function currentAddress(): string {
+  return location.pathname + (location.hash.includes("=") ? location.hash : "");
+}
+
 function currentState(): HistoryState {
   return (history.state as HistoryState | null) ?? {};
 }
@@ -53,7 +58,7 @@ function goBack(steps: number, then: () => void = () => undefined): void {
 }
 
 function onPopState(): void {
-  const path = location.pathname;
+  const path = currentAddress();
   const guard = stopAtGuard(path, () => goUp(path));
   if (guard) {
     // The browser has already moved, so the page gets a new entry after the destination.
@@ -144,14 +149,14 @@ export function goTo(path: string, how: "push" | "replace"): void {
     return;
   }
   closeLayersThen(() => {
-    if (path === location.pathname) {
+    if (path === currentAddress()) {
       return;
     }
     if (how === "push") {
       for (const listener of beforePush) {
         listener();
       }
-      history.pushState({ from: location.pathname } satisfies HistoryState, "", path);
+      history.pushState({ from: currentAddress() } satisfies HistoryState, "", path);
     } else {
       // The replacement inherits the previous path.
       const { from } = currentState();

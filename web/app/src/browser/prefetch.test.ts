@@ -39,3 +39,12 @@ test("fetches again after an error, after invalidation or for another method", a
   clearPrefetched();
   expect(await (await fetchOrUsePrefetched(ROOMS, get)).text()).toBe("fresh");
 });
+
+test("a prefetched page with included parts serves the same page without them, but no other", async () => {
+  const page = `${ROOMS}/1/messages?after_seq=0&limit=10`;
+  network(() => new Response("early"));
+  await prefetch(`${page}0&include=pins`, get);
+
+  expect(await (await fetchOrUsePrefetched(page, get)).text()).toBe("fresh");
+  expect(await (await fetchOrUsePrefetched(`${page}0`, get)).text()).toBe("early");
+});

@@ -16,7 +16,9 @@ export const prefetch: typeof fetch = (input, init) => {
 
 /** Like `fetch`, but uses a prefetched or in-flight response if there is one. */
 export const fetchOrUsePrefetched: typeof fetch = async (input, init) => {
-  const address = String(input);
+  const url = String(input);
+  // A history page with a room's members and pins also serves a request without them.
+  const address = [...prefetched.keys()].find((key) => key.startsWith(`${url}&include=`)) ?? url;
   const answer = init?.method === "GET" ? prefetched.get(address) : undefined;
   prefetched.delete(address);
   return (await answer) ?? fetch(input, init);

@@ -1,16 +1,5 @@
+import type { ReadingPosition } from "@kodama/react/internal/browser/navigation";
 import { onBeforePush } from "./history";
-
-/** Where the user was reading. It is stored in the history entry, so that Back returns there. */
-export interface ReadingPosition {
-  /** A room ID, or the name of another list. */
-  readonly list: string;
-  /** The first visible item. */
-  readonly key: string;
-  /** The distance in pixels from the top of the list to that item. */
-  readonly top: number;
-  /** Whether the list was at the end at which new items arrive. */
-  readonly isAtNewest: boolean;
-}
 
 /** Safari allows 100 history updates in 30 seconds. */
 const SAVE_DELAY_MS = 500;

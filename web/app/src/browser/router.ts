@@ -1,129 +1,11 @@
+import type { Navigation } from "@kodama/react/internal/browser/navigation";
+import { parseRoute, pathOf, type Route } from "@kodama/react/internal/browser/routes";
 import { useSyncExternalStore } from "react";
-import { BASE } from "./base";
-import { goTo, goUp, onLocationChange, previousPath } from "./history";
-
-/** The side panel of a conversation. On phones it replaces the conversation. */
-export type Panel = "about" | "thread";
-
-/** The pages at `/PAGE/CODE`. */
-type LinkPage = "invite" | "reset" | "authorize";
-
-export type RoomRoute = Extract<Route, { page: "room" }>;
-
-export interface InboxRoute {
-  readonly page: "inbox";
-  /** Absent for everything that is unread. */
-  readonly filter?: "mentions" | "threads" | "drafts" | undefined;
-  /** The room or thread in the side panel. */
-  readonly context?: RoomRoute | undefined;
-}
-
-/** A location in the app. Each route has a URL that can be reloaded and shared. */
-export type Route =
-  | { readonly page: "home" }
-  | InboxRoute
-  | { readonly page: "manage"; readonly section?: string | undefined }
-  | {
-      readonly page: "room";
-      readonly roomId: string;
-      readonly panel?: Panel;
-      /** The thread's root message, if the panel is a thread. */
-      readonly root?: number;
-      /** The message to scroll to, within the thread if one is open. */
-      readonly seq?: number;
-    }
-  | { readonly page: LinkPage | "company"; readonly code: string }
-  | { readonly page: (typeof PAGES)[number] };
-
-const PAGES = [
-  "search",
-  "later",
-  "people",
-  "start",
-  "settings",
-  "share",
-  "register",
-  "forgotten",
-  "qr",
-] as const;
-
-const SEQ = "([1-9]\\d{0,14})";
-const ROOM = new RegExp(`^/r/([^/]+)(?:/(?:(about)|thread/${SEQ}(?:/${SEQ})?|${SEQ}))?/?$`);
-
-const INBOX = /^\/(inbox|foryou)(?:\/(mentions|threads|drafts))?(\/.*)?$/;
-
-export function parseRoute(address: string): Route {
-  const path = address.startsWith(`${BASE}/`) ? address.slice(BASE.length) : address;
-  const [, inbox, filter, rest = ""] = INBOX.exec(path) ?? [];
-  if (inbox) {
-    const context = parseRoute(BASE + rest);
-    return {
-      page: "inbox",
-      filter: inbox === "foryou" ? "mentions" : (filter as InboxRoute["filter"]),
-      context: context.page === "room" ? context : undefined,
-    };
-  }
-  const [, id, about, root, reply, seq] = ROOM.exec(path) ?? [];
-  if (id) {
-    try {
-      const room = { page: "room", roomId: decodeURIComponent(id) } as const;
-      const requested = reply ?? seq;
-      return {
-        ...room,
-        ...(about && { panel: "about" }),
-        ...(root && { panel: "thread", root: Number(root) }),
-        ...(requested && { seq: Number(requested) }),
-      };
-    } catch {
-      return { page: "home" }; // A malformed escape.
-    }
-  }
-  const [, link, code] = /^\/(invite|reset|authorize)\/([\w-]+)\/?$/.exec(path) ?? [];
-  if (code) {
-    return { page: link as LinkPage, code };
-  }
-  const [, members] = /^\/sign-in\/([a-z0-9]+)\/?$/.exec(path) ?? [];
-  if (members) {
-    return { page: "company", code: members };
-  }
-  const [, area, section] = /^\/(manage|ops)(?:\/([\w-]+))?\/?$/.exec(path) ?? [];
-  if (area) {
-    return { page: "manage", section: area === "ops" ? "operations" : section };
-  }
-  const page = PAGES.find((item) => path.replace(/\/+$/, "") === `/${item}`);
-  return { page: page ?? "home" };
-}
-
-export function pathOf(route: Route): string {
-  return BASE + locationOf(route);
-}
-
-function locationOf(route: Route): string {
-  switch (route.page) {
-    case "home":
-      return "/";
-    case "inbox":
-      return `/inbox${route.filter ? `/${route.filter}` : ""}${route.context ? locationOf(route.context) : ""}`;
-    case "room": {
-      const path = `/r/${encodeURIComponent(route.roomId)}`;
-      const { panel, root, seq } = route;
-      return [path, panel, root, seq].filter((part) => part !== undefined).join("/");
-    }
-    case "invite":
-    case "reset":
-    case "authorize":
-      return `/${route.page}/${route.code}`;
-    case "manage":
-      return route.section ? `/manage/${route.section}` : "/manage";
-    case "company":
-      return `/sign-in/${route.code}`;
-    default:
-      return `/${route.page}`;
-  }
-}
+import { currentAddress, goTo, goUp, onLocationChange, openLayer, previousPath } from "./history";
+import { savedPosition, trackPosition } from "./readingPosition";
 
 /** The window event for a navigation to the current address, such as a second click on a pin. */
-export const REVISIT_EVENT = "revisit";
+const REVISIT_EVENT = "revisit";
 
 let intercept: ((route: Route) => boolean) | undefined;
 
@@ -149,7 +31,7 @@ export function navigate(route: Route, how: "push" | "replace" | "up" = "push"):
   if (intercept?.(route)) {
     return;
   }
-  if (pathOf(route) === location.pathname) {
+  if (pathOf(route) === currentAddress()) {
     dispatchEvent(new Event(REVISIT_EVENT));
   }
   if (how === "up") {
@@ -181,6 +63,22 @@ export function previousRoute(): Route {
 }
 
 export function useRoute(): Route {
-  const path = useSyncExternalStore(onLocationChange, () => location.pathname);
+  const path = useSyncExternalStore(onLocationChange, currentAddress);
   return parseRoute(path);
 }
+
+/** Navigates with the browser's URL and history. */
+export const BROWSER_NAVIGATION: Navigation = {
+  navigate,
+  pathOf,
+  currentRoute: () => parseRoute(location.pathname),
+  previousRoute,
+  onChange: onLocationChange,
+  onRevisit: (listener) => {
+    addEventListener(REVISIT_EVENT, listener);
+    return () => removeEventListener(REVISIT_EVENT, listener);
+  },
+  openLayer,
+  savedPosition,
+  trackPosition,
+};

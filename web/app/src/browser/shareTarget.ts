@@ -1,5 +1,5 @@
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
 import { BASE } from "./base";
-import { readStorage, writeStorage } from "./storage";
 
 const KEY = "kodama.shared";
 

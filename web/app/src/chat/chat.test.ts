@@ -1,9 +1,9 @@
 import type { FollowedThread, KodamaEvents, Room } from "@kodama/client";
 import { KodamaError, ProblemError, RefusedError, type User } from "@kodama/client";
+import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { until } from "../../test/until";
-import { entry, member, message, OTHER, room, SELF } from "../../test/values";
-import { draftsOf } from "../features/drafts/plugin";
+import { until } from "../../../packages/react/test/until";
+import { entry, member, message, OTHER, room, SELF } from "../../../packages/react/test/values";
 
 /** A fake SDK. Tests emit its events and stub its responses. */
 const fake = vi.hoisted(() => {
@@ -52,6 +52,7 @@ vi.mock("@kodama/client", async (original) => ({
     outbox = { get: () => [] };
     calls = { subscribe: () => () => undefined };
     watchPresence = fake.watchPresence;
+    watchProfiles() {}
     focus = fake.focus;
     read = fake.read;
     forget = fake.forget;
@@ -69,7 +70,7 @@ vi.mock("@kodama/client", async (original) => ({
   },
 }));
 
-const { Chat } = await import("./chat");
+const { Chat } = await import("@kodama/react/internal/chat/chat");
 const { PLUGINS } = await import("../app/plugins");
 
 function emit<K extends keyof KodamaEvents>(event: K, value: KodamaEvents[K]): void {
@@ -466,6 +467,13 @@ describe("the shown room", () => {
     await Promise.resolve();
     hide();
     await until(() => expect(fake.focus.mock.calls.flat()).toEqual([["r1"], ["r2"], []]));
+  });
+
+  it("stays focused while another room is shown and hidden", async () => {
+    const { chat } = await open([room(), room({ roomId: "r2" })]);
+    chat.show("r1");
+    chat.show("r2")();
+    await until(() => expect(fake.focus.mock.calls.flat()).toEqual([["r1"], ["r1", "r2"], ["r1"]]));
   });
 
   it("watches the members of a large room only while they are listed", async () => {

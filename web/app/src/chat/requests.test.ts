@@ -1,8 +1,8 @@
 import { type FollowedThread, ProblemError } from "@kodama/client";
+import { NO_MEMBERS, ReadCounter } from "@kodama/react/internal/chat/store/members";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { joined, member, message, OTHER, room, SELF } from "../../../packages/react/test/values";
 import { FakeServer } from "../../test/fake-server";
-import { joined, member, message, OTHER, room, SELF } from "../../test/values";
-import { NO_MEMBERS, ReadCounter } from "./store/members";
 
 const RECONNECT = [
   "/profile-changes?cursor=c",
@@ -314,6 +314,7 @@ describe("threads", () => {
 
 describe("an unread mention", () => {
   it("is checked once after an edit, and not for later reactions", async () => {
+    server.unknownFeatures = ["mentions"];
     const mentions = [{ seq: 1, userId: OTHER }];
     server.rooms = [room({ lastSeq: 1, mentions, unreadMentions: 1 })];
     await server.connect();

@@ -1,8 +1,8 @@
+import { Markdown, MentionContext } from "@kodama/react/internal/markdown/Markdown";
+import { parseWithSource } from "@kodama/react/internal/markdown/parse";
 import { fireEvent, render } from "@testing-library/react";
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { installCopyHandler, sourceSlice } from "./copy";
-import { Markdown, MentionContext } from "./Markdown";
-import { parseWithSource } from "./parse";
 
 beforeAll(installCopyHandler);
 beforeEach(() => document.body.toggleAttribute("data-prose", true));

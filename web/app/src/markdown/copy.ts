@@ -1,6 +1,6 @@
-import { parseWithSource } from "./parse";
-import { sources } from "./sources";
-import type { Marks, ParsedText, Range } from "./tree";
+import { parseWithSource } from "@kodama/react/internal/markdown/parse";
+import { sources } from "@kodama/react/internal/markdown/sources";
+import type { Marks, ParsedText, Range } from "@kodama/react/internal/markdown/tree";
 
 const MESSAGES = "[data-typed]";
 /** Marks interface text inside a message. */
@@ -20,7 +20,7 @@ export function installCopyHandler(): void {
       event.clipboardData === null ||
       selection === null ||
       selection.isCollapsed ||
-      (event.target as Element | null)?.closest?.("input, textarea")
+      (event.target as Element | null)?.closest?.("input, textarea, [role=textbox]")
     ) {
       return;
     }

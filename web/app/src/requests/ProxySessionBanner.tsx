@@ -1,7 +1,10 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import {
+  isProxySessionExpired,
+  onProxySessionChange,
+} from "@kodama/react/internal/requests/proxySession";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useSyncExternalStore } from "react";
-import { useT } from "../i18n/i18n";
-import { Button } from "../ui/Button";
-import { isProxySessionExpired, onProxySessionChange } from "./proxySession";
 
 export function useProxySessionExpired(): boolean {
   return useSyncExternalStore(onProxySessionChange, isProxySessionExpired);

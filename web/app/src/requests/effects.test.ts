@@ -1,23 +1,25 @@
 // biome-ignore-all lint/correctness/noComponentHookFactories: visitors are named after node types
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { parseAst, Visitor } from "vite";
 import { expect, test } from "vitest";
+import { SOURCES } from "../../test/sources";
 
-const SOURCE = join(import.meta.dirname, "..");
 /** Waiting for a result, starting a `useAction`, or calling the API. */
 const LOADS = /\.then\(|\bawait |\bvoid (\w+\.)?run\(|\bapi(\.\w+)+\(|\bfetch\(/;
 
 /** The files that may have asynchronous effects, with the reason. */
 const EXCEPTIONS = {
   "app/App.tsx": "starts the chat",
+  "app/ListConversation.tsx":
+    "prefetches the next conversations, which load by themselves if it fails",
   "features/calls/useRingtone.ts": "plays a sound",
-  "features/composer/useShortcodeReplacement.ts": "edits the input",
   "features/emoji/customEmoji.ts": "refreshes a shared cache, which retries by itself",
   "features/notifications/useUnreadAlerts.ts": "plays a sound",
   "features/rooms/sidebar/MoreRooms.tsx": "asks the room store for a page on scrolling",
   "features/signin/SsoCallbackPage.tsx": "redeems a code that must not be sent twice",
   "features/signin/qr/QrScanner.tsx": "opens the camera",
+  "features/voice/VoiceRecorder.tsx": "keeps the screen on",
+  "features/voice/useRecorder.ts": "opens the microphone",
+  "public/KodamaProvider.tsx": "loads code",
   "requests/useLoad.ts": "is the hook",
   "ui/lazy.ts": "loads code",
 };
@@ -54,12 +56,10 @@ test.each([
 });
 
 test("components load data with useLoad, not with their own effects", () => {
-  const found = readdirSync(SOURCE, { recursive: true, encoding: "utf8" })
-    .filter((file) => /(?<!\.test)\.tsx?$/.test(file))
-    .filter((file) => {
-      const source = readFileSync(join(SOURCE, file), "utf8");
-      return source.includes("Effect(") && loadsInEffect(source, file.endsWith("x") ? "tsx" : "ts");
-    });
+  const found = SOURCES.filter(
+    ({ file, code }) =>
+      code.includes("Effect(") && loadsInEffect(code, file.endsWith("x") ? "tsx" : "ts"),
+  ).map(({ file }) => file);
 
   expect(found.sort()).toEqual(Object.keys(EXCEPTIONS).sort());
 });

@@ -1,5 +1,5 @@
+import type { Load } from "@kodama/react/internal/requests/useLoad";
 import { useEffect } from "react";
-import type { Load } from "./useLoad";
 
 /** Repeats a request `intervalMs` after each result while the page is visible. */
 export function usePolling<T>(

@@ -1,5 +1,5 @@
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
 import { create } from "zustand";
-import { readStorage, writeStorage } from "../browser/storage";
 
 export type Theme = "system" | "light" | "dark";
 

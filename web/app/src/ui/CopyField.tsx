@@ -1,7 +1,7 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { useEffect, useId, useState } from "react";
-import { useT } from "../i18n/i18n";
-import { Button } from "./Button";
-import { cx } from "./classes";
 
 const BOX = "min-w-0 rounded-lg border border-edge bg-raise px-3 text-base md:text-sm";
 

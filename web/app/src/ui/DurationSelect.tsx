@@ -1,6 +1,6 @@
+import { useCurrentLanguage } from "@kodama/react/internal/i18n/i18n";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { duration } from "../i18n/duration";
-import { useCurrentLanguage } from "../i18n/i18n";
-import { Setting } from "./Setting";
 
 /** A settings row that selects a duration in seconds. A value set elsewhere is added to the presets. */
 export function DurationSelect({

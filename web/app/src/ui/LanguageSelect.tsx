@@ -1,6 +1,6 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useState } from "react";
 import languages from "../../../../locales/languages.json";
-import { useT } from "../i18n/i18n";
 
 /** Lists the languages by their own names. The empty value follows the browser. */
 export function LanguageSelect({

@@ -1,8 +1,8 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions } from "@kodama/react/internal/ui/Dialog";
 import { useLayoutEffect, useState } from "react";
 import { guardPage } from "../browser/history";
-import { useT } from "../i18n/i18n";
-import { Button } from "./Button";
-import { Dialog, DialogActions } from "./Dialog";
 
 /** While mounted, asks before the user leaves the page, reloads it or closes the tab. */
 export function LeavePrompt() {

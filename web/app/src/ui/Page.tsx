@@ -1,15 +1,18 @@
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { ArrowLeft } from "lucide-react";
 import type { ReactNode } from "react";
-import { type Route, useRoute } from "../browser/router";
-import { useT } from "../i18n/i18n";
-import { cx } from "./classes";
-import { Link } from "./Link";
+import { useRoute } from "../browser/router";
+import { usePageTitle } from "../browser/title";
 import { isTabPage } from "./Tab";
 
 /** The layout of a page next to the room list. On phones it has a back button, unless it is a tab. */
 export function Page({
   title,
   actionsSlot,
+  footerSlot,
   parent,
   wide,
   children,
@@ -17,6 +20,8 @@ export function Page({
   readonly title: string;
   /** Actions shown next to the title. */
   readonly actionsSlot?: ReactNode;
+  /** Stays below the scrolling content. */
+  readonly footerSlot?: ReactNode;
   /** Where the back button leads. The default is the room list. */
   readonly parent?: { readonly route: Route; readonly label: string };
   /** Whether the content uses the full width. */
@@ -25,6 +30,7 @@ export function Page({
 }) {
   const t = useT();
   const back = parent?.label ?? t("app.toList");
+  usePageTitle(title);
   const isTab = isTabPage(useRoute());
   return (
     <main
@@ -52,6 +58,7 @@ export function Page({
           {children}
         </div>
       </div>
+      {footerSlot}
     </main>
   );
 }

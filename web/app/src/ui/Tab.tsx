@@ -1,7 +1,8 @@
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
 import type { ReactNode } from "react";
-import { type Route, useRoute } from "../browser/router";
-import { cx } from "./classes";
-import { Link } from "./Link";
+import { useRoute } from "../browser/router";
 
 /** Whether phones show the tab bar on this page, instead of a back button. */
 export function isTabPage({ page }: Route): boolean {

@@ -2,17 +2,40 @@ import { vi } from "vitest";
 
 const TIMEOUT_MS = 60_000;
 /** WebDriver's codes for keys without a character. */
-export const KEYS = { enter: "\uE007", escape: "\uE00C", down: "\uE015" } as const;
+export const KEYS = {
+  backspace: "\uE003",
+  enter: "\uE007",
+  shift: "\uE008",
+  escape: "\uE00C",
+  up: "\uE013",
+  down: "\uE015",
+} as const;
+/** One key, which may be pressed together with Shift. */
+const KEY_PRESS = new RegExp(`${KEYS.shift}?.`, "gsu");
 
-/** A tab in a browser that Playwright cannot control. Input goes through WebDriver actions. */
+export type Script<A, R> = ((argument: A) => R) | string;
+
+/** The WebDriver actions of one input source. */
+export interface InputSource {
+  readonly type: "key" | "pointer";
+  readonly id: string;
+  readonly parameters?: object;
+  readonly actions: readonly (
+    | { type: "keyDown" | "keyUp"; value: string }
+    | { type: "pointerMove"; duration: number; x: number; y: number }
+    | { type: "pointerDown" | "pointerUp"; button: 0 }
+  )[];
+}
+
+/** A tab in any browser, also one that Playwright cannot control. Input uses WebDriver actions. */
 export abstract class Engine {
   abstract goto(url: string): Promise<void>;
 
-  /** Runs a self-contained function in the page. Its argument and result must be JSON values. */
-  abstract evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>>;
+  /** Runs a self-contained function, or its source, in the page. Argument and result must be JSON. */
+  abstract evaluate<A, R>(script: Script<A, R>, argument?: A): Promise<Awaited<R>>;
 
   /** Performs the actions of one input source. */
-  protected abstract perform(source: object): Promise<unknown>;
+  protected abstract perform(source: InputSource): Promise<unknown>;
 
   /** Waits until an element with this text is uncovered and at rest, and returns its center. */
   find(selector: string, text = ""): Promise<{ x: number; y: number }> {
@@ -25,9 +48,9 @@ export abstract class Engine {
   /** Waits until the element has the focus, and types into it. */
   async type(selector: string, keys: string): Promise<void> {
     await this.find(`${selector}:focus-within`);
-    const actions = [...keys].flatMap((value) => [
-      { type: "keyDown", value },
-      { type: "keyUp", value },
+    const actions = (keys.match(KEY_PRESS) ?? []).flatMap((press) => [
+      ...[...press].map((value) => ({ type: "keyDown" as const, value })),
+      ...[...press].reverse().map((value) => ({ type: "keyUp" as const, value })),
     ]);
     await this.perform({ type: "key", id: "keyboard", actions });
   }
@@ -40,7 +63,11 @@ export abstract class Engine {
 
   /** Clicks with the mouse. */
   async press(selector: string, text?: string): Promise<void> {
-    const move = { type: "pointerMove", duration: 0, ...(await this.find(selector, text)) };
+    const move = {
+      type: "pointerMove" as const,
+      duration: 0,
+      ...(await this.find(selector, text)),
+    };
     await this.perform({
       type: "pointer",
       id: "mouse",

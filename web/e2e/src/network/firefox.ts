@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { vi } from "vitest";
 import WebSocket from "ws";
-import { Engine } from "./engine.js";
+import { Engine, type Script } from "./engine.js";
 import type { Host } from "./host.js";
 
 const PORT = 9222;
@@ -16,6 +16,8 @@ user_pref("media.navigator.permission.disabled", true);
 user_pref("ui.primaryPointerCapabilities", 6);
 user_pref("ui.allPointerCapabilities", 6);
 `;
+/** A synthetic output device. Without one, an audio element fails when it plays. */
+const SPEAKER = 'user_pref("media.cubeb.force_mock_context", true);';
 
 type ScriptResult =
   | { type: "success"; result: { value: string } }
@@ -36,8 +38,8 @@ export class Firefox extends Engine {
   }
 
   /** Starts Firefox with a fresh profile. It stops with the host. */
-  static async launch(host: Host): Promise<Firefox> {
-    await writeFile(join(host.folder, "user.js"), PREFERENCES);
+  static async launch(host: Host, { hasSpeaker = false } = {}): Promise<Firefox> {
+    await writeFile(join(host.folder, "user.js"), PREFERENCES + (hasSpeaker ? SPEAKER : ""));
     await host.serve(
       PORT,
       ...["firefox-esr", "--headless", "--profile", host.folder, `--remote-debugging-port=${PORT}`],
@@ -62,7 +64,7 @@ export class Firefox extends Engine {
     await this.#send("browsingContext.navigate", { context: this.#context, url, wait: "complete" });
   }
 
-  async evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>> {
+  async evaluate<A, R>(script: Script<A, R>, argument?: A): Promise<Awaited<R>> {
     const outcome = await this.#send<ScriptResult>("script.callFunction", {
       functionDeclaration: `async () => JSON.stringify([await (${script})(${JSON.stringify(argument)})])`,
       target: { context: this.#context },

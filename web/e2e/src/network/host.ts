@@ -1,7 +1,7 @@
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import type { Server, Socket } from "node:net";
+import { connect, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
@@ -22,6 +22,7 @@ export class Host {
   /** A temporary directory for this host's files. */
   readonly folder: string;
   readonly #processes = new Set<ChildProcess>();
+  #proxy: Server | undefined;
 
   private constructor(holder: ChildProcess, folder: string) {
     this.pid = holder.pid as number;
@@ -43,6 +44,15 @@ export class Host {
     return new Host(holder, await mkdtemp(join(tmpdir(), "kodama-host-")));
   }
 
+  /** Creates a host that can reach only the server with this loopback URL. */
+  static async isolated(url: string): Promise<Host> {
+    const host = await Host.create();
+    const port = Number(new URL(url).port);
+    host.#proxy = await host.listen(port);
+    host.#proxy.on("connection", (socket) => splice(socket, connect(port, "127.0.0.1")));
+    return host;
+  }
+
   /** The command prefix that runs a program on this host, at most as long as its parent runs. */
   get enter(): readonly string[] {
     const namespaces = [`--target=${this.pid}`, "--user", "--net", "--preserve-credentials"];
@@ -55,10 +65,15 @@ export class Host {
     return (await promisify(execFile)("env", command, { env, timeout: TIMEOUT_MS })).stdout;
   }
 
+  /** Starts a program, which stops with the host. The returned function returns its latest output. */
+  start(...command: string[]): () => string {
+    const options = { env: { ...env, HOME: this.folder, TMPDIR: this.folder } };
+    return recordOutput(this.#track(spawn("env", [...this.enter, ...command], options)));
+  }
+
   /** Starts a server and waits until it has bound the TCP or UDP port. It stops with the host. */
   async serve(port: number, ...command: string[]): Promise<void> {
-    const options = { env: { ...env, HOME: this.folder, TMPDIR: this.folder } };
-    const log = recordOutput(this.#track(spawn("env", [...this.enter, ...command], options)));
+    const log = this.start(...command);
     await vi.waitFor(async () => {
       if (!(await this.run(`ss --no-header --numeric --listening --tcp --udp sport = ${port}`))) {
         throw new Error(`No server is listening on port ${port}:\n${log()}`);
@@ -66,10 +81,15 @@ export class Host {
     }, TIMEOUT_MS);
   }
 
-  /** Writes a script that runs the executable on this host, and returns the script's path. */
-  async launcher(executable: string): Promise<string> {
+  /**
+   * Writes a script that runs the executable on this host, and returns the script's path.
+   *
+   * @param prefix a command that runs the executable, such as `env`
+   */
+  async launcher(executable: string, prefix: readonly string[] = []): Promise<string> {
     const file = join(this.folder, basename(executable));
-    const script = `#!/bin/sh\nexec ${this.enter.join(" ")} '${executable}' "$@"\n`;
+    const command = [...this.enter, ...prefix, executable].map((word) => `'${word}'`);
+    const script = `#!/bin/sh\nexec ${command.join(" ")} "$@"\n`;
     await writeFile(file, script, { mode: 0o755 });
     return file;
   }
@@ -85,6 +105,7 @@ export class Host {
   }
 
   async close(): Promise<void> {
+    this.#proxy?.close();
     await Promise.all(
       [...this.#processes].map((child) => {
         child.kill("SIGKILL");

@@ -1,12 +1,12 @@
 import { once } from "node:events";
 import { Agent, request } from "node:http";
 import { json } from "node:stream/consumers";
-import { Engine } from "./engine.js";
+import { DISPLAY_VARIABLES, startDisplay } from "./display.js";
+import { Engine, type Script } from "./engine.js";
 import type { Host } from "./host.js";
 
-/** The host has its own network namespace, so these ports are always free. */
+/** The host has its own network namespace, so this port is always free. */
 const PORT = 4444;
-const DISPLAY_PORT = 6000;
 
 /** One window of WebKitGTK, which shares its engine with Safari, controlled by W3C WebDriver. */
 export class WebKit extends Engine {
@@ -26,17 +26,12 @@ export class WebKit extends Engine {
 
   /** Starts WebKit on a virtual display. Both stop with the host. */
   static async launch(host: Host): Promise<WebKit> {
-    // Only TCP, because the display's socket and lock files would be shared with other runs.
-    await host.serve(
-      DISPLAY_PORT,
-      ..."Xvfb :0 -screen 0 1280x900x24 -listen tcp -nolisten unix -nolock -noreset".split(" "),
-    );
+    await startDisplay(host);
     await host.serve(
       PORT,
       // The PID namespace ends the browser's processes together with the driver.
-      ..."unshare --pid --mount-proc --kill-child env DISPLAY=127.0.0.1:0 GDK_BACKEND=x11".split(
-        " ",
-      ),
+      ..."unshare --pid --mount-proc --kill-child env".split(" "),
+      ...DISPLAY_VARIABLES,
       ..."DBUS_SESSION_BUS_ADDRESS=disabled: NO_AT_BRIDGE=1 WEBKIT_DISABLE_COMPOSITING_MODE=1".split(
         " ",
       ),
@@ -52,7 +47,7 @@ export class WebKit extends Engine {
     return this.#send("/url", { url });
   }
 
-  evaluate<A, R>(script: (argument: A) => R, argument?: A): Promise<Awaited<R>> {
+  evaluate<A, R>(script: Script<A, R>, argument?: A): Promise<Awaited<R>> {
     return this.#send("/execute/sync", {
       script: `return (${script})(${JSON.stringify(argument)})`,
       args: [],

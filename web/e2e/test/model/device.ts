@@ -1,10 +1,10 @@
 import { KodamaApi, type Message, type Session, type Timeline } from "@kodama/client";
 import WebSocket from "ws";
 import { PLUGINS } from "../../../app/src/app/plugins.js";
-import { Chat } from "../../../app/src/chat/chat.js";
-import { byActivity } from "../../../app/src/chat/store/rooms.js";
-import { draftKeyOf, parseDraftKey } from "../../../app/src/features/drafts/draftKey.js";
-import { draftsOf } from "../../../app/src/features/drafts/plugin.js";
+import { Chat } from "../../../packages/react/src/chat/chat.js";
+import { byActivity } from "../../../packages/react/src/chat/store/rooms.js";
+import { draftKeyOf, parseDraftKey } from "../../../packages/react/src/features/drafts/draftKey.js";
+import { draftsOf } from "../../../packages/react/src/features/drafts/plugin.js";
 import type { Account } from "../../src/accounts.js";
 import { TabWindow } from "./globals.js";
 import { tagOf } from "./invariants.js";
@@ -279,7 +279,7 @@ export class Device {
   snapshot() {
     const { store, mentions, threads, saved } = this.#chat;
     const { rooms, self, notificationSettings, members, pins, roomEvents } = store.getState();
-    const { shownRoomId = "" } = this.#chat.members;
+    const [shownRoomId = ""] = this.#chat.members.shownRoomIds;
     const drafts = draftsOf(this.#chat);
     return {
       timeline: this.#timeline

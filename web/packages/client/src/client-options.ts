@@ -1,5 +1,5 @@
 import type { KodamaApi } from "./api/kodama-api.js";
-import type { User } from "./api/users/types.js";
+import type { User } from "./api/schemas.js";
 import type { TokenSource } from "./auth/types.js";
 import type { StoredChange } from "./changes/types.js";
 import type { Feature } from "./connection/types.js";
@@ -31,6 +31,14 @@ export interface ClientOptions {
    * in rooms of more than 50 members. Default: false.
    */
   readonly head?: boolean | undefined;
+  /**
+   * Limits `people` events to this user and the users of `watchPresence` and `watchProfiles`. Call
+   * `api.profileChanges` after each `welcome`, and after a `state` event with `changed: "profiles"`.
+   * Servers before 0.5.0 send all profiles. Default: false.
+   */
+  readonly profiles?: boolean | undefined;
+  /** Enables the `mention` event, if the server is 0.5.0 or later. Default: false. */
+  readonly mentions?: boolean | undefined;
   /** Default `live`. */
   readonly startAt?: StartAt | undefined;
   /** The maximum number of messages per room to deliver after a reconnect. Default: unlimited. */

@@ -8,7 +8,7 @@ import { ClosedError, KodamaError, UnauthenticatedError } from "./errors.js";
 import type { KodamaEvents } from "./events.js";
 import { FrameRouter } from "./frame-router.js";
 import type { LiveEvents } from "./live-events/live-events.js";
-import { checkContent, checkSignal } from "./outbox/content-limits.js";
+import { checkContent, checkMessageData, checkSignal } from "./outbox/content-limits.js";
 import { Outbox } from "./outbox/outbox.js";
 import type { OutboxEntry, SendOptions } from "./outbox/types.js";
 import { Emitter } from "./runtime/emitter.js";
@@ -77,9 +77,7 @@ export class KodamaClient {
       ...common,
       url: options.url ?? webSocketUrl(this.api.baseUrl),
       tokens: session,
-      features: options.head
-        ? [...new Set([...(options.features ?? []), "focus", "head"])]
-        : options.features,
+      features: featuresOf(options),
       webSocket,
       fetch: options.polling === false ? undefined : this.api.fetch,
       wakeUps: options.wakeUps ?? globalThis,
@@ -224,6 +222,9 @@ export class KodamaClient {
     if (content !== "" || !(options.files?.length || options.forward)) {
       checkContent(content, options.messageType ?? "text", this.#router.limits);
     }
+    if (options.data) {
+      checkMessageData(options.data);
+    }
     const entry = this.#outbox.add(roomId, content, options);
     this.#router.signals.typing(roomId, false);
     void this.#initialize();
@@ -271,6 +272,15 @@ export class KodamaClient {
    */
   watchPresence(userIds: readonly string[]): void {
     this.#router.signals.watch(userIds);
+  }
+
+  /**
+   * With the option `profiles`, subscribes to the profile changes of at most 4,000 users, replacing
+   * the previous list. It takes up to five seconds, and the server then sends the changes since the
+   * client connected. Events can continue for removed users. The subscription survives reconnects.
+   */
+  watchProfiles(userIds: readonly string[]): void {
+    this.#router.signals.profiles.watch(userIds);
   }
 
   /**
@@ -365,4 +375,15 @@ export class KodamaClient {
 
 function webSocketUrl(baseUrl: string): string {
   return `${baseUrl.replace(/^http/, "ws").replace(/\/+$/, "")}/ws`;
+}
+
+/** Returns the features that the options request. */
+function featuresOf(options: ClientOptions): readonly string[] | undefined {
+  const implied = [
+    ...(options.head ? ["focus", "head"] : []),
+    ...(["profiles", "mentions"] as const).filter((feature) => options[feature]),
+  ];
+  return implied.length > 0
+    ? [...new Set([...(options.features ?? []), ...implied])]
+    : options.features;
 }

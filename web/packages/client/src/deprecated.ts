@@ -1,49 +1,49 @@
 // The former names of exported classes, functions and types. Deprecated methods are declared at the end
 // of their classes.
 
-import type { EditableSettings, LatencyPercentiles } from "./api/admin/types.js";
-import type { LegalHold } from "./api/compliance/types.js";
-import type { ImportCounts } from "./api/importexport/types.js";
 import { AdminBotsApi } from "./api/integrations/admin-bots-api.js";
-import type {
-  BotPermission,
-  BotResponse,
-  CreatedIncomingWebhook,
-  CreatedOutgoingWebhook,
-  FailedDelivery,
-  IncomingWebhook,
-  OutgoingWebhook,
-  OutgoingWebhookSummary,
-} from "./api/integrations/types.js";
-import type {
-  EmailInviteRequest,
-  UserListEntry,
-  UserListPreview,
-} from "./api/invitations/types.js";
-import type { CreatedMcpClient, McpClient } from "./api/mcp/types.js";
-import type { NotificationLevel, PushCapabilities } from "./api/notifications/types.js";
 import { AdminRoomsApi } from "./api/rooms/admin-rooms-api.js";
+import type { AdminRoomRange } from "./api/rooms/types.js";
 import type {
   AdminRoom,
   AdminRoomChange,
   AdminRoomPage,
-  AdminRoomRange,
-} from "./api/rooms/types.js";
-import type { SearchResult, SearchResultPage } from "./api/search/types.js";
-import type {
+  BotPermission,
+  BotResponse,
+  CreatedIncomingWebhook,
+  CreatedMcpClient,
+  CreatedOutgoingWebhook,
+  EditableSettings,
+  EmailInviteRequest,
+  ExceededQuota,
+  FailedDelivery,
   IdentityProvider,
+  ImportCounts,
+  IncomingWebhook,
+  LatencyPercentiles,
+  LegalHold,
+  McpClient,
+  NotificationLevel,
+  OutgoingWebhook,
+  OutgoingWebhookSummary,
   PasskeyResponse,
   PasskeyUser,
   ProviderCallback,
   ProviderRedirect,
+  PushCapabilities,
+  SearchResult,
+  SearchResultPage,
   ServerInfo,
   TwoFactorSetup,
   TwoFactorStatus,
+  UserAccount,
+  UserAccountChange,
+  UserAccountPage,
+  UserListEntry,
+  UserListPreview,
   UserSession,
-} from "./api/signin/types.js";
-import type { UserAccount, UserAccountChange, UserAccountPage } from "./api/users/types.js";
+} from "./api/schemas.js";
 import type { MessageAction, MessageRef, PrivateMessageAction } from "./changes/types.js";
-import type { ExceededQuota } from "./http/types.js";
 import { promisifyRequest } from "./storage/database.js";
 
 /** @deprecated Use {@link AdminBotsApi}. */

@@ -1,5 +1,5 @@
+import type { ExceededQuota } from "./api/schemas.js";
 import type { ErrorCode } from "./connection/types.js";
-import type { ExceededQuota } from "./http/types.js";
 
 /** The base class of all SDK errors. `name` is the class name and survives minification. */
 export class KodamaError extends Error {

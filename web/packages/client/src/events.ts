@@ -1,10 +1,10 @@
 import type { EphemeralMessage } from "./api/integrations/types.js";
-import type { Message } from "./api/messages/types.js";
-import type { User, UserPresence } from "./api/users/types.js";
+import type { Message, User, UserPresence } from "./api/schemas.js";
 import type { CallSignal, RoomCall, SignalRefusal } from "./calls/types.js";
 import type { PendingChange } from "./changes/types.js";
 import type {
   MarkedUnread,
+  MentionStatus,
   ReadMark,
   RoomChange,
   RoomHead,
@@ -52,6 +52,11 @@ export interface KodamaEvents {
   read: ReadMark;
   /** The user marked messages as unread, on another device or through the HTTP API on this one. */
   unread: MarkedUnread;
+  /**
+   * Precedes a live message with `groupMentions`, and a live edit of a message with those or `@all`.
+   * Requires the option `mentions`.
+   */
+  mention: MentionStatus;
   /** Requires the feature `state`. Not repeated after a reconnect. */
   state: StateChange;
   /** The sidebar changed. Requires the feature `sidebar`. Not repeated after a reconnect. */
@@ -61,7 +66,10 @@ export interface KodamaEvents {
   /** `isTyping: false` is emitted automatically when an indicator expires. */
   typing: Typing;
   presence: UserPresence;
-  /** Updated user profiles. After a reconnect, fetch the displayed users again. */
+  /**
+   * Updated user profiles: of all users, or with the option `profiles` of the watched ones. After a
+   * reconnect, fetch the displayed users again.
+   */
   people: readonly User[];
   room: RoomChange;
   /**

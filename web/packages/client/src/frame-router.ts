@@ -1,5 +1,5 @@
 import type { KodamaApi } from "./api/kodama-api.js";
-import type { Message } from "./api/messages/types.js";
+import type { Message } from "./api/schemas.js";
 import { CurrentCalls } from "./calls/current-calls.js";
 import { ChangeFeed } from "./changes/change-feed.js";
 import type { ChangeOutbox } from "./changes/change-outbox.js";
@@ -231,6 +231,11 @@ export class FrameRouter {
       case "unread": {
         const { type: _, ...mark } = frame;
         this.onUnread(mark);
+        break;
+      }
+      case "mention": {
+        const { type: _, ...status } = frame;
+        this.#events.emit("mention", status);
         break;
       }
       case "state": {

@@ -3,6 +3,7 @@ import WebSocket from "ws";
 import { type ClientFrame, parseFrames, writeFrame } from "../src/connection/frames.js";
 import { fromWire } from "../src/http/json.js";
 import { KodamaApi, ProblemError } from "../src/index.js";
+import { CALLS } from "./calls-by-operation.js";
 import {
   type Exchange,
   examples,
@@ -11,7 +12,6 @@ import {
   schemaViolations,
 } from "./fake/examples.js";
 import { atEnd, startServer, until } from "./fake/harness.js";
-import { CALLS } from "./specification/calls.js";
 
 const clientFrames = examples<FrameExample>("client-frames.json").filter((one) => !one.refused);
 

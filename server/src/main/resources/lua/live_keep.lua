@@ -1,4 +1,5 @@
--- Stores the newest retained values of a room and publishes the events. Evicts the oldest values beyond the limits.
+-- Stores the newest retained values of a room in the format of 0.4.0, and publishes the events. Evicts the oldest values
+-- beyond the limits. Used only during a rolling upgrade.
 -- KEYS: 1 retained values, with their total bytes under '', 2 when each was set, 3 the server's heartbeat. If it were
 -- missing, as after a loss of all keys, the values of the server's connections would be removed.
 -- ARGV: 1 channel, 2 message to publish, 3 maximum values, 4 maximum bytes, 5 TTL of the values in seconds, 6 TTL of

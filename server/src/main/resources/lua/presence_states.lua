@@ -4,11 +4,18 @@
 -- Returns, for each user in order: -1 if online, otherwise the last-seen time in milliseconds, or 0 if unknown.
 local states = {}
 for first = 1, #ARGV, 1000 do
-  local last = math.min(first + 999, #ARGV)
-  local online = redis.call('ZMSCORE', KEYS[1], unpack(ARGV, first, last))
-  local seen = redis.call('ZMSCORE', KEYS[2], unpack(ARGV, first, last))
-  for i = 1, last - first + 1 do
-    states[#states + 1] = online[i] and -1 or tonumber(seen[i] or 0)
+  local offline, places = {}, {}
+  for i, online in ipairs(redis.call('ZMSCORE', KEYS[1], unpack(ARGV, first, math.min(first + 999, #ARGV)))) do
+    local place = first + i - 1
+    states[place] = -1
+    if not online then
+      offline[#offline + 1], places[#places + 1] = ARGV[place], place
+    end
+  end
+  if #offline > 0 then
+    for i, seen in ipairs(redis.call('ZMSCORE', KEYS[2], unpack(offline))) do
+      states[places[i]] = tonumber(seen or 0)
+    end
   end
 end
 return states

@@ -1,16 +1,20 @@
 import type { AdminRoom, HealthProblem, UserAccount } from "@kodama/client";
+import { NavigationContext } from "@kodama/react/internal/browser/navigation";
+import { parseRoute, pathOf } from "@kodama/react/internal/browser/routes";
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { translator, useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { act, render, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { create } from "zustand";
-import { SELF } from "../../../test/values";
+import { SELF } from "../../../../packages/react/test/values";
+import { BROWSER_NAVIGATION } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
-import type { Chat } from "../../chat/chat";
-import { ChatProvider } from "../../chat/context";
-import { createChatStore } from "../../chat/store/store";
 import { duration } from "../../i18n/duration";
-import { useLanguage } from "../../i18n/i18n";
 import AdminPage from "./AdminPage";
+import { adminDestinations, canonicalRoute } from "./sections";
 import { isFixed, withValue } from "./settings/settings";
 
 const BEN: UserAccount = {
@@ -49,6 +53,11 @@ const SETTINGS = {
   fixed: ["registration"],
 } as const;
 
+const CONFIG = [
+  { key: "uploads.max-scan-size", value: "25MiB" },
+  { key: "uploads.scan-timeout", value: "1m30s" },
+];
+
 const HOLD = {
   holdId: "7",
   userId: "u-ben",
@@ -57,19 +66,19 @@ const HOLD = {
   createdAt: "2026-01-01T00:00:00.000Z",
 };
 
-const useSection = create(() => ({ id: "users" }));
+const usePath = create(() => ({ path: "users" }));
 
 function CurrentSection() {
-  return <AdminPage sectionId={useSection().id} />;
+  const route = parseRoute(`/manage/${usePath().path}`);
+  return route.page === "manage" && <AdminPage route={route} />;
 }
 
-async function openSection(id: string) {
-  act(() => useSection.setState({ id }));
-  await act(() => vi.dynamicImportSettled());
+async function openSection(path: string) {
+  await act(async () => usePath.setState({ path }));
 }
 
 function show(admin = true, problems: readonly HealthProblem[] = []) {
-  useSection.setState({ id: "users" });
+  usePath.setState({ path: "users" });
   history.replaceState(history.state, "", "/manage/users");
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self", admin });
   const api = {
@@ -97,6 +106,12 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
       delete: vi.fn(async () => undefined),
     },
     settings: vi.fn(async () => SETTINGS),
+    config: {
+      get: async () => ({ settings: CONFIG }),
+      update: vi.fn(async () => ({ settings: CONFIG })),
+    },
+    groups: { list: async () => ({ groups: [{ groupId: "7", handle: "legal", name: "Legal" }] }) },
+    apiKeys: { list: async () => ({ apiKeys: [] }) },
     metrics: vi.fn(async () => ({
       timestamp: "2026-01-09T00:00:00.000Z",
       processes: [{ oldestBackupAt: "2026-01-02T03:00:00.000Z" }, {}],
@@ -127,13 +142,17 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
   });
   const access = { providers: async () => [{ providerId: "company", name: "Morino" }] };
   const chat = {
-    client: { api: { admin: api, server: async () => ({}), access } },
+    client: {
+      api: { baseUrl: "", admin: api, server: async () => ({}), access, room: async () => DESIGN },
+    },
     store,
     users: { request: vi.fn() },
   };
   render(
     <ChatProvider value={chat as unknown as Chat}>
-      <CurrentSection />
+      <NavigationContext value={BROWSER_NAVIGATION}>
+        <CurrentSection />
+      </NavigationContext>
     </ChatProvider>,
   );
   const choose = async (item: string) => {
@@ -144,6 +163,14 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
 }
 
 beforeEach(() => useLanguage.setState({ language: "en" }));
+
+it("links each part to its section of the manual", async () => {
+  show();
+  const help = () => screen.getByRole("link", { name: "Help" });
+  expect(help()).toHaveAttribute("href", "/manual/admin/accounts.html");
+  await openSection("compliance/legal-holds");
+  expect(help()).toHaveAttribute("href", "/manual/admin/retention.html#legal-holds");
+});
 
 describe("user administration", () => {
   it("is available only to administrators", () => {
@@ -222,24 +249,62 @@ describe("user administration", () => {
   });
 });
 
+describe("navigation", () => {
+  it.each([
+    ["settings", "/manage/server"],
+    ["groups", "/manage/users/groups"],
+    ["sso", "/manage/sign-in/sso"],
+    ["uploads", "/manage/messages/uploads"],
+    ["api-keys", "/manage/integrations/api-keys"],
+    ["audit", "/manage/compliance"],
+    ["legal-holds", "/manage/compliance/legal-holds"],
+    ["email", "/manage/server/email"],
+    ["sign-in", "/manage/sign-in"],
+    ["usage", "/manage/overview"],
+    ["operations", "/manage/server/operations"],
+    ["export", "/manage/import-export/export"],
+  ])("redirects /manage/%s to %s", (section, path) => {
+    expect(pathOf(canonicalRoute({ page: "manage", section }))).toBe(path);
+  });
+
+  it("opens each listed setting", async () => {
+    const scroll = vi.fn();
+    Element.prototype.scrollIntoView = scroll;
+    show();
+    // The fixture's user cannot add custom emoji.
+    const settings = adminDestinations().filter(
+      ({ id, route }) => route.setting && !/\/emoji/.test(id),
+    );
+    for (const { id, title } of settings) {
+      await openSection(id);
+      await waitFor(() =>
+        expect(scroll.mock.contexts.at(-1), id).toHaveTextContent(translator("en")(title)),
+      );
+    }
+    expect(screen.getByLabelText(translator("en")("config.mail.missed-delay"))).toHaveFocus();
+  });
+});
+
 const save = () => userEvent.click(screen.getByRole("button", { name: "Save" }));
 
 describe("server settings", () => {
   it("apply on Save and mark those fixed by configuration", async () => {
     const { api } = show();
-    await openSection("settings");
-    const emoji = await screen.findByRole("radiogroup", { name: "Who can add custom emoji" });
-    await userEvent.click(within(emoji).getByRole("radio", { name: "Administrators" }));
+    await openSection("permissions");
+    const emoji = await screen.findByRole("combobox", { name: "Who can add custom emoji" });
+    await userEvent.selectOptions(emoji, "Administrators");
     await save();
     expect(api.changeSettings).toHaveBeenCalledWith({ emoji: "admins" });
-    expect(screen.queryByRole("radiogroup", { name: "Who can register" })).toBeNull();
-    expect(screen.getByText(/Set in the server configuration/)).toBeVisible();
-    expect(screen.getByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
+    await openSection("sign-in/registration");
+    expect(await screen.findByText(/Set in the server configuration/)).toBeVisible();
+    expect(screen.queryByRole("combobox", { name: "Who can register" })).toBeNull();
+    await openSection("messages");
+    expect(await screen.findByRole("option", { name: "10 minutes", selected: true })).toBeDefined();
   });
 
   it("let an administrator turn on link previews", async () => {
     const { api } = show();
-    await openSection("settings");
+    await openSection("messages");
     await userEvent.click(
       await screen.findByRole("switch", { name: "Link previews", checked: false }),
     );
@@ -250,7 +315,7 @@ describe("server settings", () => {
 
   it("turn off offline reading", async () => {
     const { api } = show();
-    await openSection("settings");
+    await openSection("messages");
     await userEvent.click(
       await screen.findByRole("switch", { name: "Offline reading", checked: true }),
     );
@@ -261,7 +326,7 @@ describe("server settings", () => {
 
   it("update the team name across the app", async () => {
     show();
-    await openSection("settings");
+    await openSection("server");
     const name = await screen.findByRole("textbox", { name: "Team name" });
     await userEvent.clear(name);
     await userEvent.type(name, "Yakushima");
@@ -271,13 +336,15 @@ describe("server settings", () => {
 
   it("keep all changes after a failure, and confirm each shorter retention period", async () => {
     const { api } = show();
-    await openSection("settings");
+    await openSection("channels/defaults");
     await userEvent.click(await screen.findByRole("button", { name: "Remove #news" }));
     api.rooms.setDefaultChannels.mockRejectedValueOnce(new Error("offline"));
     await save();
     expect(screen.getByText("Unsaved changes")).toBeVisible();
+    await save();
 
-    await userEvent.selectOptions(screen.getByLabelText("Message retention"), "30 days");
+    await openSection("compliance/retention");
+    await userEvent.selectOptions(await screen.findByLabelText("Message retention"), "30 days");
     await userEvent.selectOptions(screen.getByLabelText("Audit log retention"), "90 days");
     await save();
     await userEvent.click(screen.getByRole("button", { name: "Delete older messages" }));
@@ -289,6 +356,32 @@ describe("server settings", () => {
       auditRetentionDays: 90,
     });
     expect(api.rooms.setDefaultChannels.mock.calls).toEqual([[[]], [[]]]);
+  });
+
+  it("save team and runtime settings with one button, and take a size with its unit", async () => {
+    const { api } = show();
+    await openSection("messages/uploads");
+    await userEvent.selectOptions(await screen.findByLabelText("Maximum file size"), "25 MB");
+    const size = screen.getByRole("spinbutton", { name: "Maximum size to scan" });
+    expect(size).toHaveValue(25);
+    await userEvent.clear(size);
+    await userEvent.selectOptions(screen.getByLabelText("Unit: Maximum size to scan"), "GB");
+    await userEvent.type(size, "1");
+    expect(screen.getByLabelText("Scan timeout")).toHaveValue("1m30s");
+    await save();
+    expect(api.config.update).toHaveBeenCalledWith({ "uploads.max-scan-size": "1GiB" });
+    expect(api.changeSettings).toHaveBeenCalledExactlyOnceWith({ maxFileSize: 26_214_400 });
+  });
+
+  it("are not lost when another tab is opened", async () => {
+    show();
+    await openSection("messages");
+    await userEvent.click(await screen.findByRole("switch", { name: "Link previews" }));
+    await userEvent.click(screen.getByRole("link", { name: "Uploads" }));
+    await userEvent.click(screen.getByRole("button", { name: "Keep editing" }));
+    expect(screen.getByRole("switch", { name: "Link previews" })).toBeChecked();
+    await userEvent.click(screen.getByRole("button", { name: "Discard" }));
+    expect(screen.getByRole("switch", { name: "Link previews" })).not.toBeChecked();
   });
 
   it("map to their wire names and format their values", () => {
@@ -337,7 +430,7 @@ it("lists every page of credentials and revokes one", async () => {
 
 it("filters the audit log by user, action and inclusive dates", async () => {
   const { api } = show();
-  await openSection("audit");
+  await openSection("compliance");
   await userEvent.type(screen.getByLabelText("User"), "ben");
   await userEvent.selectOptions(screen.getByLabelText("Action"), "Settings changed");
   await userEvent.type(screen.getByLabelText("To", { selector: "input" }), "2026-12-24");
@@ -366,7 +459,7 @@ it("shows old and new values, and hides sign-ins at first", async () => {
     changes: [{ field: "role", before: "member", after: "admin" }],
   };
   api.audit.mockResolvedValue({ entries: [entry] });
-  await openSection("audit");
+  await openSection("compliance");
   expect(await screen.findByText("Payroll")).toBeVisible();
   expect(screen.getByRole("listitem")).toHaveTextContent("Role: Member → Admin");
   expect(screen.getByRole("listitem")).not.toHaveTextContent("room_id");
@@ -376,9 +469,26 @@ it("shows old and new values, and hides sign-ins at first", async () => {
   );
 });
 
+it("shows names and units instead of the IDs and syntax of settings", async () => {
+  const { api } = show();
+  const changes = [
+    { field: "default_channels", after: "132802258889867264" },
+    { field: "permissions.export-rooms", before: "everyone", after: "groups:7" },
+    { field: "sign-in.emergency-admins", after: "u-ben" },
+    { field: "api-keys.max-lifetime", after: "365d" },
+  ];
+  const entry = { timestamp: BEN.createdAt, userId: SELF, target: "", address: "", changes };
+  api.audit.mockResolvedValue({ entries: [{ ...entry, action: "settings_changed" } as never] });
+  await openSection("compliance");
+  await screen.findByText("Legal");
+  expect(screen.getByText("Default channels").closest("li")).toHaveTextContent(
+    /Default channels: DesignExport rooms: Everyone → Legal.*: <i>Ben<.i>Maximum lifetime: 365 days/,
+  );
+});
+
 it("asks for confirmation before audit log entries expire", async () => {
   const { api } = show();
-  await openSection("settings");
+  await openSection("compliance/retention");
   await userEvent.selectOptions(await screen.findByLabelText("Audit log retention"), "3 years");
   await save();
   expect(api.changeSettings).not.toHaveBeenCalled();
@@ -388,7 +498,7 @@ it("asks for confirmation before audit log entries expire", async () => {
 
 it("pages through the audit log", async () => {
   show();
-  await openSection("audit");
+  await openSection("compliance");
   expect(await screen.findByText("User deactivated", { selector: "span" })).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Load more" }));
   expect(await screen.findByText("of_a_later_server")).toBeVisible();
@@ -400,14 +510,14 @@ it("shows an invited registration without the invitation ID", async () => {
   const entry = { timestamp: "2026-01-02T03:00:00.000Z", userId: "u-ben", target: "u-ben" };
   const came = { ...entry, action: "user_registered", detail: "invitation 128884679599194112" };
   api.audit.mockResolvedValue({ entries: [{ ...came, address: "192.0.2.1" }] });
-  await openSection("audit");
+  await openSection("compliance");
   expect(await screen.findByText("by invitation")).toBeVisible();
   expect(screen.queryByText(/128884679599194112/)).toBeNull();
 });
 
 it("asks for confirmation before shortening retention", async () => {
   const { api } = show();
-  await openSection("settings");
+  await openSection("compliance/retention");
   const stored = await screen.findByLabelText("Message retention");
   expect(await screen.findByText(/remain in backups for 7 days/)).toBeVisible();
   await userEvent.selectOptions(stored, "3 years");
@@ -476,7 +586,7 @@ it("places and releases a legal hold on a user", async () => {
   await userEvent.type(screen.getByLabelText(/^Reason/), "Case 26-114");
   await userEvent.click(screen.getByRole("button", { name: "Legal hold" }));
   expect(api.hold).toHaveBeenCalledWith({ userId: "u-ben", reason: "Case 26-114" });
-  await openSection("legal-holds");
+  await openSection("compliance/legal-holds");
   expect(await screen.findByText("<i>Ben</i> (@ben)")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Release" }));
   api.holds.mockResolvedValue([]);

@@ -1,36 +1,51 @@
-import { ArrowLeft } from "lucide-react";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { pathOf } from "@kodama/react/internal/browser/routes";
+import { useCanAdminister, useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { Loading } from "@kodama/react/internal/ui/Loading";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { ArrowLeft, CircleHelp } from "lucide-react";
 import { Suspense, useEffect } from "react";
-import { useWidth } from "../../browser/page";
+import { BASE } from "../../browser/base";
 import { navigate } from "../../browser/router";
-import { useCanAdminister, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Link } from "../../ui/Link";
-import { Loading } from "../../ui/Loading";
-import { Empty } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { AdminNavigation } from "./AdminNavigation";
+import { AdminNavigation, PartTabs } from "./AdminNavigation";
+import { manualPath } from "./manualPages";
 import { HealthProblems, HealthProblemsContext } from "./operations/HealthProblems";
 import { useHealthProblems } from "./operations/useHealthProblems";
-import { SECTION_GROUPS } from "./sections";
+import { PART_CONTENT } from "./parts";
+import {
+  ADMIN_SECTIONS,
+  type AdminPart,
+  type AdminRoute,
+  type AdminSection,
+  canonicalRoute,
+} from "./sections";
+import { useRevealSetting } from "./useRevealSetting";
 
-const SECTIONS = SECTION_GROUPS.flatMap((group) => group.sections);
-
-/** The Administration area: the navigation and one section. Phones show one of them at a time. */
-export default function AdminPage({ sectionId }: { readonly sectionId: string | undefined }) {
+/** The Administration area: the navigation and one page. Phones show one of them at a time. */
+export default function AdminPage({ route: requested }: { readonly route: AdminRoute }) {
   const t = useT();
   const isNarrow = useWidth() === "narrow";
   const isAdmin = useChatState((state) => state.self.admin === true);
   const canAdminister = useCanAdminister();
   const problems = useHealthProblems(isAdmin);
-  const allowed = SECTIONS.filter(({ managers }) => isAdmin || (managers && canAdminister));
-  const id = sectionId ?? (isNarrow ? undefined : allowed[0]?.id);
-  const section = allowed.find((item) => item.id === id);
-  const isUnknown = canAdminister && !SECTIONS.some((item) => item.id === id);
+  const allowed = ADMIN_SECTIONS.map((section) => ({
+    ...section,
+    parts: section.parts.filter(({ managers }) => isAdmin || (managers && canAdminister)),
+  })).filter(({ parts }) => parts.length > 0);
+  const route = canonicalRoute({
+    ...requested,
+    section: requested.section ?? (isNarrow ? undefined : allowed[0]?.id),
+  });
+  const { section, part } = find(allowed, route);
+  const isUnknown = canAdminister && find(ADMIN_SECTIONS, route).part === undefined;
   useEffect(() => {
-    if (id !== sectionId) {
-      navigate({ page: "manage", section: id }, "replace");
+    if (pathOf(route) !== pathOf(requested)) {
+      navigate(route, "replace");
     }
-  }, [id, sectionId]);
+  }, [route, requested]);
   return (
     <HealthProblemsContext value={problems}>
       {!isNarrow && (
@@ -45,30 +60,43 @@ export default function AdminPage({ sectionId }: { readonly sectionId: string | 
             <ArrowLeft size={17} aria-hidden="true" />
             <span>{t("ops.back")}</span>
           </Link>
-          <AdminNavigation allowed={allowed} current={section} />
+          <AdminNavigation sections={allowed} current={section} />
         </nav>
       )}
       <div className="sheet flex min-h-0 min-w-0 flex-1">
         <Page
-          key={id}
-          title={t(section ? `section.${section.id}` : "admin.title")}
+          key={route.section}
+          title={t(section?.title ?? "admin.title")}
           wide
+          actionsSlot={
+            part && (
+              <a
+                href={BASE + manualPath(part.id)}
+                target="_blank"
+                rel="noreferrer"
+                className="flex min-h-11 items-center gap-1.5 rounded-lg px-2 text-sm text-ink-soft hover:bg-wash md:min-h-9 print:hidden"
+              >
+                <CircleHelp size={17} aria-hidden="true" />
+                <span>{t("settings.help")}</span>
+              </a>
+            )
+          }
           parent={
-            id && canAdminister
+            route.section && canAdminister
               ? { route: { page: "manage" }, label: t("sections.back") }
               : { route: { page: "settings" }, label: t("ops.back") }
           }
         >
+          {section && part && section.parts.length > 1 && (
+            <PartTabs section={section} current={part} />
+          )}
           <HealthProblems problems={problems} />
-          {section ? (
-            <Suspense fallback={<Loading />}>
-              <div className={section.wide ? undefined : "max-w-[42rem]"}>
-                <section.Content />
-              </div>
-            </Suspense>
-          ) : canAdminister && id === undefined ? (
+          {part ? (
+            // Each URL gets a new form, because leaving a URL discards the unsaved changes.
+            <Part key={pathOf(route)} part={part} setting={route.setting} />
+          ) : canAdminister && route.section === undefined ? (
             <nav aria-label={t("admin.title")}>
-              <AdminNavigation allowed={allowed} />
+              <AdminNavigation sections={allowed} />
             </nav>
           ) : (
             <Empty title={t(isUnknown ? "sections.unknown" : "ops.forbidden")} />
@@ -76,5 +104,28 @@ export default function AdminPage({ sectionId }: { readonly sectionId: string | 
         </Page>
       </div>
     </HealthProblemsContext>
+  );
+}
+
+function find(sections: readonly AdminSection[], route: AdminRoute) {
+  const section = sections.find(({ id }) => id === route.section);
+  return { section, part: section?.parts.find(({ id }) => id === (route.part ?? id)) };
+}
+
+function Part({
+  part,
+  setting,
+}: {
+  readonly part: AdminPart;
+  readonly setting: string | undefined;
+}) {
+  const t = useT();
+  const Content = PART_CONTENT[part.id];
+  const [, label] = Object.entries(part.settings ?? {}).find(([id]) => id === setting) ?? [];
+  const ref = useRevealSetting(label && t(label));
+  return (
+    <div ref={ref} className={part.wide ? undefined : "max-w-[42rem]"}>
+      <Suspense fallback={<Loading />}>{Content && <Content />}</Suspense>
+    </div>
   );
 }

@@ -1,7 +1,7 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { Check, TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { useT } from "../../i18n/i18n";
-import { cx } from "../../ui/classes";
 
 const OUTCOMES = {
   passed: [Check, "check.passed", "text-accent-text"],

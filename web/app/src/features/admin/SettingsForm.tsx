@@ -1,7 +1,7 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { Fragment, type ReactNode, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { cx } from "../../ui/classes";
 import { LeavePrompt } from "../../ui/LeavePrompt";
 
 /**

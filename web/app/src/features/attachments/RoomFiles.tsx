@@ -1,22 +1,20 @@
 import type { Message, SentFile } from "@kodama/client";
-import { Download, FileText } from "lucide-react";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { FileAnchor } from "@kodama/react/internal/features/attachments/FileAnchor";
+import { useFileLink } from "@kodama/react/internal/features/attachments/fileLinks";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { usePages } from "@kodama/react/internal/requests/usePages";
+import { FileName } from "@kodama/react/internal/ui/FileName";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { Download } from "lucide-react";
 import { useCallback, useEffect } from "react";
-import { useChat } from "../../chat/context";
-import { useName } from "../../chat/store/names";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useFormatSize } from "../../i18n/size";
-import { useToday } from "../../i18n/today";
-import { LoadMore } from "../../requests/LoadMore";
-import { usePages } from "../../requests/usePages";
-import { cx } from "../../ui/classes";
-import { FileName } from "../../ui/FileName";
-import { Link } from "../../ui/Link";
-import { Empty } from "../../ui/Notice";
-import { FileAnchor } from "./FileAnchor";
-import { FileImage } from "./FileImage";
-import { useFileLink } from "./fileLinks";
-import { useFileSource } from "./useFileSource";
+import { FileThumbnail } from "./FileThumbnail";
 
 const PAGE_SIZE = 30;
 
@@ -84,25 +82,9 @@ function FileItem({ roomId, file }: { readonly roomId: string; readonly file: Se
   const today = useToday();
   const sender = useName(file.userId);
   const isDeleted = useFileLink(file.fileId)[0].status === "deleted";
-  const source = useFileSource(file.fileId);
-  const preview = file.preview?.[0];
   return (
     <div className="relative flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5 hover:bg-hover">
-      <span className="flex size-10 shrink-0 items-center justify-center overflow-hidden rounded-lg bg-wash text-ink-soft">
-        {preview !== undefined && (
-          <FileImage
-            source={source}
-            sources={(url) => ({ src: `${url}&preview=${preview}` })}
-            className={cx(
-              "size-full object-cover",
-              file.contentType === "application/pdf" && "object-top",
-            )}
-          />
-        )}
-        {(preview === undefined || !source.url || source.hasFailed) && (
-          <FileText size={20} aria-hidden="true" />
-        )}
-      </span>
+      <FileThumbnail file={file} />
       <div className="min-w-0 flex-1 leading-snug">
         <Link
           to={{ page: "room", roomId, seq: file.seq }}

@@ -1,8 +1,8 @@
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useFormatSize } from "../../i18n/size";
-import { useLoad } from "../../requests/useLoad";
-import { Setting } from "../../ui/Setting";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 
 /** Shows the user's file storage usage, if there is a quota. */
 export function StorageUsage() {

@@ -1,11 +1,11 @@
 import type { Room } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { isNotes } from "@kodama/react/internal/chat/store/names";
+import { canPost } from "@kodama/react/internal/features/messages/permissions";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
 import { Phone } from "lucide-react";
 import { useStore } from "zustand";
-import { useChat, useChatState } from "../../chat/context";
-import { isNotes } from "../../chat/store/names";
-import { useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
-import { canPost } from "../messages/permissions";
 import { preloadCalls } from "./Calls";
 import { ownCallOf, requestCall } from "./store";
 

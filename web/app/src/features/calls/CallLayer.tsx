@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useEffect } from "react";
 import { useStore } from "zustand";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
 import { CallBar } from "./bar/CallBar";
 import { CallAlert } from "./CallAlert";
 import { joinRequestedCall } from "./joinCall";

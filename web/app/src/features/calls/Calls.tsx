@@ -1,6 +1,6 @@
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
 import { useStore } from "zustand";
-import { useChat, useChatState } from "../../chat/context";
-import { lazyPage, withTexts } from "../../ui/lazy";
 import { IncomingCalls } from "./IncomingCalls";
 import { ownCallOf } from "./store";
 

@@ -1,9 +1,9 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { Video } from "lucide-react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
 import { useRoomCall } from "./CallButton";
 import { requestCall } from "./store";
 

@@ -1,14 +1,14 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useUsers } from "@kodama/react/internal/chat/store/useUsers";
+import { useNameList } from "@kodama/react/internal/features/calls/useNameList";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { AvatarStack } from "@kodama/react/internal/ui/AvatarStack";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useMemo } from "react";
-import { useChat } from "../../chat/context";
-import { useUsers } from "../../chat/store/useUsers";
-import { useT } from "../../i18n/i18n";
-import { AvatarStack } from "../../ui/AvatarStack";
-import { Button } from "../../ui/Button";
 import { useRoomCall } from "./CallButton";
 import { restoreFocus } from "./focus";
 import { requestCall } from "./store";
-import { useNameList } from "./useNameList";
 
 /** Shows the participants of a room's call, unless this tab has joined it or is ringing. */
 export default function OngoingCall({ room }: { readonly room: Room }) {

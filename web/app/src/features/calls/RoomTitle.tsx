@@ -1,5 +1,5 @@
 import type { Room } from "@kodama/client";
-import { useRoomTitle } from "../../chat/store/names";
+import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
 
 export function RoomTitle({ room }: { readonly room: Room }) {
   return <bdi translate="no">{useRoomTitle(room)}</bdi>;

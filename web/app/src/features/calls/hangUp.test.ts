@@ -1,9 +1,12 @@
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import type {
+  CallSnapshot,
+  RemoteParticipant,
+} from "@kodama/react/internal/features/calls/media/types";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStore } from "zustand";
-import { member, OTHER, room, SELF } from "../../../test/values";
-import { createChatStore } from "../../chat/store/store";
+import { member, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import { hangUpWhenAlone, RING_MS, watchDecline } from "./hangUp";
-import type { CallSnapshot, RemoteParticipant } from "./media/types";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -1,8 +1,8 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStore } from "zustand";
-import { member, SELF } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { createChatStore } from "../../chat/store/store";
+import { member, SELF } from "../../../../packages/react/test/values";
 import { callsPlugin, OFFLINE_REQUEST_MS, ownCallOf, requestCall } from "./store";
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,9 +1,9 @@
+import type { Chat, ChatPlugin } from "@kodama/react/internal/chat/chat";
+import { perChat } from "@kodama/react/internal/chat/perChat";
+import type { CallFailure, JoinOptions } from "@kodama/react/internal/features/calls/media/types";
 import { createStore } from "zustand/vanilla";
-import type { Chat, ChatPlugin } from "../../chat/chat";
-import { perChat } from "../../chat/perChat";
 import { onCallAnswered } from "../notifications/push";
 import type { MediaCall } from "./media/mediaCall";
-import type { CallFailure, JoinOptions } from "./media/types";
 
 /** How long a request outlasts the connection. A deploy or a change of transport is shorter. */
 export const OFFLINE_REQUEST_MS = 20_000;

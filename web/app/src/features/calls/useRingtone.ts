@@ -1,5 +1,5 @@
+import { usePreferences } from "@kodama/react/internal/browser/preferences";
 import { useEffect } from "react";
-import { usePreferences } from "../../browser/preferences";
 import { audioContext, tone } from "../notifications/sound";
 
 /** The notes are in hertz. */

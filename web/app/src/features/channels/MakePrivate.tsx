@@ -1,11 +1,11 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { roomTitle } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { Lock } from "lucide-react";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { roomTitle } from "../../chat/store/names";
-import { useT } from "../../i18n/i18n";
-import { ConfirmDialog } from "../../requests/ConfirmDialog";
-import { Button } from "../../ui/Button";
 
 /** Lets the owner of a channel turn it into a private channel. */
 export function MakePrivate({ room }: { readonly room: Room }) {

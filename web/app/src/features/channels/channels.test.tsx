@@ -1,16 +1,16 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { ChannelLabel } from "@kodama/react/internal/features/channels/ChannelLabel";
+import { channelLink } from "@kodama/react/internal/features/channels/channelLinks";
+import { tokenAt } from "@kodama/react/internal/features/input/suggestions/token";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { act, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import type { ReactNode } from "react";
 import { beforeEach, expect, test, vi } from "vitest";
-import { member, room, SELF } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { ChatProvider } from "../../chat/context";
-import { createChatStore } from "../../chat/store/store";
-import { useLanguage } from "../../i18n/i18n";
-import { tokenAt } from "../composer/token";
+import { member, room, SELF } from "../../../../packages/react/test/values";
 import CreateRoomDialog from "../rooms/CreateRoomDialog";
-import { ChannelLabel } from "./ChannelLabel";
-import { channelLink } from "./channelLinks";
 
 function show(children: ReactNode) {
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
@@ -71,13 +71,22 @@ test("a taken name offers the existing channel", async () => {
   expect(screen.getByRole("button", { name: "Create" })).toBeDisabled();
 });
 
+test("the switch makes a new channel private", async () => {
+  const { rooms } = show(<CreateRoomDialog kind="channel" onClose={vi.fn()} />);
+  await userEvent.type(screen.getByLabelText("Name"), "Tea");
+  await userEvent.click(screen.getByRole("switch", { name: "Private channel" }));
+  await click("Create");
+  expect(rooms.create).toHaveBeenCalledWith({ roomType: "group", name: "Tea", memberIds: [] });
+});
+
 test("a direct message goes to oneself, one user or several", async () => {
   const { rooms } = show(<CreateRoomDialog kind="direct" onClose={vi.fn()} />);
   await click("Notes to self");
   await click(/@ben/);
   await click("Open conversation");
+  expect(location.pathname).toBe("/dm/ben");
   await click(/@mei/);
   await click("Open conversation");
-  expect(rooms.direct.mock.calls).toMatchObject([[{ userId: SELF }], [{ userId: "ben" }]]);
+  expect(rooms.direct.mock.calls).toMatchObject([[{ userId: SELF }]]);
   expect(rooms.create).toHaveBeenCalledWith({ roomType: "group", memberIds: ["ben", "mei"] });
 });

@@ -1,5 +1,5 @@
-import { useChat } from "../../chat/context";
-import { useLoad } from "../../requests/useLoad";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 
 const DEBOUNCE_MS = 200;
 

@@ -1,15 +1,15 @@
 import type { LegalHold } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
 import { downloadFile } from "../../browser/download";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { ConfirmDialog } from "../../requests/ConfirmDialog";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { Empty, ErrorNotice } from "../../ui/Notice";
-import { Setting } from "../../ui/Setting";
 
 /** Lists the active legal holds. Each can be exported or released. */
 export default function LegalHolds() {

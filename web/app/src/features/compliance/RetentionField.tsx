@@ -1,7 +1,7 @@
+import { type Language, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { useId } from "react";
-import { type Language, useLanguage, useT } from "../../i18n/i18n";
-import { ConfirmDialog } from "../../requests/ConfirmDialog";
-import { Setting } from "../../ui/Setting";
 
 const FOREVER = 0;
 const YEAR = 365;

@@ -1,10 +1,10 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { downloadFile } from "../../browser/download";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 
 /** Exports all messages and files of the room as HTML pages for offline reading. */
 export function RoomArchiveButton({ room }: { readonly room: Room }) {

@@ -1,12 +1,12 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { ignoreUnknownRoute } from "@kodama/react/internal/chat/store/stateBatch";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { ErrorNotice } from "../../ui/Notice";
 import { formatRetention, isShorter, RetentionDialog, RetentionField } from "./RetentionField";
 
 /**

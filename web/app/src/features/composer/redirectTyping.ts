@@ -1,7 +1,13 @@
-import { FIELDS, isNavigating, isWithin, lastClicked, OVERLAYS } from "../../browser/inputMode";
-import { isComposing } from "../../ui/composing";
-import { hasKeyboard } from "../../ui/focus";
-import { IS_APPLE, isShortcut } from "../../ui/shortcuts";
+import {
+  FIELDS,
+  isNavigating,
+  isWithin,
+  lastClicked,
+  OVERLAYS,
+} from "@kodama/react/internal/browser/inputMode";
+import { isComposing } from "@kodama/react/internal/ui/composing";
+import { focusEnd, hasKeyboard, MESSAGE_INPUT } from "@kodama/react/internal/ui/focus";
+import { IS_APPLE, isShortcut } from "@kodama/react/internal/ui/shortcuts";
 
 /** Whether the user has typed with an input method (IME) on this page. */
 let hasComposed = false;
@@ -22,9 +28,7 @@ export function isStrayText(press: KeyboardEvent): boolean {
 
 /** Focuses the end of a pane's composer. During a keydown, the browser then types the key there. */
 export function continueDraft(pane: Element | null | undefined): void {
-  const area = pane?.querySelector<HTMLTextAreaElement>("[data-composer] textarea");
-  area?.focus();
-  area?.setSelectionRange(area.value.length, area.value.length);
+  focusEnd(pane?.querySelector<HTMLElement>(`[data-composer] ${MESSAGE_INPUT}`));
 }
 
 /**
@@ -39,7 +43,7 @@ export function redirectTyping(isRoom: boolean): () => void {
       ? panel
       : isRoom
         ? document.getElementById("main")
-        : null;
+        : origin?.closest("[data-conversation]");
   };
   const onKeyDown = (press: KeyboardEvent) => {
     const { activeElement, body } = document;

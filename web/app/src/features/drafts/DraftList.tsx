@@ -1,21 +1,21 @@
 import type { Room } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
+import { usePlainText } from "@kodama/react/internal/content/useSummary";
+import { parseDraftKey } from "@kodama/react/internal/features/drafts/draftKey";
+import { typedTextOf } from "@kodama/react/internal/features/drafts/draftText";
+import { useDraftKeys, useStoredDraft } from "@kodama/react/internal/features/drafts/hooks";
+import { draftsOf, fetchDraftsOnce } from "@kodama/react/internal/features/drafts/plugin";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { copyToClipboard } from "@kodama/react/internal/ui/clipboard";
+import { plainName } from "@kodama/react/internal/ui/FileName";
+import { focusPage } from "@kodama/react/internal/ui/focus";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { useId } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useRoomTitle } from "../../chat/store/names";
-import { usePlainText } from "../../content/useSummary";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useLoad } from "../../requests/useLoad";
-import { textDirection } from "../../text/textDirection";
-import { Button } from "../../ui/Button";
-import { copyToClipboard } from "../../ui/clipboard";
-import { plainName } from "../../ui/FileName";
-import { focusPage } from "../../ui/focus";
-import { Link } from "../../ui/Link";
-import { parseDraftKey } from "./draftKey";
-import { typedTextOf } from "./draftText";
-import { useDraftKeys, useStoredDraft } from "./hooks";
-import { draftsOf, fetchDraftsOnce } from "./plugin";
 
 /** The drafts of all rooms and threads. */
 export default function DraftList() {

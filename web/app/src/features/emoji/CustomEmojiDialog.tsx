@@ -1,19 +1,23 @@
 import { type CustomEmoji, ProblemError } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import {
+  fetchCustomEmoji,
+  reloadCustomEmoji,
+  useCustomEmoji,
+} from "@kodama/react/internal/features/emoji/customEmoji";
+import { findEmojiByName, loadEmoji } from "@kodama/react/internal/features/emoji/emoji";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { type PolicyReason, policyReasonOf } from "@kodama/react/internal/requests/uploadPolicy";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { ImagePlus, Trash2 } from "lucide-react";
 import { type DragEvent, type FormEvent, useEffect, useRef, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { type PolicyReason, policyReasonOf } from "../../requests/uploadPolicy";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button, IconButton } from "../../ui/Button";
-import { cx } from "../../ui/classes";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
-import { fetchCustomEmoji, reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
-import { findEmojiByName, loadEmoji } from "./emoji";
 
 const MAX_BYTES = 256 * 1024;
 const NAME_PATTERN = /^(?=.*\p{L})[\p{L}\p{M}\p{N}_+-]{2,30}$/u;

@@ -1,9 +1,9 @@
+import { useCustomEmoji } from "@kodama/react/internal/features/emoji/customEmoji";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { Suspense, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { lazyComponent } from "../../ui/lazy";
-import { Setting } from "../../ui/Setting";
-import { useCustomEmoji } from "./customEmoji";
 
 const CustomEmojiDialog = lazyComponent(() => import("./CustomEmojiDialog"));
 

@@ -1,12 +1,12 @@
 import type { Export } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
 import { useState } from "react";
 import { downloadUrl } from "../../browser/download";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
-import { SegmentedControl } from "../../ui/SegmentedControl";
 
 const POLL_INTERVAL_MS = 1000;
 const FORMATS = ["kodama", "mattermost", "html"] as const;

@@ -1,10 +1,10 @@
 import type { Import, ImportCounts } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useRef, useState } from "react";
-import { useChat } from "../../chat/context";
-import { useCurrentLanguage, useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 
 const POLL_INTERVAL_MS = 1000;
 const KINDS = ["people", "guests", "rooms", "messages", "files", "emoji"] as const;

@@ -1,171 +1,143 @@
-import type { ReadPositions, Room } from "@kodama/client";
-import { AtSign, MessagesSquare } from "lucide-react";
-import { type ReactNode, Suspense, useEffect, useState } from "react";
-import { type InboxRoute, navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
-import { knownPositions, markRead, undoMarkRead } from "../../chat/store/markAsRead";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { Button } from "../../ui/Button";
-import { Loading } from "../../ui/Loading";
-import { lazyComponent } from "../../ui/lazy";
-import { Empty } from "../../ui/Notice";
-import { SegmentedControl } from "../../ui/SegmentedControl";
-import { useDraftCount } from "../drafts/hooks";
+import { useIsSplit } from "@kodama/react/internal/browser/page";
+import type { InboxRoute } from "@kodama/react/internal/browser/routes";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useDraftCount } from "@kodama/react/internal/features/drafts/hooks";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { Loading } from "@kodama/react/internal/ui/Loading";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { AtSign, CheckCheck, MessagesSquare } from "lucide-react";
+import { type ComponentType, type ReactNode, Suspense, useEffect, useLayoutEffect } from "react";
+import { navigate } from "../../browser/router";
+import { useListKeys } from "../listdetail/keys";
+import { type DetailProps, ListDetail } from "../listdetail/ListDetail";
+import { NoSelection } from "../listdetail/NoSelection";
+import { focusList, useSelection } from "../listdetail/selection";
 import { Greeting } from "../rooms/Greeting";
-import { CardList } from "./CardList";
-import type { CardSlots } from "./CardMessages";
-import { useInboxKeys } from "./keys";
-import { previewsOf } from "./previews";
-import { type CardFilter, useCards } from "./useCards";
-import { useUnreadActivity } from "./useUnreadActivity";
+import { type Entry, isUnread } from "./entries";
+import { InboxList } from "./InboxList";
+import { collectPreviews } from "./previews";
+import { useActions } from "./useActions";
+import { type Filter, useEntries } from "./useEntries";
+import { useRows } from "./useRows";
 
 const DraftList = lazyComponent(() => import("../drafts/DraftList"));
+const TimeDialog = lazyComponent(() => import("@kodama/react/internal/requests/TimeDialog"));
 
 const FILTERS = ["all", "mentions", "threads", "drafts"] as const;
+const NONE: readonly never[] = [];
 
-function hasUnread({ role, unread, unreadMentions, unreadThreads }: Room): boolean {
-  return role !== null && !!(unread || unreadMentions || unreadThreads);
-}
-
-/** Everything unread, and the user's mentions, threads and drafts. */
+/** Everything unread, and the user's mentions, threads and drafts, beside the selected conversation. */
 export function InboxPage({
   route,
-  slots,
+  Detail,
   welcomeSlot,
+  homeSlot,
 }: {
   readonly route: InboxRoute;
-  readonly slots: CardSlots;
+  readonly Detail: ComponentType<DetailProps>;
   /** Shown to a user who has no rooms. */
   readonly welcomeSlot: ReactNode;
+  /** Shown while no conversation is open: beside the list, or above it if there is no space. */
+  readonly homeSlot?: ReactNode;
 }) {
   const t = useT();
   const chat = useChat();
-  const { filter = "all" } = route;
-  const counts = { ...useUnreadActivity(), all: 0, drafts: useDraftCount() };
-  const isUnread = useChatState(({ rooms }) => [...rooms.values()].some(hasUnread));
-  /** Marking everything as read starts a new list, without the cards that the user has opened. */
-  const [listNumber, setListNumber] = useState(0);
+  const isSplit = useIsSplit();
+  const { filter = "all", context } = route;
+  const { entries, status, loadMore } = useEntries(filter);
+  const rows = useRows(filter, entries ?? NONE);
+  const shown = entries ? rows.entries : NONE;
+  const selection = useSelection<Entry>(shown, context);
+  const { selected } = selection;
+  const actions = useActions(filter, rows, selection);
+  const hasUnread = useChatState(({ rooms }) =>
+    [...rooms.values()].some(({ role, unread }) => role && unread > 0),
+  );
+  const canClear = filter === "all" ? hasUnread || shown.length > 0 : shown.some(isUnread);
+  const isEmpty = entries && shown.length === 0 && !status.loading && !status.failure;
 
-  const markAll = (scope: CardFilter) => {
-    const rooms = [...chat.store.getState().rooms.values()].filter(hasUnread);
-    const positions = rooms.flatMap((room): ReadPositions | [] => {
-      const { roomId, mentions = [] } = room;
-      if (scope === "all") {
-        return knownPositions(room, true);
-      }
-      if (scope === "mentions") {
-        return mentions.length > 0 ? { roomId, mentions: mentions.map(({ seq }) => seq) } : [];
-      }
-      const threads = chat.threads.list.items
-        .filter(({ message, unread }) => unread > 0 && message.roomId === roomId)
-        .map(({ message }) => ({ threadSeq: message.seq, seq: message.replies?.lastSeq ?? 0 }));
-      const inThreads = mentions.filter((mention) =>
-        threads.some(({ threadSeq }) => threadSeq === mention.threadSeq),
-      );
-      return threads.length > 0
-        ? { roomId, threads, mentions: inThreads.map(({ seq }) => seq) }
-        : [];
-    });
-    if (positions.length > 0) {
-      void markRead(chat, positions);
+  useEffect(() => collectPreviews(chat), [chat]);
+  // The conversation marks its messages as read, which must not remove the row.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a row is held once, when it is selected
+  useLayoutEffect(() => {
+    if (selected && filter === "all") {
+      rows.hold(selected);
     }
-    setListNumber(listNumber + 1);
-    document.getElementById("main")?.focus();
+  }, [selected?.key, filter]);
+  const clearAll = () => {
+    focusList();
+    actions.clearAll();
   };
-  useEffect(() => previewsOf(chat).watch(), [chat]);
-  useInboxKeys({ readAll: () => markAll("all"), undoRead: () => undoMarkRead(chat) });
+  useListKeys({
+    clearRow: () => selected && actions.clear([selected]),
+    clearGroup: () =>
+      filter === "all" &&
+      selected &&
+      actions.clear(shown.filter(({ group }) => group === selected.group)),
+    snooze: () => selected && actions.snooze(selected),
+    mute: () => selected && actions.mute(selected),
+    readAll: () => canClear && clearAll(),
+  });
 
+  const emptySlot = isEmpty && filter !== "drafts" && (
+    <NoEntries filter={filter} welcomeSlot={welcomeSlot} />
+  );
+  const isGreetingBeside = isSplit && filter === "all";
   return (
-    <main
-      id="main"
-      tabIndex={-1}
-      className="flex min-w-0 flex-1 flex-col outline-none [--around:var(--paper)]"
+    <ListDetail
+      name={`inbox ${filter}`}
+      title={t("inbox.title")}
+      selection={selection}
+      Detail={Detail}
+      hints={[
+        { names: ["clearRow"], label: t("inbox.dismiss") },
+        { names: ["snooze"], label: t("inbox.snooze") },
+        { names: ["mute"], label: t("mute.title") },
+        { names: ["undo"], label: t("inbox.undo") },
+      ]}
+      actionsSlot={
+        <>
+          {rows.waiting > 0 && (
+            <span className="shrink-0 text-xs font-semibold text-accent-text">
+              {t("inbox.unread", { count: rows.waiting })}
+            </span>
+          )}
+          {filter !== "drafts" && canClear && (
+            <IconButton label={t(`inbox.markRead.${filter}`)} onClick={clearAll}>
+              <CheckCheck size={19} strokeWidth={1.75} aria-hidden="true" />
+            </IconButton>
+          )}
+        </>
+      }
+      filterSlot={<Filters filter={filter} />}
+      placeholderSlot={
+        isSplit && (
+          <>
+            {homeSlot}
+            <div className="flex flex-1 flex-col not-first:hidden">
+              {(isGreetingBeside && emptySlot) || (shown.length > 0 && <NoSelection />)}
+            </div>
+          </>
+        )
+      }
     >
-      <header className="flex min-h-13 shrink-0 items-center gap-1 pe-2 ps-4 md:min-h-14 md:px-5">
-        <h1 className="flex-1 truncate text-base font-bold">{t("inbox.title")}</h1>
-        {filter !== "drafts" && (filter === "all" ? isUnread : counts[filter] > 0) && (
-          <Button kind="quiet" size="small" onClick={() => markAll(filter)}>
-            {t(`inbox.markRead.${filter}`)}
-          </Button>
-        )}
-      </header>
-      <div className="px-2 pb-2 md:px-5">
-        <div className="mx-auto max-w-column">
-          <SegmentedControl
-            compact
-            label={t("inbox.filter")}
-            value={filter}
-            options={FILTERS.map((value) => ({
-              value,
-              label: `${t(`inbox.${value}`)} ${counts[value] || ""}`.trim(),
-            }))}
-            onChange={(next) =>
-              navigate({ page: "inbox", filter: next === "all" ? undefined : next }, "replace")
-            }
-          />
-        </div>
-      </div>
+      {!isSplit && <div className="px-3">{homeSlot}</div>}
       {filter === "drafts" ? (
-        <div
-          data-scroller
-          className="quiet-scroll min-h-0 flex-1 overflow-y-auto px-4 pb-10 md:px-5"
-        >
-          <div className="mx-auto max-w-column">
-            <Suspense fallback={<Loading />}>
-              <DraftList />
-            </Suspense>
-          </div>
+        <div className="px-2">
+          <Suspense fallback={<Loading />}>
+            <DraftList />
+          </Suspense>
         </div>
       ) : (
-        <FilteredCards
-          key={filter + listNumber}
-          filter={filter}
-          hasPanel={route.context !== undefined}
-          slots={slots}
-          welcomeSlot={welcomeSlot}
-        />
-      )}
-    </main>
-  );
-}
-
-function FilteredCards({
-  welcomeSlot,
-  ...props
-}: {
-  readonly filter: CardFilter;
-  readonly hasPanel: boolean;
-  readonly slots: CardSlots;
-  readonly welcomeSlot: ReactNode;
-}) {
-  const t = useT();
-  const chat = useChat();
-  const { filter } = props;
-  const { cards, status, loadMore } = useCards(filter);
-  const hasRooms = useChatState(({ rooms }) =>
-    [...rooms.values()].some(({ role }) => role !== null),
-  );
-  if (!cards) {
-    return <LoadStatus of={status} />;
-  }
-  const texts = { title: t(`inbox.${filter}.none`), hint: t(`inbox.${filter}.hint`) };
-  const Icon = filter === "mentions" ? AtSign : MessagesSquare;
-  return (
-    <CardList
-      {...props}
-      cards={cards}
-      emptySlot={
-        !status.loading &&
-        !status.failure &&
-        (filter === "all" ? (
-          <div className="flex min-h-[80%]">{hasRooms ? <Greeting {...texts} /> : welcomeSlot}</div>
-        ) : (
-          <Empty icon={<Icon size={22} aria-hidden="true" />} {...texts} />
-        ))
-      }
-      footerSlot={
         <>
+          {entries && (
+            <InboxList filter={filter} rows={rows} selection={selection} actions={actions} />
+          )}
+          {!isGreetingBeside && emptySlot}
           <LoadStatus of={status} />
           {loadMore && (
             <div className="flex justify-center py-4">
@@ -173,7 +145,59 @@ function FilteredCards({
             </div>
           )}
         </>
-      }
-    />
+      )}
+      <Suspense>
+        {actions.snoozeDialog && (
+          <TimeDialog
+            title={t("reminder.open")}
+            action={t("inbox.snooze")}
+            {...actions.snoozeDialog}
+          />
+        )}
+      </Suspense>
+    </ListDetail>
+  );
+}
+
+function Filters({ filter }: { readonly filter: Filter }) {
+  const t = useT();
+  const drafts = useDraftCount();
+  return (
+    <div className="px-3 pb-1">
+      <SegmentedControl
+        compact
+        label={t("inbox.filter")}
+        value={filter}
+        options={FILTERS.map((value) => ({
+          value,
+          label: `${t(`inbox.${value}`)} ${(value === "drafts" && drafts) || ""}`.trim(),
+        }))}
+        onChange={(next) =>
+          navigate({ page: "inbox", filter: next === "all" ? undefined : next }, "replace")
+        }
+      />
+    </div>
+  );
+}
+
+function NoEntries({
+  filter,
+  welcomeSlot,
+}: {
+  readonly filter: Exclude<Filter, "drafts">;
+  readonly welcomeSlot: ReactNode;
+}) {
+  const t = useT();
+  const hasRooms = useChatState(({ rooms }) =>
+    [...rooms.values()].some(({ role }) => role !== null),
+  );
+  const texts = { title: t(`inbox.${filter}.none`), hint: t(`inbox.${filter}.hint`) };
+  const Icon = filter === "mentions" ? AtSign : MessagesSquare;
+  return filter === "all" ? (
+    <div className="flex flex-1 max-split:min-h-4/5">
+      {hasRooms ? <Greeting {...texts} /> : welcomeSlot}
+    </div>
+  ) : (
+    <Empty icon={<Icon size={22} aria-hidden="true" />} {...texts} />
   );
 }

@@ -1,5 +1,8 @@
+import { clearStorage } from "@kodama/react/internal/browser/storage";
+import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
 import { isAtInbox } from "../../browser/router";
-import type { ChatPlugin } from "../../chat/chat";
+
+export const HELD_KEY_PREFIX = "kodama.inbox.";
 
 /** If the app opens at the inbox, requests all rooms and the threads without waiting for the connection. */
 export const inboxPlugin: ChatPlugin = {
@@ -10,4 +13,5 @@ export const inboxPlugin: ChatPlugin = {
     }
     return [];
   },
+  signOut: () => clearStorage(HELD_KEY_PREFIX, "sessionStorage"),
 };

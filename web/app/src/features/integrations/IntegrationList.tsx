@@ -1,10 +1,10 @@
+import { ignoreUnknownRoute } from "@kodama/react/internal/chat/store/stateBatch";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { type LoadState, useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { type ReactNode, useId } from "react";
-import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { type LoadState, useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
 
 /** A list of integrations loaded from the server. */
 export interface Integrations<T> extends LoadState {

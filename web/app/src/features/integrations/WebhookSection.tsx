@@ -1,9 +1,9 @@
+import { usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type ReactNode, useState } from "react";
-import { usePermission } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationItem, type Integrations, useIntegrations } from "./IntegrationList";
 
 export interface AddWebhookProps<T> {

@@ -1,13 +1,13 @@
 import type { ListEncoding, UserListEntry, UserListPreview } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
 import { downloadCsv } from "../../browser/csv";
-import { useChat } from "../../chat/context";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { cx } from "../../ui/classes";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { ErrorNotice } from "../../ui/Notice";
 import { inviteAll, type ManualInvitation } from "./inviteAll";
 import { RoomPicker } from "./RoomPicker";
 

@@ -1,9 +1,9 @@
 import type { KodamaApi } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation } from "./invitations";
 
@@ -16,7 +16,7 @@ export default function FirstInvitation({
   readonly api: KodamaApi;
   /** Whether to render a heading, for pages that have none. */
   readonly heading?: boolean;
-  readonly onDone: (roomId: string) => void;
+  readonly onDone: () => void;
 }) {
   const t = useT();
   const [name] = useState(t("onboarding.room"));
@@ -31,7 +31,7 @@ export default function FirstInvitation({
       if (roomType === "channel" && (await api.admin.rooms.defaultChannels()).length === 0) {
         await api.admin.rooms.setDefaultChannels([roomId]);
       }
-      return { invitation: await createInvitation(api, { roomIds: [roomId] }), roomId };
+      return createInvitation(api, { roomIds: [roomId] });
     },
     [api, name],
     { refresh: false },
@@ -41,15 +41,17 @@ export default function FirstInvitation({
     return <LoadStatus of={loaded} />;
   }
   return (
-    <div className="space-y-6">
+    <div className="space-y-4">
       <div>
         {heading && <h1 className="text-lg font-bold">{t("invite.send")}</h1>}
         <p className="phrases text-ink-soft">{t("invite.send.hint")}</p>
       </div>
-      <InvitationLink invitation={created.invitation} />
-      <Button kind="primary" onClick={() => onDone(created.roomId)} className="w-full md:min-h-11">
-        {t("onboarding.toRoom")}
-      </Button>
+      <InvitationLink invitation={created} />
+      <div className="sticky bottom-0 -mb-3 border-t border-line bg-surface py-3">
+        <Button kind="primary" onClick={onDone} className="w-full md:min-h-11">
+          {t("onboarding.invite")}
+        </Button>
+      </div>
     </div>
   );
 }

@@ -1,11 +1,12 @@
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { type Language, loadLanguage, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { matchLanguage } from "@kodama/react/internal/i18n/languages";
 import { useState } from "react";
-import { useDates } from "../../i18n/dates";
-import { type Language, loadLanguage, useLanguage, useT } from "../../i18n/i18n";
-import { matchLanguage } from "../../i18n/languages";
 import { CopyField } from "../../ui/CopyField";
 import { LanguageSelect } from "../../ui/LanguageSelect";
 import { QrCode } from "../../ui/QrCode";
 import { invitationText, type ShareableInvitation } from "./invitations";
+import { LoopbackWarning } from "./LoopbackWarning";
 
 /** Shows an invitation as a QR code, a link to copy, and a ready-made message. */
 export function InvitationLink({ invitation }: { readonly invitation: ShareableInvitation }) {
@@ -13,7 +14,8 @@ export function InvitationLink({ invitation }: { readonly invitation: ShareableI
   const dates = useDates();
   const [language, setLanguage] = useState<Language>(useLanguage.getState().language);
   return (
-    <div className="space-y-5">
+    <div className="space-y-4">
+      <LoopbackWarning url={invitation.url} />
       <div className="flex flex-wrap items-center justify-center gap-4">
         <QrCode text={invitation.url} label={t("invite.qr")} />
         <div className="min-w-52 flex-1">

@@ -1,9 +1,9 @@
+import { usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { UserPlus } from "lucide-react";
 import { Suspense, useState } from "react";
-import { usePermission } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { lazyComponent } from "../../ui/lazy";
 
 const InviteDialog = lazyComponent(() => import("./InviteDialog"));
 

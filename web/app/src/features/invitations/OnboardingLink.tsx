@@ -1,5 +1,5 @@
-import { useT } from "../../i18n/i18n";
-import { Link } from "../../ui/Link";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Link } from "@kodama/react/internal/ui/Link";
 
 /** A link to the initial setup page, for the first user on a server. */
 export function OnboardingLink() {

@@ -1,16 +1,16 @@
 import type { ServerSettings } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
 import FirstInvitation from "./FirstInvitation";
 
@@ -34,10 +34,7 @@ export default function OnboardingPage() {
     <Page title={t(answered ? "invite.send" : "onboarding.title")}>
       <LoadStatus of={loaded} />
       {answered ? (
-        <FirstInvitation
-          api={api}
-          onDone={(roomId) => navigate({ page: "room", roomId }, "replace")}
-        />
+        <FirstInvitation api={api} onDone={() => navigate({ page: "home" }, "replace")} />
       ) : (
         settings && <OnboardingForm settings={settings} onDone={() => setAnswered(true)} />
       )}

@@ -1,16 +1,16 @@
 import type { Invite } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useId } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useName } from "../../chat/store/names";
-import { useDates } from "../../i18n/dates";
 import { duration } from "../../i18n/duration";
-import { useCurrentLanguage, useT } from "../../i18n/i18n";
-import { isolateName, Sentence } from "../../i18n/Sentence";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 
 /**
  * Lists the active invitation links, so that a leaked one can be revoked. Administrators see those

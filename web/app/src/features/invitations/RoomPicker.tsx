@@ -1,9 +1,9 @@
 import type { Room } from "@kodama/client";
-import { useChat, useChatState } from "../../chat/context";
-import { useRoomName } from "../../chat/store/names";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useLoad } from "../../requests/useLoad";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useRoomName } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 import { mayInviteTo } from "./invitations";
 
 /** Selects the rooms that invited users will join, among those that the user may invite to. */

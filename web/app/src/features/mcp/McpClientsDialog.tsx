@@ -1,11 +1,11 @@
 import type { McpClient } from "@kodama/client";
+import { useChat, usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useCallback, useState } from "react";
 import { SERVER } from "../../browser/base";
-import { useChat, usePermission } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
 import { CopyField } from "../../ui/CopyField";
-import { ErrorNotice } from "../../ui/Notice";
 import { IntegrationDialog, isIntegrationName, NameField } from "../integrations/IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../integrations/IntegrationList";
 

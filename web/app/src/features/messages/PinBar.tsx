@@ -1,13 +1,13 @@
 import { isInRoom, type Message, type Room } from "@kodama/client";
+import { useNavigation } from "@kodama/react/internal/browser/navigation";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { usePreview } from "@kodama/react/internal/content/useSummary";
+import { routeOf } from "@kodama/react/internal/features/messages/navigation";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
 import { Pin } from "lucide-react";
 import { useState } from "react";
-import { navigate } from "../../browser/router";
-import { useChatState } from "../../chat/context";
-import { useName } from "../../chat/store/names";
-import { usePreview } from "../../content/useSummary";
-import { useT } from "../../i18n/i18n";
-import { textDirection } from "../../text/textDirection";
-import { routeOf } from "./navigation";
 
 /**
  * Shows a room's pinned messages one at a time. A click jumps to the current pin and advances to
@@ -21,6 +21,7 @@ export default function PinBar({
   readonly onGo: (seq: number) => void;
 }) {
   const pins = useChatState((state) => state.pins.get(room.roomId)) ?? [];
+  const { navigate } = useNavigation();
   const [step, setStep] = useState(0);
   const at = pins.length === 0 ? 0 : step % pins.length;
   const pin = pins[at];

@@ -1,5 +1,5 @@
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { type ComponentProps, Suspense } from "react";
-import { lazyComponent } from "../../ui/lazy";
 
 const PinBar = lazyComponent(() => import("./PinBar"), { lazyTexts: false });
 

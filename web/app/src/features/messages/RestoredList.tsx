@@ -1,5 +1,5 @@
+import { useNavigation } from "@kodama/react/internal/browser/navigation";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
-import { savedPosition, trackPosition } from "../../browser/readingPosition";
 
 /**
  * A list, newest first, whose reading position Back restores. It scrolls with the closest element
@@ -19,6 +19,7 @@ export function RestoredList<T>({
   readonly keyOf: (item: T) => string;
   readonly children: (item: T) => ReactNode;
 }) {
+  const { savedPosition, trackPosition } = useNavigation();
   const ref = useRef<HTMLUListElement>(null);
   useLayoutEffect(() => {
     const list = ref.current;
@@ -38,7 +39,7 @@ export function RestoredList<T>({
       const key = first?.getAttribute("data-key") ?? "";
       return first && { list: name, key, top: topOf(first), isAtNewest: scroller.scrollTop === 0 };
     });
-  }, [name]);
+  }, [name, savedPosition, trackPosition]);
   return (
     <ul ref={ref} aria-label={label} className="-mx-2">
       {items.map((item) => (

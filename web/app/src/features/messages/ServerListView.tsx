@@ -1,10 +1,10 @@
+import type { ServerList } from "@kodama/react/internal/chat/store/serverList";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
-import type { ServerList } from "../../chat/store/serverList";
-import { LoadMore } from "../../requests/LoadMore";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { ErrorNotice } from "../../ui/Notice";
 import { RestoredList } from "./RestoredList";
 
 /** Renders a paginated server list. Reloads it on mount. */

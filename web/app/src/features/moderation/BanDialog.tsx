@@ -1,8 +1,8 @@
 import type { User } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { FormDialog } from "../../requests/FormDialog";
 import { DurationSelect } from "../../ui/DurationSelect";
 
 const DURATIONS_S = [1, 24, 7 * 24, 30 * 24].map((hours) => hours * 3_600);

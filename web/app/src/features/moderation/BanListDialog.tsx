@@ -1,11 +1,11 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { useCallback } from "react";
-import { useChat } from "../../chat/context";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { LoadMore } from "../../requests/LoadMore";
-import { isEmptyList, usePages } from "../../requests/usePages";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Empty } from "../../ui/Notice";
 import { UserListItem } from "../users/UserListItem";
 
 /** Lists the users who are banned from a room. */

@@ -1,9 +1,9 @@
+import { useChat, useIsBlocked } from "@kodama/react/internal/chat/context";
+import { toggleBlock } from "@kodama/react/internal/features/moderation/actions";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { MenuItem } from "@kodama/react/internal/ui/Menu";
 import { CircleSlash } from "lucide-react";
-import { useChat, useIsBlocked } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { MenuItem } from "../../ui/Menu";
-import { toggleBlock } from "./actions";
 
 /** Blocks or unblocks the peer in the details of a direct room. */
 export function BlockButton({ userId }: { readonly userId: string }) {

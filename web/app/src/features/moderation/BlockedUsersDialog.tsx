@@ -1,9 +1,9 @@
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Empty } from "../../ui/Notice";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { setBlocked } from "@kodama/react/internal/features/moderation/actions";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { UserListItem } from "../users/UserListItem";
-import { setBlocked } from "./actions";
 
 /** Lists the users that this user has blocked. */
 export function BlockedUsersDialog({ onClose }: { readonly onClose: () => void }) {

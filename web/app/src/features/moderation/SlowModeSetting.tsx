@@ -1,7 +1,7 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useRef, useState } from "react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
 import { DurationSelect } from "../../ui/DurationSelect";
 
 const INTERVALS_S = [5, 10, 30, 60, 300, 900, 3_600, 21_600];

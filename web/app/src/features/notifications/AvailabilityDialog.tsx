@@ -1,10 +1,10 @@
+import { useChatState, useIsManaged } from "@kodama/react/internal/chat/context";
+import { usePlainText } from "@kodama/react/internal/content/useSummary";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { type ComponentProps, useState } from "react";
-import { useChatState } from "../../chat/context";
-import { usePlainText } from "../../content/useSummary";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Setting } from "../../ui/Setting";
 import { StatusDialog } from "../users/StatusDialog";
 import { PauseSetting } from "./PauseSetting";
 
@@ -16,14 +16,17 @@ export default function AvailabilityDialog({
   const t = useT();
   const status = useChatState(({ self }) => self.status);
   const text = usePlainText([status?.emoji, status?.text].filter(Boolean).join(" "));
+  const isManaged = useIsManaged();
   const [isEditing, setEditing] = useState(false);
   return (
     <Dialog open onClose={onClose} title={t("availability.title")}>
       <DialogBody>
         <div className="divide-y divide-line pb-2 wrap-anywhere">
-          <Setting label={t("status.title")} hint={text || undefined}>
-            <Button onClick={() => setEditing(true)}>{t("status.set")}</Button>
-          </Setting>
+          {!isManaged && (
+            <Setting label={t("status.title")} hint={text || undefined}>
+              <Button onClick={() => setEditing(true)}>{t("status.set")}</Button>
+            </Setting>
+          )}
           <PauseSetting />
         </div>
       </DialogBody>

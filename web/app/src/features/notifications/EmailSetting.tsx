@@ -1,13 +1,13 @@
-import { useChat } from "../../chat/context";
-import { ignoreUnknownRoute } from "../../chat/store/stateBatch";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { ignoreUnknownRoute } from "@kodama/react/internal/chat/store/stateBatch";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { duration } from "../../i18n/duration";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
 import { withLanguage } from "../../requests/withLanguage";
-import { ErrorNotice } from "../../ui/Notice";
-import { Setting, Switch } from "../../ui/Setting";
 
 /** The switch for missed-message email. Absent if the server sends none. */
 export function EmailSetting() {

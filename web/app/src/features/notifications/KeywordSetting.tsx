@@ -1,9 +1,9 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { X } from "lucide-react";
 import { type FormEvent, useId, useRef, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { Button, IconButton } from "../../ui/Button";
 import { LeavePrompt } from "../../ui/LeavePrompt";
-import { ErrorNotice } from "../../ui/Notice";
 import { useSettingsChange } from "./useSettingsChange";
 
 const MAX_KEYWORDS = 50;

@@ -1,7 +1,7 @@
 import type { LargeChannelLevel } from "@kodama/client";
-import { useT } from "../../i18n/i18n";
-import { ErrorNotice } from "../../ui/Notice";
-import { Setting, Switch } from "../../ui/Setting";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { LARGE_CHANNEL_MEMBERS } from "./largeChannels";
 import { useSettingsChange } from "./useSettingsChange";
 

@@ -1,11 +1,11 @@
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { hasKeyboard } from "@kodama/react/internal/ui/focus";
 import { Bell, X } from "lucide-react";
-import { readStorage, writeStorage } from "../../browser/storage";
-import { useChat } from "../../chat/context";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button, IconButton } from "../../ui/Button";
-import { hasKeyboard } from "../../ui/focus";
 import { enablePush, pushState } from "./push";
 
 const PROMPTED_KEY = "kodama.push-offered";

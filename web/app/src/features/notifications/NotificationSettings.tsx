@@ -1,14 +1,18 @@
 import type { NotificationSettings as Settings } from "@kodama/client";
-import { type Sound, setPreferences, usePreferences } from "../../browser/preferences";
-import { useChat, useChatState } from "../../chat/context";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
-import { SegmentedControl } from "../../ui/SegmentedControl";
-import { Setting, Switch } from "../../ui/Setting";
-import { WeekdayPicker } from "../../ui/WeekdayPicker";
+import {
+  type Sound,
+  setPreferences,
+  usePreferences,
+} from "@kodama/react/internal/browser/preferences";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { WeekdayPicker } from "@kodama/react/internal/ui/WeekdayPicker";
 import { TestNotification } from "./diagnostics/TestNotification";
 import { EmailSetting } from "./EmailSetting";
 import { KeywordSetting } from "./KeywordSetting";

@@ -1,8 +1,8 @@
+import { daysBetween, useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useId, useRef } from "react";
-import { daysBetween, useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { usePausedUntil } from "./pause";
 import { useSettingsChange } from "./useSettingsChange";
 

@@ -1,9 +1,9 @@
 import type { RoomNotificationSettings } from "@kodama/client";
+import { useChatState } from "@kodama/react/internal/chat/context";
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../test/show";
-import { room } from "../../../test/values";
-import { useChatState } from "../../chat/context";
+import { showInChat } from "../../../../packages/react/test/show";
+import { room } from "../../../../packages/react/test/values";
 import RoomNotifications from "./RoomNotifications";
 
 function StoredRoom() {

@@ -1,9 +1,9 @@
 import type { NotificationLevel, Room, RoomNotificationSettings } from "@kodama/client";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { ErrorNotice } from "../../ui/Notice";
-import { SegmentedControl } from "../../ui/SegmentedControl";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
 import { defaultLevel } from "./largeChannels";
 import { changeRoomSettings } from "./roomSettings";
 

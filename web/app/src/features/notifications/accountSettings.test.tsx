@@ -1,8 +1,8 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
 import { act, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { click, fill, showInChat } from "../../../test/show";
-import { room } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
+import { click, fill, showInChat } from "../../../../packages/react/test/show";
+import { room } from "../../../../packages/react/test/values";
 import { KeywordSetting } from "./KeywordSetting";
 import { applyLargeChannelDefault } from "./largeChannels";
 import { PauseSetting } from "./PauseSetting";

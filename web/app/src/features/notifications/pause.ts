@@ -1,5 +1,5 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
 import { useEffect, useState } from "react";
-import { useChatState } from "../../chat/context";
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
 

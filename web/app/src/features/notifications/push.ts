@@ -1,8 +1,9 @@
 import type { KodamaApi } from "@kodama/client";
+import { parseRoute } from "@kodama/react/internal/browser/routes";
+import { readStorage, WORKER_CACHE, writeStorage } from "@kodama/react/internal/browser/storage";
+import type { Language } from "@kodama/react/internal/i18n/i18n";
 import { type CallAnswer, takeCallAnswer } from "../../browser/callAnswer";
-import { navigate, parseRoute } from "../../browser/router";
-import { readStorage, WORKER_CACHE, writeStorage } from "../../browser/storage";
-import type { Language } from "../../i18n/i18n";
+import { navigate } from "../../browser/router";
 
 /** The state of push notifications in this browser. */
 export type PushState = "unsupported" | "blocked" | "off" | "on";

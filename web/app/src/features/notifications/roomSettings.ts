@@ -1,6 +1,6 @@
 import type { RoomNotificationSettings } from "@kodama/client";
-import type { Chat } from "../../chat/chat";
-import { withUpdate } from "../../chat/store/rooms";
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { withUpdate } from "@kodama/react/internal/chat/store/rooms";
 
 /** Saves some of a room's notification settings, and keeps the others. */
 export async function changeRoomSettings(

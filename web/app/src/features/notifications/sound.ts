@@ -1,4 +1,4 @@
-import type { Sound } from "../../browser/preferences";
+import type { Sound } from "@kodama/react/internal/browser/preferences";
 
 let shared: AudioContext | undefined;
 

@@ -6,10 +6,14 @@ import {
   type RoomNotificationSettings,
   type Self,
 } from "@kodama/client";
-import { hasGroupMention, isUnreadMention, mentionsUser } from "../../chat/store/mentions";
-import { isMuted } from "../../chat/store/muted";
-import type { ChatState, ChatStore } from "../../chat/store/store";
-import { localTimeAt } from "../users/workingHours";
+import {
+  hasGroupMention,
+  isUnreadMention,
+  mentionsUser,
+} from "@kodama/react/internal/chat/store/mentions";
+import { isMuted } from "@kodama/react/internal/chat/store/muted";
+import type { ChatState, ChatStore } from "@kodama/react/internal/chat/store/store";
+import { localTimeAt } from "@kodama/react/internal/features/users/workingHours";
 import { defaultLevel, LARGE_CHANNEL_MEMBERS } from "./largeChannels";
 
 /** A mention that the server confirms later than this plays no sound. */

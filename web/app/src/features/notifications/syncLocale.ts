@@ -1,6 +1,6 @@
 import type { KodamaApi } from "@kodama/client";
-import { readStorage, writeStorage } from "../../browser/storage";
-import type { Language } from "../../i18n/i18n";
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import type { Language } from "@kodama/react/internal/i18n/i18n";
 
 const KEY = "kodama.locale";
 

@@ -1,6 +1,6 @@
 import type { KodamaApi, NotificationSettings } from "@kodama/client";
-import { useChat } from "../../chat/context";
-import { useAction } from "../../requests/useAction";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useAction } from "@kodama/react/internal/requests/useAction";
 
 /** Saves a part of the account's notification settings, and shows it once the server has it. */
 export function useSettingsChange() {

@@ -1,8 +1,8 @@
+import { isAttending } from "@kodama/react/internal/browser/page";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
 import { useEffect } from "react";
-import { isAttending } from "../../browser/page";
-import { useTeamName } from "../../browser/teamName";
-import { useChat, useChatState } from "../../chat/context";
-import { hasUnread } from "./badge";
+import { setTitleCount } from "../../browser/title";
+import { useInboxCount } from "./useInboxCount";
 
 const MAX_TIMER_MS = 2 ** 31;
 
@@ -25,18 +25,17 @@ export function useUnreadAlerts(openRoomId: string | undefined): void {
     [chat, openRoomId],
   );
 
-  const team = useTeamName((state) => state.name);
-  const unread = useChatState(({ rooms }) => [...rooms.values()].filter(hasUnread).length);
+  const unread = useInboxCount();
   useMuteExpiry();
   useEffect(() => {
-    document.title = unread > 0 ? `(${unread}) ${team}` : team;
+    setTitleCount(unread);
     // Only an installed app has a badge.
     void navigator.setAppBadge?.(unread).catch(() => undefined);
     return () => {
-      document.title = team;
+      setTitleCount(0);
       void navigator.clearAppBadge?.().catch(() => undefined);
     };
-  }, [unread, team]);
+  }, [unread]);
 }
 
 /** Reloads the rooms when a timed mute ends, which the server does not announce. */

@@ -1,7 +1,7 @@
 import type { Message, NotificationSettings } from "@kodama/client";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { expect, test, vi } from "vitest";
-import { member, message, OTHER, room, SELF } from "../../../test/values";
-import { createChatStore } from "../../chat/store/store";
+import { member, message, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import { whenAudible } from "./soundRules";
 
 function receive(change: Partial<Message>, blocked: readonly string[] = [], keywords?: string[]) {

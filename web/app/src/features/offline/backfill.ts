@@ -1,18 +1,28 @@
-import type { Chat } from "../../chat/chat";
+import { isDirectMessage } from "@kodama/client";
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { isMuted } from "@kodama/react/internal/chat/store/muted";
+import { byActivity } from "@kodama/react/internal/chat/store/rooms";
 import { type Catalog, namedUsers } from "./rules";
 
 /** Without this pause, all members of a large room would look up each new author at once. */
 const LOOKUP_INTERVAL_MS = 600_000;
+/** The copy has 50 rooms. The rest is for those that the user has opened. */
+const MAX_UNREAD_ROOMS = 30;
 
 /** Fetches what the copy lacks, one room at a time. The results reach the copy through the chat. */
 export class Backfill {
   readonly #chat: Chat;
   /** By room: the connection and revision of the last request, which is not repeated unless it fails. */
   readonly #attempts = new Map<string, string>();
+  /** By unread room: the connection on which it was requested. */
+  readonly #unreadAttempts = new Map<string, number>();
+  readonly #onKeep: (roomId: string) => void;
   #nextLookupAtMs = 0;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(chat: Chat) {
+  /** `onKeep` is called for an unopened room that the copy must keep like an opened one. */
+  constructor(chat: Chat, onKeep: (roomId: string) => void) {
+    this.#onKeep = onKeep;
     this.#chat = chat;
   }
 
@@ -23,6 +33,7 @@ export class Backfill {
       return;
     }
     this.#lookUpAuthors(catalog);
+    this.#fetchUnread(catalog);
     for (const [roomId, { rev, lastSeq }] of [...catalog.summaries].reverse()) {
       const lastRev = catalog.marks.get(roomId)?.rev ?? 0;
       const attempt = `${connects}/${lastRev}`;
@@ -33,6 +44,32 @@ export class Backfill {
         this.#queue = this.#queue
           .then(() => chat.timelines.cache.prefetch(roomId))
           .catch(() => this.#attempts.delete(roomId));
+      }
+    }
+  }
+
+  /** Adds the rooms with unread direct messages or mentions. Once stored, they are kept current like the others. */
+  #fetchUnread({ summaries }: Catalog): void {
+    const { store, timelines, wideMentions } = this.#chat;
+    const { rooms, connects } = store.getState();
+    const sorted = byActivity(
+      new Map([...rooms].filter(([, room]) => room.unread || room.unreadMentions)),
+    );
+    const wanted = new Set([
+      ...sorted.filter((room) => isDirectMessage(room) && !isMuted(room.notificationSettings)),
+      // After a mention of many users, all their apps would fetch the room at once.
+      ...sorted.filter((room) => room.unreadMentions && !wideMentions.hasArrivedIn(room.roomId)),
+    ]);
+    for (const { roomId } of [...wanted].slice(0, MAX_UNREAD_ROOMS)) {
+      if (!summaries.get(roomId)?.openedAtMs && this.#unreadAttempts.get(roomId) !== connects) {
+        this.#unreadAttempts.set(roomId, connects);
+        this.#onKeep(roomId);
+        this.#queue = this.#queue
+          .then(() => {
+            timelines.cache.keep(roomId);
+            return timelines.cache.prefetch(roomId);
+          })
+          .catch(() => undefined); // The next connection tries again.
       }
     }
   }

@@ -1,6 +1,6 @@
+import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
+import { perChat } from "@kodama/react/internal/chat/perChat";
 import { leaseOf } from "../../browser/offlineLease";
-import type { ChatPlugin } from "../../chat/chat";
-import { perChat } from "../../chat/perChat";
 import { Recorder } from "./recorder";
 
 /** Starts the recorder: at once if there is a copy to show, and otherwise after connecting. */

@@ -1,9 +1,9 @@
 import type { Message, RoomChange, Self, TimelineSnapshot, Welcome } from "@kodama/client";
+import { onPageLeave } from "@kodama/react/internal/browser/pageLeave";
+import { contextOf, parseRoute } from "@kodama/react/internal/browser/routes";
+import type { Chat } from "@kodama/react/internal/chat/chat";
 import { onLocationChange } from "../../browser/history";
 import { currentLease, leaseOf, purgeOfflineCopy, takeLease } from "../../browser/offlineLease";
-import { onPageLeave } from "../../browser/pageLeave";
-import { parseRoute } from "../../browser/router";
-import type { Chat } from "../../chat/chat";
 import { Backfill } from "./backfill";
 import { readCopy, writeCopy } from "./database";
 import type { RoomMark } from "./rules";
@@ -43,7 +43,7 @@ export class Recorder {
 
   constructor(chat: Chat) {
     this.#chat = chat;
-    this.#backfill = new Backfill(chat);
+    this.#backfill = new Backfill(chat, (roomId) => this.#openedAtMs.set(roomId, Date.now()));
     this.#lease = leaseOf(chat.client.userId);
   }
 
@@ -146,8 +146,9 @@ export class Recorder {
 
   #navigated(): void {
     const route = parseRoute(location.pathname);
-    if (route.page === "room") {
-      this.#openedAtMs.set(route.roomId, Date.now());
+    const room = route.page === "room" ? route : contextOf(route);
+    if (room) {
+      this.#openedAtMs.set(room.roomId, Date.now());
       this.#schedule();
     }
   }

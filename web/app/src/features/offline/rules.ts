@@ -1,5 +1,5 @@
 import { type Message, mergeNewer, type TimelineSnapshot } from "@kodama/client";
-import { STORED_MESSAGES } from "../../chat/openingPage";
+import { STORED_MESSAGES } from "@kodama/react/internal/chat/openingPage";
 import { filterMessages, messagesIn, type StoredState } from "./storedState";
 
 /* Decides what the offline copy may contain. Any tab can write, including one that is out of date. */
@@ -22,7 +22,7 @@ export interface TimelineSummary {
   readonly lastSeq: number;
   readonly firstAtMs: number;
   readonly userIds: readonly string[];
-  /** 0 for a room that was only prefetched. */
+  /** When the room was opened, or fetched for its unread messages. 0 if it was only prefetched. */
   readonly openedAtMs: number;
 }
 

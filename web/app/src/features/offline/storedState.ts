@@ -1,8 +1,7 @@
 import type { FollowedThread, Message, Room, SavedMessage, User } from "@kodama/client";
-import type { Chat } from "../../chat/chat";
-import { keyOf } from "../../chat/store/messageCache";
-import type { ServerList } from "../../chat/store/serverList";
-import { previewsOf } from "../inbox/previews";
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { keyOf } from "@kodama/react/internal/chat/store/messageCache";
+import type { ServerList } from "@kodama/react/internal/chat/store/serverList";
 
 /** The part of the offline copy that is not a timeline. A list is undefined if it was never loaded. */
 export interface StoredState {
@@ -15,8 +14,6 @@ export interface StoredState {
   readonly threads: readonly FollowedThread[] | undefined;
   readonly saved: readonly SavedMessage[] | undefined;
   readonly quotes: readonly Message[];
-  /** The messages on the cards of the inbox. */
-  readonly inbox?: readonly Message[] | undefined;
   /** Applies to rooms without their own period. 0 keeps messages forever. */
   readonly retentionDays: number;
 }
@@ -31,7 +28,6 @@ export function captureState(chat: Chat): StoredState {
     mentions: itemsOf(chat.mentions.list),
     threads: itemsOf(chat.threads.list),
     saved: itemsOf(chat.saved.list),
-    inbox: previewsOf(chat).messages,
     quotes: [...chat.messageCache.entries.getState().values()].flatMap((quote) => quote ?? []),
     retentionDays: self.serverRetentionDays ?? 0,
   };
@@ -46,7 +42,6 @@ export function watchState(chat: Chat, changed: () => void): (() => void)[] {
     ),
     ...[chat.mentions, chat.threads, chat.saved].map(({ list }) => list.store.subscribe(changed)),
     chat.messageCache.entries.subscribe(changed),
-    previewsOf(chat).store.subscribe(changed),
   ];
 }
 
@@ -61,7 +56,6 @@ export function restoreState(chat: Chat, state: StoredState): void {
   restoreList(chat.mentions.list, state.mentions);
   restoreList(chat.threads.list, state.threads);
   restoreList(chat.saved.list, state.saved);
-  previewsOf(chat).restore(state.inbox ?? []);
   const quotes = state.quotes.map((quote) => [keyOf(quote.roomId, quote.seq), quote] as const);
   chat.messageCache.entries.setState((known) => new Map([...quotes, ...known]), true);
 }
@@ -82,33 +76,26 @@ export function messagesIn({
   mentions = [],
   threads = [],
   saved = [],
-  inbox = [],
   quotes,
 }: StoredState): readonly Message[] {
   const previews = rooms.flatMap(({ lastMessage }) => lastMessage ?? []);
-  return [
-    ...previews,
-    ...mentions,
-    ...threads.map(({ message }) => message),
-    ...saved,
-    ...inbox,
-    ...quotes,
-  ];
+  return [...previews, ...mentions, ...threads.map(({ message }) => message), ...saved, ...quotes];
 }
 
 export function filterMessages(
   state: StoredState,
   keep: (message: Message) => boolean,
 ): StoredState {
+  // The copies of 0.4.0 have the messages of inbox cards, which would otherwise never expire.
+  const { inbox: _, ...known } = state as StoredState & { readonly inbox?: unknown };
   return {
-    ...state,
+    ...known,
     rooms: state.rooms.map(({ lastMessage, ...room }) =>
       lastMessage && keep(lastMessage) ? { ...room, lastMessage } : room,
     ),
     mentions: state.mentions?.filter(keep),
     threads: state.threads?.filter(({ message }) => keep(message)),
     saved: state.saved?.filter(keep),
-    inbox: state.inbox?.filter(keep),
     quotes: state.quotes.filter(keep),
   };
 }

@@ -1,28 +1,31 @@
 import { isGroupMessage, type Room, type User } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
-import { useRoomTitle } from "../../chat/store/names";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { ErrorNotice } from "../../ui/Notice";
-import { Setting, Switch } from "../../ui/Setting";
 import { UserPicker } from "../users/UserPicker";
 import { useRoomRights } from "./details/permissions";
 
 /** Adds members to a room. For a group message, it opens a separate conversation by default. */
 export function AddMembersDialog({
   room,
+  initial = [],
   onClose,
 }: {
   readonly room: Room;
+  /** The users that are chosen at first. */
+  readonly initial?: readonly User[];
   readonly onClose: () => void;
 }) {
   const t = useT();
   const chat = useChat();
-  const [users, setUsers] = useState<readonly User[]>([]);
+  const [users, setUsers] = useState(initial);
   const members = useChatState((state) => state.members.get(room.roomId));
   const inviting = useAction();
   const excluded = useMemo(() => new Set(members?.byId.keys()), [members]);

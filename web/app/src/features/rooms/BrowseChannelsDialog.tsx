@@ -1,20 +1,20 @@
 import type { Channel } from "@kodama/client";
+import { useChat, usePermission } from "@kodama/react/internal/chat/context";
+import { InlineText } from "@kodama/react/internal/content/InlineText";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { nameComparator } from "@kodama/react/internal/text/collation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { LIST_ITEM, useListNavigation } from "@kodama/react/internal/ui/listNavigation";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Spinner } from "@kodama/react/internal/ui/Spinner";
 import { Hash, Plus } from "lucide-react";
 import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, usePermission } from "../../chat/context";
-import { InlineText } from "../../content/InlineText";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useSearch } from "../../requests/useSearch";
-import { nameComparator } from "../../text/collation";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Link } from "../../ui/Link";
-import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
-import { Empty, ErrorNotice } from "../../ui/Notice";
-import { Spinner } from "../../ui/Spinner";
 
 /** Browses the server's channels, to open joined ones and to preview or join others. */
 export default function BrowseChannelsDialog({

@@ -1,20 +1,27 @@
 import type { NewRoom, User } from "@kodama/client";
+import {
+  useChat,
+  useChatState,
+  useIsGuest,
+  usePermission,
+} from "@kodama/react/internal/chat/context";
+import { openDirect } from "@kodama/react/internal/features/users/openDirect";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState, useIsGuest } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
 import { useChannelNamed } from "../channels/useChannelNamed";
 import { UserPicker } from "../users/UserPicker";
 
-export type CreateKind = "channel" | "group" | "direct";
+export type CreateKind = "channel" | "direct";
 
-/** Creates a channel, group or direct room and opens it. */
+/** Creates a public or private channel, or a direct room, and opens it. */
 export default function CreateRoomDialog({
   kind,
   onClose,
@@ -25,19 +32,16 @@ export default function CreateRoomDialog({
   return kind === "direct" ? (
     <DirectDialog onClose={onClose} />
   ) : (
-    <RoomDialog kind={kind} onClose={onClose} />
+    <ChannelDialog onClose={onClose} />
   );
 }
 
-function RoomDialog({
-  kind,
-  onClose,
-}: {
-  readonly kind: "channel" | "group";
-  readonly onClose: () => void;
-}) {
+function ChannelDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const chat = useChat();
+  const mayBePublic = usePermission("create_channels");
+  const [wantsPrivate, setWantsPrivate] = useState(false);
+  const kind = wantsPrivate || !mayBePublic ? "group" : "channel";
   const [name, setName] = useState("");
   const [users, setUsers] = useState<readonly User[]>([]);
   const creating = useAction();
@@ -67,12 +71,7 @@ function RoomDialog({
     }
   };
   return (
-    <Dialog
-      open
-      onClose={onClose}
-      title={t(`create.${kind}.title`)}
-      hint={t(`create.${kind}.hint`)}
-    >
+    <Dialog open onClose={onClose} title={t("create.channel.title")}>
       <form onSubmit={(event) => void submit(event)} className="flex min-h-0 flex-col">
         <DialogBody>
           <div className="space-y-4">
@@ -100,6 +99,14 @@ function RoomDialog({
                 <span className="truncate">{t("create.taken.open", { name: existing.name })}</span>
               </Button>
             )}
+            <Setting label={t("room.group")} hint={t(`create.${kind}.hint`)}>
+              <Switch
+                label={t("room.group")}
+                isOn={kind === "group"}
+                disabled={!mayBePublic}
+                onChange={setWantsPrivate}
+              />
+            </Setting>
             <UserPicker chosen={users} onChange={setUsers} />
             {creating.error !== null && !existing && <ErrorNotice>{creating.error}</ErrorNotice>}
           </div>
@@ -130,9 +137,11 @@ function DirectDialog({ onClose }: { readonly onClose: () => void }) {
       return;
     }
     const done = await opening.run(async () => {
-      const { roomId } = await (others.length > 1
-        ? chat.rooms.create({ roomType: "group", memberIds: others.map(({ userId }) => userId) })
-        : chat.rooms.direct(first));
+      if (others.length < 2) {
+        return openDirect(chat, navigate, first);
+      }
+      const memberIds = others.map(({ userId }) => userId);
+      const { roomId } = await chat.rooms.create({ roomType: "group", memberIds });
       navigate({ page: "room", roomId });
     });
     if (done) {

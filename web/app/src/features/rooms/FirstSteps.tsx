@@ -1,9 +1,9 @@
+import { useChat, useIsGuest, usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { type ReactNode, Suspense, useState } from "react";
-import { useChat, useIsGuest, usePermission } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { lazyComponent } from "../../ui/lazy";
 import { Greeting } from "./Greeting";
 
 const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));

@@ -1,6 +1,6 @@
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { byActivity } from "@kodama/react/internal/chat/store/rooms";
 import { useEffect, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { byActivity } from "../../chat/store/rooms";
 import { RoomItem } from "./RoomItem";
 import { visitedOf } from "./sidebarLayout";
 

@@ -1,16 +1,17 @@
 import type { Member, Room } from "@kodama/client";
+import { parseRoute } from "@kodama/react/internal/browser/routes";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { navigate, parseRoute } from "../../browser/router";
-import { useChat } from "../../chat/context";
-import { useRoomTitle } from "../../chat/store/names";
-import { useT } from "../../i18n/i18n";
-import { ConfirmDialog } from "../../requests/ConfirmDialog";
-import { useAction } from "../../requests/useAction";
-import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
+import { navigate } from "../../browser/router";
 import { useChannelNamed } from "../channels/useChannelNamed";
 import { BanDialog } from "../moderation/BanDialog";
 import { BanListDialog } from "../moderation/BanListDialog";
@@ -39,6 +40,8 @@ export function RoomActionDialog({
     const route = parseRoute(location.pathname);
     if (route.page === "room" && route.roomId === room.roomId) {
       navigate({ page: "home" }, "replace");
+    } else if ("context" in route && route.context?.roomId === room.roomId) {
+      navigate({ ...route, context: undefined }, "replace");
     }
   };
   switch (change.kind) {

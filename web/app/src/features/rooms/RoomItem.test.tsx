@@ -1,9 +1,10 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { member, message, room, SELF } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { ChatProvider } from "../../chat/context";
-import { createChatStore } from "../../chat/store/store";
+import { showInChat } from "../../../../packages/react/test/show";
+import { member, message, room, SELF } from "../../../../packages/react/test/values";
 import { RoomItem } from "./RoomItem";
 
 function showUnreadRoom(membersCount: number, userId: string) {
@@ -32,4 +33,12 @@ test("the preview of a large room omits an unknown author instead of loading the
 test("the preview of a large room names a known author", () => {
   expect(showUnreadRoom(101, "ben")).not.toHaveBeenCalled();
   expect(screen.getByText("Hello").parentElement).toHaveTextContent(/ben.*Hello/);
+});
+
+test("a read room has a time and a preview, and a mention badge counts with an at sign", () => {
+  vi.setSystemTime("2026-01-16T12:00:00Z");
+  const lastMessage = message(1, { content: "Hello", timestamp: "2026-01-15T12:00:00Z" });
+  const mentions = [{ seq: 1, userId: SELF }];
+  showInChat(<RoomItem room={room({ lastMessage, mentions, unreadMentions: 1 })} open={false} />);
+  expect(screen.getByRole("link")).toHaveTextContent(/Yesterday.*Hello@1/);
 });

@@ -1,34 +1,34 @@
 import { isGroupMessage, type Room } from "@kodama/client";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { isMuted } from "@kodama/react/internal/chat/store/muted";
+import {
+  titleMembers,
+  useName,
+  useOnline,
+  useRoomName,
+} from "@kodama/react/internal/chat/store/names";
+import { useHasDraft } from "@kodama/react/internal/features/drafts/hooks";
+import { Preview, Time } from "@kodama/react/internal/features/rooms/LastMessage";
+import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { AvatarStack } from "@kodama/react/internal/ui/AvatarStack";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { userColor } from "@kodama/react/internal/ui/userColor";
 import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
 import { memo } from "react";
-import { useWidth } from "../../browser/page";
-import type { Route } from "../../browser/router";
-import { useChatState } from "../../chat/context";
-import { INCLUDED_MEMBERS } from "../../chat/store/members";
-import { isMuted } from "../../chat/store/muted";
-import { nameOf, titleMembers, useName, useOnline, useRoomName } from "../../chat/store/names";
-import { usePreview } from "../../content/useSummary";
-import { useT } from "../../i18n/i18n";
-import { textDirection } from "../../text/textDirection";
-import { Avatar } from "../../ui/Avatar";
-import { AvatarStack } from "../../ui/AvatarStack";
-import { cx } from "../../ui/classes";
-import { Link } from "../../ui/Link";
-import { LIST_ITEM } from "../../ui/listNavigation";
-import { userColor } from "../../ui/userColor";
-import { useHasDraft } from "../drafts/hooks";
-import { StatusBadge } from "../users/UserBadges";
-
-/** In larger rooms, previews do not load their author: every member's app would ask at once. */
-const MAX_MEMBERS_FOR_AUTHOR_LOOKUP = INCLUDED_MEMBERS;
 
 /** The row style of the list: compact on desktops, with a larger touch target on phones. */
 export const ROW_CLASSES =
   "relative flex min-h-12 w-full items-center gap-3 rounded-lg px-2.5 py-0.5 text-start text-base outline-offset-[-2px] md:min-h-8 md:gap-2 md:px-2 md:text-sm";
 
 /**
- * A room in the sidebar: its icon, its name, and the latest mention's author or the unread count.
- * The collapsed rail shows only the icon. On phones an unread room also previews its last message.
+ * A room in the sidebar: its icon, its name, and the number of mentions or unread messages. The
+ * collapsed rail shows only the icon. Phones add the time and a preview of the last message.
  */
 export const RoomItem = memo(function RoomItem({
   room,
@@ -50,6 +50,35 @@ export const RoomItem = memo(function RoomItem({
   const isNarrow = useWidth() === "narrow";
   const hasCall = useChatState(({ calls }) => calls.has(room.roomId));
   const isUnread = mention !== undefined || (room.unread > 0 && !open && !muted);
+  const titleSlot = (
+    <span translate="no" className={rail ? "sr-only" : "flex min-w-0 flex-1 gap-1.5"}>
+      <bdi className="truncate">{name}</bdi>
+      {room.peer && <StatusBadge userId={room.peer.userId} />}
+    </span>
+  );
+  const indicatorsSlot = (
+    <>
+      {hasCall && !rail && (
+        <Phone size={14} role="img" aria-label={t("call.ongoing")} className="shrink-0 text-moss" />
+      )}
+      {draft && !rail && (
+        <Pencil size={14} role="img" aria-label={t("sidebar.draft")} className="shrink-0" />
+      )}
+      {muted && !rail && (
+        <BellOff size={15} role="img" aria-label={t("sidebar.muted")} className="shrink-0" />
+      )}
+      {isUnread &&
+        (mention ? (
+          <MentionBadge
+            userId={mention.userId ?? ""}
+            count={room.unreadMentions ?? 0}
+            rail={rail}
+          />
+        ) : (
+          <Unread count={room.unread} rail={rail} />
+        ))}
+    </>
+  );
   return (
     <Link
       {...LIST_ITEM}
@@ -69,32 +98,23 @@ export const RoomItem = memo(function RoomItem({
       )}
     >
       <RoomIcon room={room} name={name} rail={rail} isNarrow={isNarrow} />
-      <span className={rail ? "sr-only" : "min-w-0 flex-1"}>
-        <span translate="no" className="flex gap-1.5">
-          <bdi className="truncate">{name}</bdi>
-          {room.peer && <StatusBadge userId={room.peer.userId} />}
+      {isNarrow ? (
+        <span className="min-w-0 flex-1 py-1.5">
+          <span className="flex items-baseline gap-2">
+            {titleSlot}
+            <Time room={room} />
+          </span>
+          <span className="flex min-h-5 items-center gap-2">
+            <Preview room={room} />
+            {indicatorsSlot}
+          </span>
         </span>
-        {isNarrow && isUnread && room.unread > 0 && <Preview room={room} />}
-      </span>
-      {hasCall && !rail && (
-        <Phone size={14} role="img" aria-label={t("call.ongoing")} className="shrink-0 text-moss" />
+      ) : (
+        <>
+          {titleSlot}
+          {indicatorsSlot}
+        </>
       )}
-      {draft && !rail && (
-        <Pencil size={14} role="img" aria-label={t("sidebar.draft")} className="shrink-0" />
-      )}
-      {muted && !rail && (
-        <BellOff size={15} role="img" aria-label={t("sidebar.muted")} className="shrink-0" />
-      )}
-      {isUnread &&
-        (mention ? (
-          <MentionAvatar
-            userId={mention.userId ?? ""}
-            count={room.unreadMentions ?? 0}
-            rail={rail}
-          />
-        ) : (
-          <Unread count={room.unread} rail={rail} />
-        ))}
     </Link>
   );
 });
@@ -175,8 +195,8 @@ function GroupAvatars({ room }: { readonly room: Room }) {
   return <AvatarStack users={shown} className="[--around:var(--ground)]" />;
 }
 
-/** A mention badge with the avatar and colour of the user who sent the mention. */
-function MentionAvatar({
+/** The number of unread mentions, in the color of the user who sent the latest. */
+function MentionBadge({
   userId,
   count,
   rail,
@@ -191,17 +211,13 @@ function MentionAvatar({
     <span
       {...userColor(userId)}
       className={cx(
-        "tabular inline-flex shrink-0 items-center gap-1 rounded-full bg-face text-xs leading-none font-bold text-white",
-        rail ? "absolute inset-e-0 bottom-0" : "py-0.5 pe-1.75 ps-0.5",
+        "tabular shrink-0 rounded-full bg-face text-xs font-bold text-white",
+        rail ? "absolute inset-e-0 bottom-0 px-0.75 leading-4" : "px-1.75 leading-5",
       )}
     >
-      <Avatar
-        id={userId}
-        name={name}
-        size="mini"
-        className="rounded-full ring-1 ring-white/55 ring-inset"
-      />
-      {!rail && <span aria-hidden="true">{count}</span>}
+      <span aria-hidden="true" dir="ltr" translate="no">
+        {rail ? "@" : `@${count}`}
+      </span>
       <span className="sr-only">{t("sidebar.called", { name })}</span>
     </span>
   );
@@ -219,44 +235,6 @@ function Unread({ count, rail }: { readonly count: number; readonly rail: boolea
       {!rail && <span aria-hidden="true">{count > 999 ? "999+" : count}</span>}
       <span className="sr-only">{t("sidebar.unread", { count })}</span>
     </span>
-  );
-}
-
-/** A preview of the last message, shown on phones. */
-function Preview({ room }: { readonly room: Room }) {
-  const message = room.lastMessage;
-  const text = usePreview(message);
-  if (message === undefined) {
-    return null;
-  }
-  const Author = room.membersCount > MAX_MEMBERS_FOR_AUTHOR_LOOKUP ? KnownAuthor : FetchedAuthor;
-  return (
-    <span className="flex pb-1 text-fine leading-snug font-normal text-ink-soft">
-      {room.roomType !== "direct" && <Author userId={message.userId} />}
-      <bdi className="truncate" dir={textDirection(message.content, text)}>
-        {text}
-      </bdi>
-    </span>
-  );
-}
-
-function FetchedAuthor({ userId }: { readonly userId: string }) {
-  return <AuthorPrefix name={useName(userId)} />;
-}
-
-function KnownAuthor({ userId }: { readonly userId: string }) {
-  return <AuthorPrefix name={useChatState((state) => nameOf(state, userId))} />;
-}
-
-/** Separate from the text, which is truncated in its own direction. */
-function AuthorPrefix({ name }: { readonly name: string | undefined }) {
-  const t = useT();
-  return (
-    name !== undefined && (
-      <span className="max-w-2/3 shrink-0 truncate whitespace-pre">
-        {t("sidebar.said", { name, text: "" })}
-      </span>
-    )
   );
 }
 

@@ -1,9 +1,9 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { isRoomName } from "@kodama/react/internal/text/validation";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { FormDialog } from "../../requests/FormDialog";
-import { isRoomName } from "../../text/validation";
-import { Field } from "../../ui/Field";
 import { changeLayout, type LayoutChange } from "./sidebarChanges";
 import { useSidebarLayout } from "./sidebarLayout";
 

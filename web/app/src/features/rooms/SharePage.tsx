@@ -1,15 +1,15 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { uploadsOf } from "@kodama/react/internal/features/attachments/plugin";
+import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
+import { useDestinations } from "@kodama/react/internal/features/messages/useDestinations";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { Avatar } from "../../ui/Avatar";
-import { ErrorNotice } from "../../ui/Notice";
 import { Page } from "../../ui/Page";
-import { uploadsOf } from "../attachments/plugin";
-import { draftsOf } from "../drafts/plugin";
-import { useDestinations } from "../messages/useDestinations";
 import { RoomItem } from "./RoomItem";
 import { clearShared, SharedContent, useShared } from "./SharedContent";
 

@@ -1,8 +1,8 @@
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
 import { useEffect, useState } from "react";
 import { clearSharedText, joinSharedText, sharedText } from "../../browser/shareTarget";
 import { clearShare, loadShare } from "../../browser/workerStorage";
-import { useLoad } from "../../requests/useLoad";
-import { textDirection } from "../../text/textDirection";
 
 /** The text and files that another app has shared. */
 export interface Shared {

@@ -1,11 +1,11 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { FormDialog } from "../../requests/FormDialog";
-import { Field } from "../../ui/Field";
 
-const MAX_LENGTH = 250;
+export const MAX_TOPIC_LENGTH = 250;
 
 /** Edits or removes a room's topic. */
 export function TopicDialog({
@@ -18,7 +18,7 @@ export function TopicDialog({
   const t = useT();
   const chat = useChat();
   const [topic, setTopic] = useState(room.topic ?? "");
-  const isValid = [...topic.trim()].length <= MAX_LENGTH;
+  const isValid = [...topic.trim()].length <= MAX_TOPIC_LENGTH;
   return (
     <FormDialog
       title={t("topic.edit")}
@@ -33,7 +33,7 @@ export function TopicDialog({
         value={topic}
         autoComplete="off"
         onChange={(event) => setTopic(event.target.value)}
-        error={isValid ? undefined : t("topic.tooLong", { max: MAX_LENGTH })}
+        error={isValid ? undefined : t("topic.tooLong", { max: MAX_TOPIC_LENGTH })}
       />
     </FormDialog>
   );

@@ -1,6 +1,6 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
 import type { ReactNode } from "react";
-import { useChatState } from "../../chat/context";
-import { lazyPage, withTexts } from "../../ui/lazy";
 
 const FirstSteps = lazyPage(withTexts(() => import("./FirstSteps")));
 

@@ -1,8 +1,8 @@
 import { ProblemError, type SidebarLayout } from "@kodama/client";
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { expect, test, vi } from "vitest";
-import { SELF } from "../../../test/values";
-import type { Chat } from "../../chat/chat";
-import { createChatStore } from "../../chat/store/store";
+import { SELF } from "../../../../packages/react/test/values";
 import {
   changeLayout,
   deleteSection,

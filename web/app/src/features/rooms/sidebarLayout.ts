@@ -1,10 +1,10 @@
 import type { SidebarLayout } from "@kodama/client";
+import { clearStorage, readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import type { Chat, ChatPlugin } from "@kodama/react/internal/chat/chat";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { perChat } from "@kodama/react/internal/chat/perChat";
+import { fetchState } from "@kodama/react/internal/chat/store/stateBatch";
 import { createStore, useStore } from "zustand";
-import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
-import type { Chat, ChatPlugin } from "../../chat/chat";
-import { useChat } from "../../chat/context";
-import { perChat } from "../../chat/perChat";
-import { fetchState } from "../../chat/store/stateBatch";
 
 const PREFIX = "kodama.sidebar.";
 export const EMPTY_LAYOUT: SidebarLayout = { rev: 0, sections: [], favorites: [] };
@@ -36,6 +36,9 @@ function storedList(name: string, initial: string) {
 
 /** The collapsed default sections. The layout has that state for the user's own sections. */
 export const collapsedOf = storedList("collapsed", "quiet");
+
+/** The active filters of the room list. The only one is `unread`. */
+export const filtersOf = storedList("filters", "");
 
 /** The IDs of the rooms that the user opened last, newest first. */
 export const visitedOf = storedList("visited", "");

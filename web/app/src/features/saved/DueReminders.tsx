@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useServerList } from "@kodama/react/internal/chat/store/serverList";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { Suspense } from "react";
-import { useChat } from "../../chat/context";
-import { useServerList } from "../../chat/store/serverList";
-import { lazyComponent } from "../../ui/lazy";
 
 const ReminderBanner = lazyComponent(() => import("./ReminderBanner"));
 

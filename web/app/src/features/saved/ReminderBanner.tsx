@@ -1,14 +1,14 @@
 import type { Message } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useServerList } from "@kodama/react/internal/chat/store/serverList";
+import { Excerpt } from "@kodama/react/internal/features/messages/Excerpt";
+import { routeOf } from "@kodama/react/internal/features/messages/navigation";
+import { setReminder } from "@kodama/react/internal/features/messages/reminders";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { focusPage } from "@kodama/react/internal/ui/focus";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { X } from "lucide-react";
-import { useChat } from "../../chat/context";
-import { useServerList } from "../../chat/store/serverList";
-import { useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
-import { focusPage } from "../../ui/focus";
-import { Link } from "../../ui/Link";
-import { Excerpt } from "../messages/Excerpt";
-import { routeOf } from "../messages/navigation";
-import { setReminder } from "../messages/reminders";
 import { ReminderButton } from "./ReminderButton";
 
 /** Shows the latest due reminder until the user opens, postpones or dismisses it on any device. */

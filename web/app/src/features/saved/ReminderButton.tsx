@@ -1,10 +1,12 @@
 import type { Message } from "@kodama/client";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { AlarmClock } from "lucide-react";
 import { Suspense, useState } from "react";
-import { IconButton } from "../../ui/Button";
-import { lazyComponent } from "../../ui/lazy";
 
-const ReminderDialog = lazyComponent(() => import("../messages/dialogs/ReminderDialog"));
+const ReminderDialog = lazyComponent(
+  () => import("@kodama/react/internal/features/messages/dialogs/ReminderDialog"),
+);
 
 /** Opens the reminder dialog. The dialog keeps its message if `message` changes meanwhile. */
 export function ReminderButton({

@@ -1,62 +1,169 @@
-import { Bookmark, BookmarkX } from "lucide-react";
-import type { ReactNode } from "react";
-import { useChat } from "../../chat/context";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
-import { Empty } from "../../ui/Notice";
-import { Page } from "../../ui/Page";
-import { MessageListItem } from "../messages/MessageListItem";
-import { ServerListView } from "../messages/ServerListView";
-import { ReminderButton } from "./ReminderButton";
+import type { SavedMessage } from "@kodama/client";
+import type { RoomRoute } from "@kodama/react/internal/browser/routes";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { offerUndo } from "@kodama/react/internal/chat/store/undo";
+import { showMessageDialog } from "@kodama/react/internal/features/messages/dialogs/openDialog";
+import { routeOf } from "@kodama/react/internal/features/messages/navigation";
+import { setReminder } from "@kodama/react/internal/features/messages/reminders";
+import { daysBetween, useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { AlarmClock, Bookmark, BookmarkX } from "lucide-react";
+import { type ComponentType, type ReactNode, useMemo } from "react";
+import { useStore } from "zustand";
+import { ConversationRow } from "../listdetail/ConversationRow";
+import { useListKeys } from "../listdetail/keys";
+import { type DetailProps, ListDetail } from "../listdetail/ListDetail";
+import { NoSelection } from "../listdetail/NoSelection";
+import { RowList } from "../listdetail/RowList";
+import { type Item, useSelection } from "../listdetail/selection";
 
-/** The page with the user's saved messages. */
-export default function SavedPage({ scheduledSlot }: { readonly scheduledSlot?: ReactNode }) {
+interface SavedItem extends Item {
+  readonly message: SavedMessage;
+}
+
+/** The user's saved messages, beside the conversation of the selected one. */
+export default function SavedPage({
+  context,
+  Detail,
+  scheduledSlot,
+}: {
+  readonly context: RoomRoute | undefined;
+  readonly Detail: ComponentType<DetailProps>;
+  readonly scheduledSlot?: ReactNode;
+}) {
   const t = useT();
   const chat = useChat();
-  const dates = useDates();
-  const noteOf = (key: "reminder.at" | "reminder.due", at: string | undefined) =>
-    at && t(key, { when: dates.dateTime(new Date(at)) });
+  const { saved } = chat;
+  const rooms = useChatState((state) => state.rooms);
+  const { list } = useStore(saved.list.store);
+  const loaded = useLoad(() => saved.list.load(), [saved], { refresh: false });
+  const items = useMemo(
+    () =>
+      (list?.items ?? []).map((message) => ({
+        key: message.messageId,
+        to: routeOf(message),
+        message,
+      })),
+    [list],
+  );
+  const selection = useSelection<SavedItem>(items, context);
+  const { selected } = selection;
+
+  const remind = ({ message }: SavedItem) => showMessageDialog("remind", message);
+  const remove = (item: SavedItem) => {
+    const { message } = item;
+    const reselect = selection.leave([item]);
+    saved.toggle(message);
+    offerUndo(chat, t("saved.removed"), async () => {
+      if (!saved.has(message.messageId)) {
+        saved.toggle(message);
+      }
+      reselect();
+      const at = new Date(message.remindAt ?? 0);
+      if (at > new Date()) {
+        await chat.client.changes.flush();
+        await chat.attempt(() => setReminder(chat, message, at));
+      }
+    });
+  };
+  useListKeys({
+    clearRow: () => selected && remove(selected),
+    snooze: () => selected && remind(selected),
+  });
+
   return (
-    <Page title={t("saved.title")}>
-      {scheduledSlot}
-      <ServerListView
-        name="saved"
-        list={chat.saved.list}
-        label={t("saved.title")}
-        keyOf={({ messageId }) => messageId}
-        emptySlot={
-          <Empty
-            icon={<Bookmark size={22} aria-hidden="true" />}
-            title={t("saved.none")}
-            hint={t("saved.hint")}
-          />
-        }
-      >
-        {(message) => (
-          <MessageListItem
-            message={message}
-            isNew={message.remindedAt !== undefined}
-            note={
-              noteOf("reminder.at", message.remindAt) ?? noteOf("reminder.due", message.remindedAt)
-            }
-            actionsSlot={
-              <>
-                <ReminderButton
-                  message={message}
-                  label={t(message.remindAt ? "reminder.change" : "reminder.open")}
-                />
-                <IconButton
-                  label={t("message.unsave")}
-                  onClick={() => void chat.attempt(() => chat.saved.toggle(message))}
-                >
-                  <BookmarkX size={18} aria-hidden="true" />
-                </IconButton>
-              </>
-            }
-          />
-        )}
-      </ServerListView>
-    </Page>
+    <ListDetail
+      name="saved"
+      title={t("saved.title")}
+      selection={selection}
+      Detail={Detail}
+      hints={[
+        { names: ["clearRow"], label: t("inbox.dismiss") },
+        { names: ["snooze"], label: t("reminder.open") },
+        { names: ["undo"], label: t("inbox.undo") },
+      ]}
+      placeholderSlot={items.length > 0 && <NoSelection />}
+    >
+      <div className="px-3">{scheduledSlot}</div>
+      {items.length > 0 ? (
+        <RowList label={t("saved.title")} items={items} selection={selection}>
+          {(item, isTabStop) => (
+            <ConversationRow
+              item={item}
+              room={rooms.get(item.message.roomId)}
+              message={item.message}
+              isUnread={item.message.remindedAt !== undefined}
+              isSelected={item === selected}
+              isTabStop={isTabStop}
+              timeSlot={
+                (item.message.remindAt ?? item.message.remindedAt) && (
+                  <Reminder message={item.message} />
+                )
+              }
+              onSelect={() => selection.select(item)}
+              actions={[
+                {
+                  label: t("message.unsave"),
+                  Icon: BookmarkX,
+                  run: () => remove(item),
+                  isShownOnTouch: true,
+                },
+                {
+                  label: t(item.message.remindAt ? "reminder.change" : "reminder.open"),
+                  Icon: AlarmClock,
+                  run: () => remind(item),
+                  isShownOnTouch: true,
+                },
+              ]}
+            />
+          )}
+        </RowList>
+      ) : list ? (
+        <Empty
+          icon={<Bookmark size={22} aria-hidden="true" />}
+          title={t("saved.none")}
+          hint={t("saved.hint")}
+        />
+      ) : (
+        <LoadStatus of={loaded} />
+      )}
+      {list?.cursor && (
+        <div className="flex justify-center py-4">
+          <Button onClick={() => void chat.attempt(() => saved.list.load(true))}>
+            {t("app.more")}
+          </Button>
+        </div>
+      )}
+    </ListDetail>
+  );
+}
+
+/** The time of a waiting or due reminder. */
+function Reminder({ message: { remindAt, remindedAt } }: { readonly message: SavedMessage }) {
+  const t = useT();
+  const dates = useDates();
+  const today = useToday();
+  const at = new Date(remindAt ?? remindedAt ?? 0);
+  const label = t(remindAt ? "reminder.at" : "reminder.due", { when: dates.dateTime(at) });
+  return (
+    <span
+      title={label}
+      className={cx(
+        "tabular flex shrink-0 items-center gap-1 self-center text-xs",
+        remindAt ? "text-ink-soft" : "font-semibold text-accent-text",
+      )}
+    >
+      <AlarmClock size={13} aria-hidden="true" />
+      <span aria-hidden="true">
+        {daysBetween(today, at) > 0 ? dates.date(at) : dates.brief(at, today)}
+      </span>
+      <span className="sr-only">{label}</span>
+    </span>
   );
 }

@@ -1,13 +1,12 @@
 import { ProblemError, type ScheduledMessage, type ScheduledMessageUpdate } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { MessageField } from "@kodama/react/internal/features/input/MessageField";
+import { scheduledOf } from "@kodama/react/internal/features/scheduled/scheduledList";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import TimeDialog from "@kodama/react/internal/requests/TimeDialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { FormDialog } from "../../requests/FormDialog";
-import TimeDialog from "../../requests/TimeDialog";
-import { ErrorNotice } from "../../ui/Notice";
-import { TextAreaField } from "../../ui/TextAreaField";
-import { sanitizeText } from "../drafts/sanitize";
-import { scheduledOf } from "./scheduledList";
 
 export type Action = "edit" | "reschedule" | "delete";
 
@@ -27,6 +26,7 @@ export function ScheduledDialog({
   const [text, setText] = useState(message.content);
   const [isSent, setSent] = useState(false);
   const excess = [...text].length - useChatState((state) => state.maxContent);
+  const room = useChatState((state) => state.rooms.get(message.roomId));
   const hasFailed = message.state === "failed";
 
   const finish = async (request: Promise<unknown>) => {
@@ -56,16 +56,17 @@ export function ScheduledDialog({
           // The server retries a failed message as soon as it changes.
           action={t(hasFailed ? "composer.send" : "app.save")}
           isValid={!isSent && excess <= 0 && (text.trim() !== "" || !!message.fileIds?.length)}
-          onSubmit={() => update({ content: sanitizeText(text).trimEnd() })}
+          onSubmit={() => update({ content: text === message.content ? text : text.trimEnd() })}
+          isUnsaved={() => text !== message.content}
           onClose={onClose}
         >
-          <TextAreaField
+          <MessageField
             data-autofocus
-            rows={6}
+            room={room}
             label={t("scheduled.text")}
-            value={text}
+            text={text}
             error={excess > 0 ? t("composer.tooLong", { count: excess }) : undefined}
-            onChange={({ target }) => setText(target.value)}
+            onChange={setText}
           />
           {sentSlot}
         </FormDialog>

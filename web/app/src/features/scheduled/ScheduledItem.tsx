@@ -1,15 +1,15 @@
 import type { MessageRef, Room, ScheduledMessage } from "@kodama/client";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
+import { useCachedMessage } from "@kodama/react/internal/chat/store/useCachedMessage";
+import { usePlainText } from "@kodama/react/internal/content/useSummary";
+import { Excerpt } from "@kodama/react/internal/features/messages/Excerpt";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { useId } from "react";
-import { useChatState } from "../../chat/context";
-import { useRoomTitle } from "../../chat/store/names";
-import { useCachedMessage } from "../../chat/store/useCachedMessage";
-import { usePlainText } from "../../content/useSummary";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { textDirection } from "../../text/textDirection";
-import { Button } from "../../ui/Button";
-import { Link } from "../../ui/Link";
-import { Excerpt } from "../messages/Excerpt";
 import type { Action } from "./ScheduledDialog";
 
 const ACTIONS = [

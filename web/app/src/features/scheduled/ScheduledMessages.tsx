@@ -1,12 +1,12 @@
 import type { ScheduledMessage } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useServerList } from "@kodama/react/internal/chat/store/serverList";
+import { scheduledOf } from "@kodama/react/internal/features/scheduled/scheduledList";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useState } from "react";
-import { useChat } from "../../chat/context";
-import { useServerList } from "../../chat/store/serverList";
-import { useT } from "../../i18n/i18n";
 import { ServerListView } from "../messages/ServerListView";
 import { type Action, ScheduledDialog } from "./ScheduledDialog";
 import { ScheduledItem } from "./ScheduledItem";
-import { scheduledOf } from "./scheduledList";
 
 /** The section of the Later page that lists waiting and failed messages. */
 export default function ScheduledMessages() {

@@ -1,13 +1,13 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { type Translate, useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { X } from "lucide-react";
-import { useChatState } from "../../chat/context";
-import { useDates } from "../../i18n/dates";
-import { type Translate, useT } from "../../i18n/i18n";
-import { cx } from "../../ui/classes";
 import { isCommitted, isComplete, SUGGESTED_FILTERS, withFilter } from "./filters";
 import { type QueryTerm, withoutTerm } from "./queryParser";
 
 const CHIP =
-  "inline-flex min-h-9 max-w-full items-center gap-1.5 rounded-full border px-3 text-fine md:min-h-7.5";
+  "inline-flex min-h-9 max-w-full shrink-0 items-center gap-1 rounded-full border px-3 text-fine md:min-h-6.5 md:px-2 md:text-xs";
 
 /**
  * Chips for the active filters, which can be removed, and for further filters to add. Both edit the
@@ -26,10 +26,17 @@ export function FilterChips({
   const say = useFilterLabel(t);
   const used = parts.filter((part) => isCommitted(part, text));
   const has = (filter: string, value?: string) =>
-    used.some((part) => part.filter === filter && (value === undefined || part.value === value));
+    used.some(
+      (part) =>
+        part.filter === filter && (value === undefined || part.value.toLowerCase() === value),
+    );
   return (
     // biome-ignore lint/a11y/useSemanticElements: no form is filled in here
-    <div role="group" aria-label={t("search.filters")} className="flex flex-wrap gap-1.5 py-2.5">
+    <div
+      role="group"
+      aria-label={t("search.filters")}
+      className="quiet-scroll -mx-4 flex gap-1.5 overflow-x-auto px-4 py-1.5 md:flex-wrap md:gap-1"
+    >
       {used.map((part) => (
         <button
           key={part.from}
@@ -70,7 +77,10 @@ function useFilterLabel(t: Translate): (part: QueryTerm) => string {
       case "from": {
         const username = value.replace(/^@/, "").toLowerCase();
         const known = [...users.values()].find((user) => user.username.toLowerCase() === username);
-        return t("search.is.from", { name: known?.displayName ?? value });
+        // The server also prefers a user who is named "me".
+        return value.toLowerCase() === "me" && !known
+          ? t("search.kind.me")
+          : t("search.is.from", { name: known?.displayName ?? value });
       }
       case "in":
         return t("search.is.in", { room: value });
@@ -82,7 +92,8 @@ function useFilterLabel(t: Translate): (part: QueryTerm) => string {
         return t(`search.is.${filter}`, { date: text });
       }
       case "has":
-        return t(`search.has.${value.toLowerCase() as "file"}`);
+      case "is":
+        return t(`search.kind.${value.toLowerCase() as "file"}`);
       default:
         return value;
     }

@@ -1,24 +1,42 @@
 import type { User } from "@kodama/client";
-import { CalendarDays, File, Hash, Image, Link2, UsersRound } from "lucide-react";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { matchRooms } from "@kodama/react/internal/chat/store/matchRooms";
+import { nameOfRoom, roomSearchTerm } from "@kodama/react/internal/chat/store/names";
+import { byActivity } from "@kodama/react/internal/chat/store/rooms";
+import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { matchRank } from "@kodama/react/internal/text/fold";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import {
+  Bookmark,
+  CalendarDays,
+  File,
+  Hash,
+  Image,
+  Link2,
+  MessagesSquare,
+  Pin,
+  UserRound,
+  UsersRound,
+} from "lucide-react";
 import { type ReactNode, useCallback, useId } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { matchRooms } from "../../chat/store/matchRooms";
-import { nameOfRoom, roomSearchTerm } from "../../chat/store/names";
-import { byActivity } from "../../chat/store/rooms";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useToday } from "../../i18n/today";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useSearch } from "../../requests/useSearch";
-import { matchRank } from "../../text/fold";
-import { Avatar } from "../../ui/Avatar";
-import { LIST_ITEM } from "../../ui/listNavigation";
-import { UserBadge } from "../users/UserBadges";
 import { DAYS, dayOf, daysAgo, withValue } from "./filters";
 import { KINDS, type QueryTerm } from "./queryParser";
 
 const MAX_VALUES = 6;
-const ICONS = { file: File, image: Image, link: Link2 } as const;
+const ICONS = {
+  file: File,
+  image: Image,
+  link: Link2,
+  pinned: Pin,
+  saved: Bookmark,
+  thread: MessagesSquare,
+} as const;
 
 interface Values {
   /** The part of the value typed so far. */
@@ -52,16 +70,18 @@ export function FilterValues({
         <UserValues {...values} />
       ) : filter === "in" ? (
         <RoomValues {...values} />
-      ) : filter === "has" ? (
+      ) : filter === "has" || filter === "is" ? (
         <ul>
-          {KINDS.map((kind) => {
-            const Icon = ICONS[kind];
-            return (
-              <Value key={kind} icon={<Icon size={17} />} onChoose={() => values.onChoose(kind)}>
-                {t(`search.has.${kind}`)}
-              </Value>
-            );
-          })}
+          {KINDS[filter]
+            .filter((kind) => kind.startsWith(value.toLowerCase()))
+            .map((kind) => {
+              const Icon = ICONS[kind];
+              return (
+                <Value key={kind} icon={<Icon size={17} />} onChoose={() => values.onChoose(kind)}>
+                  {t(`search.kind.${kind}`)}
+                </Value>
+              );
+            })}
         </ul>
       ) : (
         <DateValues {...values} />
@@ -71,6 +91,7 @@ export function FilterValues({
 }
 
 function UserValues({ query, onChoose }: Values) {
+  const t = useT();
   const chat = useChat();
   const rooms = useChatState((state) => state.rooms);
   const known = useChatState((state) => state.users);
@@ -92,6 +113,11 @@ function UserValues({ query, onChoose }: Values) {
         <li>
           <LoadStatus of={found} />
         </li>
+      )}
+      {query.toLowerCase() === "me" && (
+        <Value icon={<UserRound size={17} />} onChoose={() => onChoose("me")}>
+          {t("search.kind.me")}
+        </Value>
       )}
       {[...users.values()].slice(0, MAX_VALUES).map((user) => (
         <Value
@@ -210,7 +236,7 @@ function Value({
         </span>
         <span className="truncate">{children}</span>
         {note !== undefined && (
-          <span translate="no" className="ms-auto shrink-0 truncate text-xs text-ink-faint">
+          <span translate="no" className="ms-auto shrink-0 truncate text-xs text-ink-soft">
             {note}
           </span>
         )}

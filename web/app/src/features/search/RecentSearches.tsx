@@ -1,9 +1,9 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
 import { History, X } from "lucide-react";
 import { useStore } from "zustand";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Button, IconButton } from "../../ui/Button";
-import { LIST_ITEM } from "../../ui/listNavigation";
 import { searchOf } from "./plugin";
 
 /** The user's recent searches, shown while the search field is empty. */

@@ -1,20 +1,24 @@
 import { type Channel, isGroupMessage, type Room, type User } from "@kodama/client";
+import { useChat, useChatState, useIsManaged } from "@kodama/react/internal/chat/context";
+import { matchRooms } from "@kodama/react/internal/chat/store/matchRooms";
+import { nameOfRoom, useOnline } from "@kodama/react/internal/chat/store/names";
+import { byActivity } from "@kodama/react/internal/chat/store/rooms";
+import { openDirect } from "@kodama/react/internal/features/users/openDirect";
+import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { fold } from "@kodama/react/internal/text/fold";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { Hash } from "lucide-react";
-import { type ComponentType, type ReactNode, useCallback, useState } from "react";
+import { type ComponentType, type ReactNode, useCallback, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { navigate } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
-import { matchRooms } from "../../chat/store/matchRooms";
-import { useOnline } from "../../chat/store/names";
-import { byActivity } from "../../chat/store/rooms";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useSearch } from "../../requests/useSearch";
-import { Avatar } from "../../ui/Avatar";
-import { Button } from "../../ui/Button";
-import { LIST_ITEM } from "../../ui/listNavigation";
-import { ErrorNotice } from "../../ui/Notice";
-import { AccountBadge } from "../users/UserBadges";
+import { useSimilarRooms } from "./useSimilarRooms";
 
 /** Renders one of the user's rooms as a row. */
 export type RoomSlot = ComponentType<{
@@ -38,11 +42,17 @@ export function RoomResults({
   query,
   Room,
   how = "replace",
+  exactSlot,
+  toleratesTypo = false,
   children,
 }: {
   readonly query: string;
   readonly Room: RoomSlot;
   readonly how?: "push" | "replace";
+  /** Results that are named exactly like the query. Only a room of that name precedes them. */
+  readonly exactSlot?: ReactNode;
+  /** Whether to list the rooms with similar names if nothing matches. */
+  readonly toleratesTypo?: boolean;
   /** More groups of results. */
   readonly children?: ReactNode;
 }) {
@@ -50,6 +60,7 @@ export function RoomResults({
   const chat = useChat();
   const { api } = chat.client;
   const selfId = useChatState((state) => state.self.userId);
+  const isManaged = useIsManaged();
   const opening = useAction();
   const findUsers = useCallback(
     (text: string, signal: AbortSignal) =>
@@ -77,33 +88,35 @@ export function RoomResults({
   // They follow the users, so that Enter after a name opens a one-to-one conversation.
   const groups = matching.filter(isGroupMessage).slice(0, MAX_ROOMS);
   const listed = new Set([selfId, ...own.flatMap((room) => room.peer?.userId ?? [])]);
-  const others = users.items.filter((user) => !listed.has(user.userId));
-  const joinable = channels.items.filter((channel) => !channel.joined);
+  const others = isManaged ? [] : users.items.filter((user) => !listed.has(user.userId));
+  const isSearching = searches.some(({ searching }) => searching);
+  const isEmpty = [matching, others, channels.items].every(({ length }) => length === 0);
+  const similar = useSimilarRooms(query, toleratesTypo && isEmpty && !isSearching);
+  const joinable = [...channels.items.filter(({ joined }) => !joined), ...similar.channels];
+  const isRoomExact = own.some((room) => fold(nameOfRoom(room, state, t)) === fold(query));
 
   const roomRow = (room: Room) => (
     <li key={room.roomId}>
       <Room room={room} open={false} how={how} />
     </li>
   );
-  const openDirect = (user: User) =>
-    void opening.run(async () => {
-      const room = await chat.rooms.direct(user);
-      navigate({ page: "room", roomId: room.roomId }, how);
-    });
+  const message = (user: User) => void opening.run(() => openDirect(chat, navigate, user, how));
 
   return (
     <section
       aria-label={t("search.places")}
-      aria-busy={own.length === 0 && searches.some(({ searching }) => searching)}
+      aria-busy={own.length === 0 && !exactSlot && (isSearching || similar.searching)}
     >
       {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-      <ResultGroup title={t("search.yours")} items={own}>
+      {!isRoomExact && exactSlot}
+      <ResultGroup title={t("search.yours")} items={[...own, ...similar.rooms]}>
         {roomRow}
       </ResultGroup>
+      {isRoomExact && exactSlot}
       <ResultGroup title={t("search.people")} items={others}>
         {(user) => (
           <li key={user.userId}>
-            <UserRow user={user} onChoose={() => openDirect(user)} />
+            <UserRow user={user} onChoose={() => message(user)} />
           </li>
         )}
       </ResultGroup>
@@ -155,15 +168,23 @@ export function ResultGroup<T>({
 }) {
   const t = useT();
   const [all, setAll] = useState(false);
+  const list = useRef<HTMLUListElement>(null);
   if (items.length === 0) {
     return null;
   }
+  // The button disappears, so the first added row takes the focus.
+  const showAll = () => {
+    flushSync(() => setAll(true));
+    list.current?.children[COLLAPSED_COUNT]?.querySelector<HTMLElement>("a, button")?.focus();
+  };
   return (
     <>
       <h2 className="pt-2 pb-1 text-sm font-semibold">{title}</h2>
-      <ul className="-mx-2">{items.slice(0, all ? undefined : COLLAPSED_COUNT).map(children)}</ul>
+      <ul ref={list} className="-mx-2">
+        {items.slice(0, all ? undefined : COLLAPSED_COUNT).map(children)}
+      </ul>
       {!all && items.length > COLLAPSED_COUNT && (
-        <Button kind="quiet" size="small" onClick={() => setAll(true)} className="-mx-2">
+        <Button {...LIST_ITEM} kind="quiet" size="small" onClick={showAll} className="-mx-2">
           {t("search.all", { count: items.length })}
         </Button>
       )}

@@ -1,29 +1,26 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { IS_APPLE } from "@kodama/react/internal/ui/shortcuts";
 import { Search } from "lucide-react";
-import { navigate, useRoute } from "../../browser/router";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { cx } from "../../ui/classes";
-import { IS_APPLE } from "../../ui/shortcuts";
-import { searchOf } from "./plugin";
 
-/** The search button above the room list. Only its icon shows while the sidebar is collapsed. */
-export function SearchButton({ folded }: { readonly folded: boolean }) {
+/** Opens the command palette. Only its icon shows while the sidebar is collapsed. */
+export function SearchButton({
+  folded,
+  onPress,
+}: {
+  readonly folded: boolean;
+  readonly onPress: () => void;
+}) {
   const t = useT();
-  const search = searchOf(useChat());
-  const here = useRoute().page === "search";
-
   return (
     <button
       type="button"
-      aria-current={here ? "page" : undefined}
+      aria-haspopup="dialog"
       aria-keyshortcuts="Control+K Meta+K"
       title={folded ? t("search.title") : undefined}
-      onClick={() => {
-        search.begin();
-        navigate({ page: "search" });
-      }}
+      onClick={onPress}
       className={cx(
-        "my-1 flex h-11 w-full shrink-0 items-center gap-2 rounded-lg bg-wash text-base text-ink-soft outline-offset-[-2px] hover:bg-press md:h-8.5 md:text-sm",
+        "flex h-11 min-w-0 flex-1 items-center gap-2 rounded-lg bg-wash text-base text-ink-soft outline-offset-[-2px] hover:bg-press md:h-8.5 md:text-sm",
         folded ? "justify-center" : "px-2.5",
       )}
     >

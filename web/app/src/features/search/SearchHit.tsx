@@ -1,69 +1,49 @@
 import type { Room, SearchResult } from "@kodama/client";
-import { Paperclip } from "lucide-react";
+import { useChatState, useIsBlocked } from "@kodama/react/internal/chat/context";
+import { useName, useRoomTitle } from "@kodama/react/internal/chat/store/names";
+import { forwardedText, ownText } from "@kodama/react/internal/content/parts";
+import { usePreview, useSummary } from "@kodama/react/internal/content/useSummary";
+import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { parseWithSource, useParser } from "@kodama/react/internal/markdown/parse";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { userColor } from "@kodama/react/internal/ui/userColor";
+import { MessagesSquare } from "lucide-react";
 import { memo, useMemo } from "react";
-import { useStore } from "zustand";
-import { useChat, useChatState, useIsBlocked } from "../../chat/context";
-import { useName, useRoomTitle } from "../../chat/store/names";
-import { fileNames, forwardedText, ownText } from "../../content/parts";
-import { useSummary } from "../../content/useSummary";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useToday } from "../../i18n/today";
-import { parseWithSource, useParser } from "../../markdown/parse";
-import { textDirection } from "../../text/textDirection";
-import { Avatar } from "../../ui/Avatar";
-import { Link } from "../../ui/Link";
-import { READABLE_ITEM } from "../../ui/listNavigation";
-import { userColor } from "../../ui/userColor";
-import { routeOf } from "../messages/navigation";
-import { AccountBadge } from "../users/UserBadges";
 import { useDisplayNames } from "./displayNames";
-import {
-  type Fragment,
-  highlightedName,
-  highlightedSnippet,
-  highlightedSummary,
-} from "./highlight";
-import { searchOf } from "./plugin";
+import { FoundFile } from "./FoundFile";
+import { Highlighted } from "./Highlighted";
+import { highlightedSnippet, highlightedSummary } from "./highlight";
+import type { Hit } from "./results";
 
-/** A search result: author, room, time, and a snippet with the matches highlighted. */
-export const SearchHit = memo(function Hit({ message }: { readonly message: SearchResult }) {
+/** The content of a result's row: author, room, time, and excerpts with the matches highlighted. */
+export const SearchHit = memo(function Content({
+  message,
+  file,
+  query,
+}: Pick<Hit, "message"> & { readonly file: Hit["file"]; readonly query: string }) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
-  const search = searchOf(useChat());
-  const { roomId, userId, messageId, timestamp, messageType, threadSeq, forwarded } = message;
+  const { roomId, userId, timestamp, threadSeq, forwarded, replies } = message;
   const name = useName(userId);
-  const isBlocked = useIsBlocked(userId);
-  const hidesForward = useIsBlocked(forwarded?.userId);
   const room = useChatState((state) => state.rooms.get(roomId));
-  const isHidden = isBlocked && !room?.peer;
+  const isHidden = useIsBlocked(userId) && !room?.peer;
+  const hidesForward = useIsBlocked(forwarded?.userId);
+  const files = [...(message.files ?? []), ...((!hidesForward && forwarded?.files) || [])].filter(
+    ({ fileId }) => !file || fileId === file.fileId,
+  );
   const at = new Date(timestamp);
-  // The text of a file-only message already consists of the file names.
-  const found = useStore(search.store, (state) => state.found);
-  const names =
-    messageType === "file"
-      ? []
-      : fileNames(message, hidesForward ? undefined : forwarded).flatMap((file, i) => [
-          ...(i === 0 ? [] : [{ text: ", ", isMatch: false }]),
-          ...highlightedName(file, found),
-        ]);
-  const keep = () => {
-    search.recent.add(search.store.getState().text);
-    search.returnTo = { messageId };
-  };
   return (
-    <Link
-      {...READABLE_ITEM}
-      {...userColor(userId)}
-      to={routeOf(message)}
-      data-message={messageId}
-      onFocus={keep}
-      onClick={keep}
-      className="grid grid-cols-[2.25rem_minmax(0,1fr)] gap-x-3 rounded-xl px-2 py-2.5 outline-offset-[-2px] hover:bg-wash"
-    >
-      <Avatar id={userId} name={name} className="row-span-2 mt-0.5" />
-      <span className="flex min-w-0 items-baseline gap-2 text-fine text-ink-faint">
+    <>
+      <span
+        {...userColor(userId)}
+        className="flex min-w-0 items-center gap-1.5 text-fine text-ink-soft"
+      >
+        <Avatar id={userId} name={name} size="tiny" />
         <bdi translate="no" className="max-w-1/2 shrink-0 truncate font-semibold text-name">
           {name}
         </bdi>
@@ -80,28 +60,63 @@ export const SearchHit = memo(function Hit({ message }: { readonly message: Sear
           {dates.brief(at, today)}
         </time>
       </span>
-      <span className="min-w-0">
+      {isHidden || (file && files.length === 0) ? (
+        <span className="text-sm text-ink-soft">{t("message.blocked")}</span>
+      ) : (
+        <>
+          {(!file || message.matches) &&
+            ownText(message) &&
+            !message.call &&
+            !message.streaming && <HitText message={message} />}
+          {!file && <HitExtras message={message} query={query} />}
+          {files.map((shown) => (
+            <FoundFile
+              key={shown.fileId}
+              file={shown}
+              match={message.fileMatches?.find(({ fileId }) => fileId === shown.fileId)}
+              query={query}
+            />
+          ))}
+        </>
+      )}
+      {!file && replies && (
+        <span className="text-xs text-ink-soft">
+          {t("thread.replies", { count: replies.count })}
+        </span>
+      )}
+    </>
+  );
+});
+
+/** The first message of a thread and its reply count, above the replies that match. */
+export const ThreadHeading = memo(function Heading({ root }: { readonly root: SearchResult }) {
+  const t = useT();
+  const preview = usePreview(root);
+  const isDirect = useChatState((state) => !!state.rooms.get(root.roomId)?.peer);
+  const isHidden = useIsBlocked(root.userId) && !isDirect;
+  return (
+    <p className="flex items-start gap-1.5 px-2.5 pt-2 text-ink-soft">
+      <MessagesSquare
+        size={15}
+        role="img"
+        aria-label={t("thread.title")}
+        className="mt-0.5 shrink-0"
+      />
+      <span className="min-w-0 flex-1 *:line-clamp-2 *:text-fine">
         {isHidden ? (
-          <span className="text-ink-faint">{t("message.blocked")}</span>
+          <span>{t("message.blocked")}</span>
+        ) : root.matches && ownText(root) ? (
+          <HitText message={root} />
         ) : (
-          <>
-            {(messageType === "file" ||
-              (ownText(message) && !message.call && !message.streaming)) && (
-              <HitText message={message} />
-            )}
-            <HitExtras message={message} query={found} />
-          </>
-        )}
-        {!isHidden && names.length > 0 && (
-          <span translate="no" className="flex items-center gap-1.5 text-fine text-ink-faint">
-            <Paperclip size={14} aria-hidden="true" className="shrink-0" />
-            <span className="truncate">
-              <Highlighted pieces={names} />
-            </span>
-          </span>
+          <span dir={textDirection(root.content, preview)}>{preview}</span>
         )}
       </span>
-    </Link>
+      {root.replies && (
+        <span className="mt-0.5 shrink-0 text-xs">
+          {t("thread.replies", { count: root.replies.count })}
+        </span>
+      )}
+    </p>
   );
 });
 
@@ -121,7 +136,7 @@ function HitText({ message }: { readonly message: SearchResult }) {
     <span
       dir={textDirection(message.content, pieces.map(({ text }) => text).join(""))}
       lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(message.content) ? "ja" : undefined}
-      className="line-clamp-3 text-body wrap-anywhere"
+      className="line-clamp-3 text-sm wrap-anywhere"
     >
       <Highlighted pieces={pieces} />
     </span>
@@ -143,26 +158,10 @@ function HitExtras({ message, query }: { readonly message: SearchResult; readonl
     summary && (
       <span
         dir={textDirection(forwardedText(message), summary)}
-        className="line-clamp-3 text-body wrap-anywhere"
+        className="line-clamp-3 text-sm wrap-anywhere"
       >
         <Highlighted pieces={highlightedSummary(summary, query)} />
       </span>
     )
   );
-}
-
-function Highlighted({ pieces }: { readonly pieces: readonly Fragment[] }) {
-  return pieces.map(({ text, isMatch }, i) => {
-    const key = i;
-    return isMatch ? (
-      <mark
-        key={key}
-        className="bg-transparent font-bold text-inherit underline decoration-moss decoration-2 underline-offset-[0.22em]"
-      >
-        {text}
-      </mark>
-    ) : (
-      <span key={key}>{text}</span>
-    );
-  });
 }

@@ -1,7 +1,7 @@
 import type { SearchResult } from "@kodama/client";
+import { useMentionedUsers } from "@kodama/react/internal/content/useMentionedUsers";
+import { plainTextTest, useParser } from "@kodama/react/internal/markdown/parse";
 import { useMemo } from "react";
-import { useMentionedUsers } from "../../content/useMentionedUsers";
-import { plainTextTest, useParser } from "../../markdown/parse";
 
 type Found = Pick<SearchResult, "content" | "mentions" | "matches">;
 

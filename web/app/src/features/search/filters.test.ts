@@ -1,6 +1,16 @@
 import { expect, test } from "vitest";
-import { DAYS, dayOf, daysAgo, filterAt, isCommitted, withFilter, withValue } from "./filters";
+import {
+  DAYS,
+  dayOf,
+  daysAgo,
+  filterAt,
+  isCommitted,
+  queryOf,
+  withFilter,
+  withValue,
+} from "./filters";
 import { parseQuery } from "./queryParser";
+import { DEFAULT_VIEW } from "./view";
 
 const writing = (text: string, caret = text.length) => filterAt(parseQuery(text), caret)?.filter;
 
@@ -59,4 +69,22 @@ test("relative dates use calendar days", () => {
     "2026-02-01",
     "2025-03-01",
   ]);
+});
+
+test.each([
+  ["plan is:", "is", "plan"],
+  ["plan is:pin", "is", "plan"],
+  ["plan -is:Pinned", undefined, "plan -is:Pinned"],
+  ["ｉｓ：saved is:thread", undefined, "ｉｓ：saved is:thread"],
+  ["this:saved", undefined, "this:saved"],
+  ["plan from:me ", undefined, "plan from:me"],
+])("%s suggests values for %s and searches for %s", (text, filter, query) => {
+  expect(writing(text)).toBe(filter);
+  expect(queryOf({ ...DEFAULT_VIEW, text })).toBe(query);
+});
+
+test("the Files tab adds its filter, also after an open quote", () => {
+  const files = { ...DEFAULT_VIEW, tab: "files" } as const;
+  expect(queryOf(files)).toBe("has:file");
+  expect(queryOf({ ...files, text: '"the plan', type: "image" })).toBe('"the plan" has:image');
 });

@@ -1,16 +1,21 @@
-import type { Key } from "../../i18n/i18n";
+import type { Key } from "@kodama/react/internal/i18n/i18n";
 import { type Filter, formatFilter, QUOTE } from "./query";
-import { KINDS, type QueryTerm } from "./queryParser";
+import { KINDS, type QueryTerm, toServerQuery } from "./queryParser";
+import type { SearchView } from "./view";
 
 /** The filters offered as chips. One without a value prompts for it next. */
 export const SUGGESTED_FILTERS = [
   { filter: "from", value: undefined, label: "search.filter.from" },
+  { filter: "from", value: "me", label: "search.kind.me" },
   { filter: "in", value: undefined, label: "search.filter.in" },
   { filter: "after", value: undefined, label: "search.filter.after" },
   { filter: "before", value: undefined, label: "search.filter.before" },
-  { filter: "has", value: "file", label: "search.has.file" },
-  { filter: "has", value: "image", label: "search.has.image" },
-  { filter: "has", value: "link", label: "search.has.link" },
+  { filter: "has", value: "file", label: "search.kind.file" },
+  { filter: "has", value: "image", label: "search.kind.image" },
+  { filter: "has", value: "link", label: "search.kind.link" },
+  { filter: "is", value: "pinned", label: "search.kind.pinned" },
+  { filter: "is", value: "saved", label: "search.kind.saved" },
+  { filter: "is", value: "thread", label: "search.kind.thread" },
 ] as const satisfies readonly { filter: Filter; value: string | undefined; label: Key }[];
 
 /** Returns the filter whose value is being typed at the caret. */
@@ -23,7 +28,8 @@ export function filterAt(parts: readonly QueryTerm[], caret: number): QueryTerm 
 export function isComplete({ filter, value }: QueryTerm): boolean {
   switch (filter) {
     case "has":
-      return (KINDS as readonly string[]).includes(value.toLowerCase());
+    case "is":
+      return (KINDS[filter] as readonly string[]).includes(value.toLowerCase());
     case "after":
     case "before":
       return /^\d{4}\D\d{1,2}\D\d{1,2}/u.test(value.normalize("NFKC"));
@@ -44,6 +50,7 @@ function isAccepted(part: QueryTerm): boolean {
     case undefined:
       return false;
     case "has":
+    case "is":
       return isComplete(part);
     case "after":
     case "before": {
@@ -74,6 +81,12 @@ export function withFilter(text: string, filter: Filter, value?: string): string
   const before = text.trimEnd() + (isOpen ? '"' : "");
   const added = value === undefined ? `${filter}:` : `${formatFilter(filter, value)} `;
   return before === "" ? added : `${before} ${added}`;
+}
+
+/** Returns the query to send. The Files tab adds its filter. */
+export function queryOf({ text, tab, type }: SearchView): string {
+  const kind = type === "image" ? "image" : "file";
+  return toServerQuery(tab === "files" ? withFilter(text, "has", kind) : text);
 }
 
 /** Completes a partially typed filter with a value. */

@@ -1,6 +1,6 @@
+import { loadParser, parseWithSource } from "@kodama/react/internal/markdown/parse";
 import { beforeAll, describe, expect, it, test } from "vitest";
-import { loadParser, parseWithSource } from "../../markdown/parse";
-import { highlightedName, highlightedSnippet } from "./highlight";
+import { highlightedExcerpt, highlightedName, highlightedSnippet } from "./highlight";
 
 /** Returns the snippet with the matches in brackets. */
 function shown(content: string, ...matches: [number, number][]): string {
@@ -73,4 +73,10 @@ test.each([
 ])("the file %j, found by %j, is shown as %j", (name, query, expected) => {
   const pieces = highlightedName(name, query);
   expect(pieces.map(({ text, isMatch }) => (isMatch ? `[${text}]` : text)).join("")).toBe(expected);
+});
+
+test("keeps the context before a match that is only slightly too far from the start", () => {
+  const excerpt = `${"word ".repeat(12)}plan`;
+  const [before] = highlightedExcerpt({ fileId: "1", excerpt, matches: [[60, 64]] });
+  expect(before?.text).toBe(`… ${"word ".repeat(7)}`);
 });

@@ -1,6 +1,6 @@
-import type { SearchResult } from "@kodama/client";
-import type { ParsedText, Range } from "../../markdown/tree";
-import { matchRanges } from "../../text/fold";
+import type { FileMatch, SearchResult } from "@kodama/client";
+import type { ParsedText, Range } from "@kodama/react/internal/markdown/tree";
+import { matchRanges } from "@kodama/react/internal/text/fold";
 import { parseQuery } from "./queryParser";
 
 /** Only this many characters of a text are examined. */
@@ -38,6 +38,12 @@ export function highlightedSnippet(
 /** Like `highlightedSnippet`, for plain text in which the server reports no matches. */
 export function highlightedSummary(summary: string, query: string): readonly Fragment[] {
   return snippetOf(highlightedName(summary.slice(0, MAX_SCANNED_LENGTH), query));
+}
+
+/** Like `highlightedSnippet`, for the plain text of a file. */
+export function highlightedExcerpt({ excerpt, matches }: FileMatch): readonly Fragment[] {
+  const whole = (text: string) => ({ shown: [{ from: 0, to: text.length }] });
+  return highlightedSnippet({ content: excerpt, matches }, whole);
 }
 
 function snippetOf(pieces: readonly Fragment[]): readonly Fragment[] {
@@ -127,9 +133,9 @@ function beginning(text: string, length: number): string {
 
 /** Returns about `length` characters from the end, starting at a word boundary. */
 function ending(text: string, length: number): string {
-  const from = text.length - 2 * length;
+  const from = Math.max(0, text.length - 2 * length);
   for (const { index, segment } of words.segment(text.slice(from))) {
-    if (index >= length && segment.trim() !== "") {
+    if (from + index >= text.length - length && segment.trim() !== "") {
       return text.slice(from + index);
     }
   }

@@ -5,7 +5,7 @@ import {
   type SearchResultPage,
 } from "@kodama/client";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { message, SELF } from "../../../test/values";
+import { message, SELF } from "../../../../packages/react/test/values";
 import { MessageSearch } from "./messageSearch";
 
 interface SearchRequest {
@@ -120,7 +120,7 @@ test("appends further pages without duplicates", async () => {
   expect(seqs()).toEqual([5, 4, 3]);
   search.loadMore();
   expect(requests).toHaveLength(2);
-  search.setSort("best");
+  search.setView({ sort: "best" });
   expect(requests[2]).toMatchObject({ sort: "best", cursor: undefined });
 });
 
@@ -162,6 +162,31 @@ test("updates edited results and removes deleted ones", async () => {
   expect(search.store.getState().messages[0]?.matches).toBeUndefined();
   search.changed({ ...two, rev: 3, messageType: "deleted", content: "—" });
   expect(seqs()).toEqual([2]);
+});
+
+test("keeps the close matches of the first page, and the threads of every page", async () => {
+  const { requests, search } = open();
+  const seqsOf = (list: "closeMatches" | "threads") =>
+    search.store.getState()[list].map(({ seq }) => seq);
+  const fileMatches = [{ fileId: "f", excerpt: "a", matches: [] }];
+  search.setView({ text: "a" });
+  const closeMatches = [{ ...message(7), fileMatches }, ...found(6, 5)];
+  await requests[0]?.answer({
+    messages: found(9),
+    closeMatches,
+    threads: found(1),
+    nextCursor: "x",
+  });
+  search.loadMore();
+  await requests[1]?.answer({ messages: found(6), closeMatches: [], threads: found(1, 2) });
+  expect(seqsOf("closeMatches")).toEqual([7, 5]);
+  expect(seqsOf("threads")).toEqual([1, 2]);
+
+  search.changed(message(7, { rev: 1, content: "edited" }));
+  search.changed(message(5, { rev: 2, messageType: "deleted" }));
+  search.changed(message(1, { rev: 3, messageType: "deleted" }));
+  expect(search.store.getState().closeMatches).toMatchObject([{ content: "edited", fileMatches }]);
+  expect(seqsOf("threads")).toEqual([2]);
 });
 
 test("stores recent searches on this device, newest first", () => {

@@ -1,16 +1,15 @@
 import { type KodamaApi, type Message, ProblemError, type SearchResult } from "@kodama/client";
 import { createStore } from "zustand/vanilla";
 import { SearchHistory } from "./searchHistory";
+import { DEFAULT_VIEW, type SearchView } from "./view";
 
-export type Sort = "newest" | "best";
-
-interface State {
-  /** The text in the search field. */
-  readonly text: string;
-  readonly sort: Sort;
+export interface SearchState extends SearchView {
   /** The query of the current results, which stay visible until newer ones arrive. */
   readonly found: string;
   readonly messages: readonly SearchResult[];
+  readonly closeMatches: readonly SearchResult[];
+  /** The first messages of the threads of the results. */
+  readonly threads: readonly SearchResult[];
   readonly cursor: string | undefined;
   /** The server is still building its index, so messages may be missing. */
   readonly incomplete?: boolean | undefined;
@@ -21,26 +20,26 @@ interface State {
 const EMPTY = {
   found: "",
   messages: [],
+  closeMatches: [],
+  threads: [],
   cursor: undefined,
   searching: false,
   failure: null,
-} as const satisfies Partial<State>;
-const PAGE_SIZE = 30;
+} as const satisfies Partial<SearchState>;
+const PAGE_SIZE = 20;
 const DEBOUNCE_MS = 200;
 /** A partial word in kana is not the intended query, but some keyboards are always composing. */
 const COMPOSING_DEBOUNCE_MS = 700;
 
 /**
- * The search query and its results. They persist while the user views a result, so that going back
- * restores the list.
+ * The search query and its results. They persist while the user is on another page, so that going
+ * back restores the list.
  */
 export class MessageSearch {
-  readonly store = createStore<State>(() => ({ ...EMPTY, text: "", sort: "newest" }));
+  readonly store = createStore<SearchState>(() => ({ ...EMPTY, ...DEFAULT_VIEW }));
   readonly recent: SearchHistory;
-  /** The result to focus when the user returns to the page. Null for a new search. */
-  returnTo: { readonly messageId?: string } | null = null;
-  /** Turns the text of the field into a query. The lazily loaded results page sets it. */
-  toQuery = (text: string) => text.trim();
+  /** Turns the view into a query. The lazily loaded results set it. */
+  toQuery = ({ text }: SearchView) => text.trim();
   readonly #api: Pick<KodamaApi, "search">;
   #query = "";
   #request = new AbortController();
@@ -51,15 +50,9 @@ export class MessageSearch {
     this.recent = new SearchHistory(userId);
   }
 
-  /** Starts a new search with this initial text. */
-  begin(text = ""): void {
-    this.returnTo = null;
-    this.setText(text);
-  }
-
   /** Sets the text of the field. The search is debounced. */
   setText(text: string, isComposing = false): void {
-    const query = this.toQuery(text);
+    const query = this.toQuery({ ...this.store.getState(), text });
     const isSame = query === this.#query;
     const isWaiting = this.#debounce !== undefined;
     this.#query = query;
@@ -79,9 +72,18 @@ export class MessageSearch {
     );
   }
 
-  setSort(sort: Sort): void {
-    this.store.setState({ sort });
-    if (this.#query !== "") {
+  /** Changes the view. Searches at once if that changes the request, or with `refreshes`. */
+  setView(changes: Partial<SearchView>, refreshes = false): void {
+    const before = this.store.getState();
+    const view = { ...before, ...changes };
+    const query = this.toQuery(view);
+    const isSame = query === this.#query && view.sort === before.sort;
+    this.#query = query;
+    this.store.setState(changes);
+    if (query === "") {
+      this.#stop();
+      this.store.setState(EMPTY);
+    } else if (refreshes || !isSame) {
       void this.#fetch(undefined);
     }
   }
@@ -106,10 +108,12 @@ export class MessageSearch {
   changed(message: Message): void {
     const isOlder = ({ messageId, rev = 0 }: Message) =>
       messageId === message.messageId && rev < (message.rev ?? 0);
-    const { messages } = this.store.getState();
-    if (messages.some(isOlder)) {
-      const next = messages.flatMap((item) => (isOlder(item) ? stateOf(message, item) : item));
-      this.store.setState({ messages: next });
+    for (const list of ["messages", "closeMatches", "threads"] as const) {
+      const items = this.store.getState()[list];
+      if (items.some(isOlder)) {
+        const next = items.flatMap((item) => (isOlder(item) ? stateOf(message, item) : item));
+        this.store.setState({ [list]: next });
+      }
     }
   }
 
@@ -129,7 +133,7 @@ export class MessageSearch {
     const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
     const first = cursor === undefined;
     this.store.setState({ searching: true, failure: null });
-    const end = (result: Partial<State>) => {
+    const end = (result: Partial<SearchState>) => {
       if (!signal.aborted) {
         this.store.setState({ searching: false, ...result });
       }
@@ -141,13 +145,16 @@ export class MessageSearch {
         cursor,
         limit: PAGE_SIZE,
         preview: true,
+        close: true,
         signal,
       });
-      const before = first ? [] : this.store.getState().messages;
-      const known = new Set(before.map(({ messageId }) => messageId));
+      const before = first ? EMPTY : this.store.getState();
+      const messages = [...before.messages, ...without(page.messages, before.messages)];
       end({
         found: query,
-        messages: [...before, ...page.messages.filter(({ messageId }) => !known.has(messageId))],
+        messages,
+        closeMatches: without(first ? page.closeMatches : before.closeMatches, messages),
+        threads: [...before.threads, ...without(page.threads, before.threads)],
         cursor: page.nextCursor,
         // A later page can come from another server, and does not fill the gaps of earlier ones.
         incomplete: page.incomplete || (!first && this.store.getState().incomplete),
@@ -164,9 +171,23 @@ export class MessageSearch {
   }
 }
 
-function stateOf(message: Message, { content, matches }: SearchResult): readonly SearchResult[] {
+function without(items: readonly SearchResult[] | undefined, others: readonly SearchResult[]) {
+  const known = new Set(others.map(({ messageId }) => messageId));
+  return items?.filter(({ messageId }) => !known.has(messageId)) ?? [];
+}
+
+function stateOf(
+  message: Message,
+  { content, matches, fileMatches }: SearchResult,
+): readonly SearchResult[] {
   if (message.messageType === "deleted") {
     return [];
   }
-  return [message.content === content && matches ? { ...message, matches } : message];
+  return [
+    {
+      ...message,
+      ...(message.content === content && matches && { matches }),
+      ...(fileMatches && { fileMatches }),
+    },
+  ];
 }

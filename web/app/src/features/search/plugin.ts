@@ -1,5 +1,5 @@
-import type { ChatPlugin } from "../../chat/chat";
-import { perChat } from "../../chat/perChat";
+import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
+import { perChat } from "@kodama/react/internal/chat/perChat";
 import { MessageSearch } from "./messageSearch";
 
 export const searchOf = perChat(

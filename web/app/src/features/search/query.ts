@@ -1,5 +1,5 @@
 /** The filters of a search query. `queryParser.ts` parses queries. */
-export type Filter = "from" | "in" | "after" | "before" | "has";
+export type Filter = "from" | "in" | "after" | "before" | "has" | "is";
 
 export const QUOTE = '"“”„＂';
 

@@ -1,12 +1,15 @@
 import { type Filter, QUOTE } from "./query";
 
-const FILTERS: readonly Filter[] = ["from", "in", "after", "before", "has"];
+const FILTERS: readonly Filter[] = ["from", "in", "after", "before", "has", "is"];
 
 /** The longest query that the server accepts, in code points. */
 export const MAX_QUERY_LENGTH = 1_000;
 
-export const KINDS = ["file", "image", "link"] as const;
-export type Kind = (typeof KINDS)[number];
+/** The values of the filters that have a fixed set. */
+export const KINDS = {
+  has: ["file", "image", "link"],
+  is: ["pinned", "saved", "thread"],
+} as const;
 
 /** A whitespace-separated token of a query. */
 export interface QueryTerm {
@@ -59,7 +62,10 @@ function isUnfinished({ filter, value }: QueryTerm): boolean {
     case undefined:
       return false;
     case "has":
-      return KINDS.some((kind) => kind !== value && kind.startsWith(value.toLowerCase()));
+    case "is":
+      return KINDS[filter].some(
+        (kind) => kind !== value.toLowerCase() && kind.startsWith(value.toLowerCase()),
+      );
     case "after":
     case "before":
       return /^\d{0,4}[-/.年]?$/u.test(value.normalize("NFKC"));

@@ -1,5 +1,5 @@
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
 import { createStore } from "zustand/vanilla";
-import { readStorage, writeStorage } from "../../browser/storage";
 
 const MAX_ENTRIES = 8;
 

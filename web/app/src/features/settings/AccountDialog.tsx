@@ -1,15 +1,15 @@
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { isUsername } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
 import { describeCodes } from "../../requests/describeCodes";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { isUsername } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogBody } from "../../ui/Dialog";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
 import { loadReauthentication } from "../signin/reauthentication";
 import { EmailForm } from "./EmailForm";
 

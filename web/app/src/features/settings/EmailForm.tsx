@@ -1,12 +1,12 @@
 import type { EmailAddress } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useChat } from "../../chat/context";
-import { useCurrentLanguage, useT } from "../../i18n/i18n";
 import { describeCodes } from "../../requests/describeCodes";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
 import { proofWithoutPassword } from "../signin/passkeys";
 import type { Reauthentication } from "../signin/reauthentication";
 import { redirectToProvider } from "../signin/singleSignOn";

@@ -1,11 +1,11 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useEffect, useState } from "react";
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
 import { describeCodes } from "../../requests/describeCodes";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { ErrorNotice } from "../../ui/Notice";
 
 /** Completes a change of address if the page was opened from a verification link. */
 export function EmailVerification() {

@@ -1,21 +1,27 @@
+import { useWidth } from "@kodama/react/internal/browser/page";
+import {
+  setPreferences,
+  usePreferences,
+  usePrefersRichText,
+} from "@kodama/react/internal/browser/preferences";
+import { useCanAdminister, useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { usePlainText } from "@kodama/react/internal/content/useSummary";
+import { ProfileDialog } from "@kodama/react/internal/features/users/ProfileDialog";
+import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { chooseLanguage, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { hasKeyboard } from "@kodama/react/internal/ui/focus";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { Setting, SettingGroup } from "@kodama/react/internal/ui/Setting";
 import { ChevronRight, ExternalLink } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { BASE } from "../../browser/base";
-import { useWidth } from "../../browser/page";
-import { setPreferences, usePreferences } from "../../browser/preferences";
-import { useCanAdminister, useChat, useChatState } from "../../chat/context";
-import { usePlainText } from "../../content/useSummary";
-import { chooseLanguage, useLanguage, useT } from "../../i18n/i18n";
-import { ConfirmDialog } from "../../requests/ConfirmDialog";
 import { type Theme, useTheme } from "../../theme/theme";
-import { Avatar } from "../../ui/Avatar";
-import { Button } from "../../ui/Button";
-import { hasKeyboard } from "../../ui/focus";
 import { LanguageSelect } from "../../ui/LanguageSelect";
-import { Link } from "../../ui/Link";
 import { Page } from "../../ui/Page";
-import { SegmentedControl } from "../../ui/SegmentedControl";
-import { Setting, SettingGroup } from "../../ui/Setting";
 import { StorageUsage } from "../attachments/StorageUsage";
 import { AccountArchiveButton } from "../compliance/AccountArchiveButton";
 import { CustomEmojiSetting } from "../emoji/CustomEmojiSetting";
@@ -23,9 +29,7 @@ import { McpClientsDialog } from "../mcp/McpClientsDialog";
 import { BlockedUsersDialog } from "../moderation/BlockedUsersDialog";
 import { QrCodeDialog } from "../signin/qr/QrCodeDialog";
 import { SecurityDialog } from "../signin/security/SecurityDialog";
-import { ProfileDialog } from "../users/ProfileDialog";
 import { StatusDialog } from "../users/StatusDialog";
-import { UserBadge } from "../users/UserBadges";
 import { AccountDialog } from "./AccountDialog";
 import { EmailVerification } from "./EmailVerification";
 import ShortcutsDialog from "./ShortcutsDialog";
@@ -66,10 +70,14 @@ export default function SettingsPage({
           >{`@${self.username}`}</p>
           <UserBadge user={self} />
         </div>
-        <Button onClick={() => setDialog("status")}>
-          <span className="max-w-48 truncate">{statusText || t("status.set")}</span>
-        </Button>
-        <Button onClick={() => setDialog("profile")}>{t("profile.edit")}</Button>
+        {!self.managed && (
+          <>
+            <Button onClick={() => setDialog("status")}>
+              <span className="max-w-48 truncate">{statusText || t("status.set")}</span>
+            </Button>
+            <Button onClick={() => setDialog("profile")}>{t("profile.edit")}</Button>
+          </>
+        )}
       </div>
       {canAdminister && !hasSidebar && (
         <Link to={{ page: "manage" }} className={`${ROW} mt-5 border-y border-line`}>
@@ -79,13 +87,14 @@ export default function SettingsPage({
       )}
       <SettingGroup title={t("notify.title")}>{notificationsSlot}</SettingGroup>
       <SettingGroup title={t("settings.display")}>
+        <EditorChoice />
         {hasKeyboard() && <EnterChoice />}
         <ThemeChoice />
         <LanguageChoice />
       </SettingGroup>
       <SettingGroup title={t("settings.help")}>
         <a
-          href={`${BASE}/manual/getting-started.html`}
+          href={`${BASE}/manual/user/getting-started.html`}
           target="_blank"
           rel="noreferrer"
           className={ROW}
@@ -166,6 +175,21 @@ function SignOut() {
         />
       )}
     </div>
+  );
+}
+
+function EditorChoice() {
+  const t = useT();
+  return (
+    <SegmentedControl<"rich" | "plain">
+      label={t("settings.editor")}
+      value={usePrefersRichText() ? "rich" : "plain"}
+      options={[
+        { value: "rich", label: t("settings.editor.rich") },
+        { value: "plain", label: t("settings.editor.plain") },
+      ]}
+      onChange={(value) => setPreferences({ richText: value === "rich" })}
+    />
   );
 }
 

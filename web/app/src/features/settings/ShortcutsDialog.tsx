@@ -1,24 +1,17 @@
-import { usePreferences } from "../../browser/preferences";
-import { useT } from "../../i18n/i18n";
-import { Dialog, DialogBody } from "../../ui/Dialog";
+import { usePreferences } from "@kodama/react/internal/browser/preferences";
+import { useCommandContext } from "@kodama/react/internal/commands/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
 import {
   FORMAT_SHORTCUTS,
   type FormatShortcut,
-  IS_APPLE,
   SHORTCUTS,
   type Shortcut,
-} from "../../ui/shortcuts";
+} from "@kodama/react/internal/ui/shortcuts";
+import { KeyCombo } from "../../commands/KeyCombo";
 
-const KEY_LABELS: Readonly<Record<string, string>> = {
-  Mod: IS_APPLE ? "⌘" : "Ctrl",
-  Alt: IS_APPLE ? "⌥" : "Alt",
-  Shift: IS_APPLE ? "⇧" : "Shift",
-  ArrowUp: "↑",
-  ArrowDown: "↓",
-  Escape: "Esc",
-};
-
-/** Lists the keyboard shortcuts. Pairs that differ only in direction share a line. */
+/** Lists the keyboard shortcuts and the built-in slash commands. Pairs that differ only in direction share a line. */
 export default function ShortcutsDialog({ onClose }: { readonly onClose: () => void }) {
   const t = useT();
   const writing = usePreferences(({ enterSends }) => (enterSends ? "enterSends" : "enterBreaks"));
@@ -29,7 +22,7 @@ export default function ShortcutsDialog({ onClose }: { readonly onClose: () => v
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("keys.onMessage")}</h3>
         <ShortcutRows of={["onMessage"]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("inbox.title")}</h3>
-        <ShortcutRows of={["inInbox"]} />
+        <ShortcutRows of={["inList"]} />
         <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("composer.format")}</h3>
         <Rows
           lines={Object.entries(FORMAT_SHORTCUTS).map(([name, press]) => [
@@ -37,8 +30,26 @@ export default function ShortcutsDialog({ onClose }: { readonly onClose: () => v
             [press],
           ])}
         />
+        <SlashCommandRows />
       </DialogBody>
     </Dialog>
+  );
+}
+
+function SlashCommandRows() {
+  const { load, t } = useCommandContext();
+  const commands = useLoad(() => load(), [load], { refresh: false }).value;
+  return (
+    commands && (
+      <>
+        <h3 className="pt-1 text-fine font-semibold text-ink-soft">{t("commands.title")}</h3>
+        <Rows
+          lines={commands.flatMap(({ title, slash }) =>
+            slash ? [[title(t), [`/${slash.names[0]}`]] as const] : [],
+          )}
+        />
+      </>
+    )
   );
 }
 
@@ -67,21 +78,5 @@ function Rows({ lines }: { readonly lines: readonly (readonly [string, readonly 
         </div>
       ))}
     </dl>
-  );
-}
-
-function KeyCombo({ press }: { readonly press: string }) {
-  return (
-    <span dir="ltr" className="flex gap-1">
-      {press.split("+").map((key) => (
-        <kbd
-          key={key}
-          translate="no"
-          className="min-w-7 rounded-md border border-edge border-b-2 px-1.5 py-0.5 text-center font-sans text-xs font-semibold text-ink-soft"
-        >
-          {KEY_LABELS[key] ?? key}
-        </kbd>
-      ))}
-    </span>
   );
 }

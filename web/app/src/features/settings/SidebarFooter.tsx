@@ -1,12 +1,13 @@
-import { Shield, SlidersHorizontal, UsersRound } from "lucide-react";
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { useCanAdminister } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { type LucideIcon, Shield, SlidersHorizontal, UsersRound } from "lucide-react";
 import type { ReactNode } from "react";
-import { type Route, useRoute } from "../../browser/router";
-import { useCanAdminister } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { cx } from "../../ui/classes";
-import { Link } from "../../ui/Link";
+import { useRoute } from "../../browser/router";
 
-/** The sidebar footer, with links to the Administration area, the user directory and settings. */
+/** The sidebar footer: the user's avatar, and links to People, Administration and Settings. */
 export function SidebarFooter({
   rail,
   children,
@@ -17,52 +18,41 @@ export function SidebarFooter({
   const t = useT();
   const canAdminister = useCanAdminister();
   return (
-    <div className="flex flex-col py-1.5">
-      {canAdminister && (
-        <FooterLink to={{ page: "manage" }} label={t("admin.title")} rail={rail}>
-          <Shield size={17} strokeWidth={1.75} aria-hidden="true" />
-        </FooterLink>
-      )}
-      <div className={cx("flex gap-0.5", rail ? "flex-col" : "flex-wrap")}>
-        <FooterLink to={{ page: "people" }} label={t("footer.people")} rail={rail}>
-          <UsersRound size={17} strokeWidth={1.75} aria-hidden="true" />
-        </FooterLink>
-        <FooterLink to={{ page: "settings" }} label={t("settings.title")} rail={rail}>
-          <SlidersHorizontal size={17} strokeWidth={1.75} aria-hidden="true" />
-        </FooterLink>
-      </div>
+    <div className={cx("flex items-center py-1.5", rail && "flex-col-reverse gap-0.5")}>
       {children}
+      <FooterLink to={{ page: "people" }} label={t("footer.people")} Icon={UsersRound} />
+      {canAdminister && (
+        <FooterLink to={{ page: "manage" }} label={t("admin.title")} Icon={Shield} />
+      )}
+      <FooterLink to={{ page: "settings" }} label={t("settings.title")} Icon={SlidersHorizontal} />
     </div>
   );
 }
 
 function FooterLink({
   to,
-  rail,
   label,
-  children,
+  Icon,
 }: {
   readonly to: Route;
-  readonly rail: boolean;
   readonly label: string;
-  readonly children: ReactNode;
+  readonly Icon: LucideIcon;
 }) {
   const here = useRoute().page === to.page;
   return (
     <Link
       to={to}
-      title={rail ? label : undefined}
+      title={label}
+      aria-label={label}
       aria-current={here ? "page" : undefined}
       className={cx(
-        "flex min-h-8 min-w-0 flex-auto items-center gap-2 rounded-lg px-2 text-sm",
-        rail && "justify-center",
+        "flex size-8 shrink-0 items-center justify-center rounded-lg",
         here
           ? "bg-raise text-ink shadow-[inset_0_0_0_1px_var(--line)]"
-          : "text-ink-soft hover:bg-wash",
+          : "text-ink-soft hover:bg-wash hover:text-ink",
       )}
     >
-      <span className="flex w-5 shrink-0 justify-center">{children}</span>
-      <span className={rail ? "sr-only" : "truncate"}>{label}</span>
+      <Icon size={17} strokeWidth={1.75} aria-hidden="true" />
     </Link>
   );
 }

@@ -1,6 +1,6 @@
-import { useChat } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { Button } from "../../ui/Button";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
 
 /** Signs out when the settings page, and with it the app's confirmation dialog, cannot be loaded. */
 export function SignOutFallback() {

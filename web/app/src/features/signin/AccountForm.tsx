@@ -1,12 +1,13 @@
 import type { Registration } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isDisplayName, isPassword, isUsername } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { KeyRound } from "lucide-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { isDisplayName, isPassword, isUsername } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
+import { NameFields } from "./NameFields";
 import { PasswordField } from "./PasswordField";
 import { DEFAULT_OPTIONS, describeSignInError } from "./policy";
 
@@ -26,11 +27,11 @@ export function AccountForm({
   readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
 }) {
   const t = useT();
-  const [typed, setUsername] = useState("");
+  const [names, setNames] = useState({ username: "", displayName: "" });
   // A directory user signs in with any text, such as an email address or a name with spaces.
-  const username = typed.trim();
+  const username = names.username.trim();
   const [password, setPassword] = useState("");
-  const [displayName, setDisplayName] = useState("");
+  const { displayName } = names;
   const [tried, setTried] = useState(false);
   const signing = useAction(describeSignInError);
   const first = useRef<HTMLInputElement>(null);
@@ -77,27 +78,19 @@ export function AccountForm({
   return (
     <form onSubmit={submit} noValidate className="space-y-4">
       {title !== undefined && <h1 className="text-lg font-bold">{title}</h1>}
-      <Field
-        ref={first}
-        label={t("auth.username")}
-        name="username"
-        value={typed}
-        onChange={(event) => setUsername(event.target.value)}
-        autoComplete="username"
-        autoCapitalize="none"
-        spellCheck={false}
-        hint={register ? t("auth.username.hint") : undefined}
-        error={tried ? problems.username : undefined}
-      />
-      {register && (
+      {register ? (
+        <NameFields names={names} errors={tried ? problems : {}} onChange={setNames} />
+      ) : (
         <Field
-          label={t("auth.displayName")}
-          name="displayName"
-          value={displayName}
-          onChange={(event) => setDisplayName(event.target.value)}
-          autoComplete="name"
-          hint={t("auth.displayName.hint")}
-          error={tried ? problems.displayName : undefined}
+          ref={first}
+          label={t("auth.username")}
+          name="username"
+          value={names.username}
+          onChange={(event) => setNames({ ...names, username: event.target.value })}
+          autoComplete="username"
+          autoCapitalize="none"
+          spellCheck={false}
+          error={tried ? problems.username : undefined}
         />
       )}
       <PasswordField

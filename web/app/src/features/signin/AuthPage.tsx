@@ -1,12 +1,13 @@
 import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
+import { pathOf, type Route } from "@kodama/react/internal/browser/routes";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Link } from "@kodama/react/internal/ui/Link";
+import { Loading } from "@kodama/react/internal/ui/Loading";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
 import { Suspense, useState } from "react";
-import { pathOf, type Route } from "../../browser/router";
-import { useT } from "../../i18n/i18n";
-import { Link } from "../../ui/Link";
-import { Loading } from "../../ui/Loading";
-import { lazyComponent } from "../../ui/lazy";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
+import { DemoSignIn } from "./DemoSignIn";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 import { DEFAULT_OPTIONS } from "./policy";
 import { SsoOnlySignIn } from "./SsoOnlySignIn";
@@ -101,6 +102,7 @@ export default function AuthPage({
       {second.form !== null && <div>{second.form}</div>}
       <div hidden={second.form !== null}>
         {endedSlot}
+        {serverInfo?.demo && !register && <DemoSignIn demo={serverInfo.demo} onEnter={enter} />}
         {closed && register ? (
           <div role="status">
             <h1 className="text-lg font-bold">

@@ -6,11 +6,11 @@ import {
   type Session,
   type TwoFactorSetup,
 } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { canUsePasskeys, createPasskey } from "./passkeys";
 import { AuthenticatorSetup, RecoveryCodes } from "./security/TwoFactorSteps";
 

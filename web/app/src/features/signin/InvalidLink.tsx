@@ -1,5 +1,5 @@
-import { useT } from "../../i18n/i18n";
-import { Link } from "../../ui/Link";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { AuthLayout } from "./AuthLayout";
 
 /** The page for an expired or invalid link, with the next step. */

@@ -6,17 +6,17 @@ import {
   type Session,
   type SignInOptions,
 } from "@kodama/client";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Loading } from "@kodama/react/internal/ui/Loading";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
 import { duration } from "../../i18n/duration";
-import { useCurrentLanguage, useT } from "../../i18n/i18n";
-import { isolateName, Sentence } from "../../i18n/Sentence";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { Loading } from "../../ui/Loading";
-import { ErrorNotice } from "../../ui/Notice";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";

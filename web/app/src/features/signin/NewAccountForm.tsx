@@ -1,11 +1,11 @@
 import type { ConfirmedIdentity } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isDisplayName, isUsername } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { isDisplayName, isUsername } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
+import { NameFields, type Names } from "./NameFields";
 
 /** Asks for the username and display name of a new account without a password. */
 export function NewAccountForm({
@@ -19,11 +19,11 @@ export function NewAccountForm({
   }) => Promise<unknown>;
 }) {
   const t = useT();
-  const [username, setUsername] = useState(identity.username);
-  const [displayName, setDisplayName] = useState(identity.displayName);
+  const [names, setNames] = useState<Names>(identity);
+  const username = names.username.trim();
   const [tried, setTried] = useState(false);
   const entering = useAction();
-  const name = displayName.trim();
+  const name = names.displayName.trim();
   const problems = {
     username: isUsername(username)
       ? undefined
@@ -40,26 +40,7 @@ export function NewAccountForm({
   return (
     <form onSubmit={submit} noValidate className="space-y-4">
       <h1 className="text-lg font-bold">{t("auth.register.title")}</h1>
-      <Field
-        label={t("auth.username")}
-        name="username"
-        value={username}
-        onChange={(event) => setUsername(event.target.value.trim())}
-        autoComplete="off"
-        autoCapitalize="none"
-        spellCheck={false}
-        hint={t("auth.username.hint")}
-        error={tried ? problems.username : undefined}
-      />
-      <Field
-        label={t("auth.displayName")}
-        name="displayName"
-        value={displayName}
-        onChange={(event) => setDisplayName(event.target.value)}
-        autoComplete="name"
-        hint={t("auth.displayName.hint")}
-        error={tried ? problems.displayName : undefined}
-      />
+      <NameFields names={names} errors={tried ? problems : {}} onChange={setNames} />
       {entering.error !== null && <ErrorNotice>{entering.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={entering.busy} className="w-full md:min-h-11">
         {entering.busy ? t("auth.working") : t("auth.register")}

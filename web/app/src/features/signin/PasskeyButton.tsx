@@ -1,9 +1,9 @@
 import { KodamaApi, type Session } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { KeyRound } from "lucide-react";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { getPasskey } from "./passkeys";
 import { describeSignInError } from "./policy";
 

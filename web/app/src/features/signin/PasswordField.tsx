@@ -1,8 +1,8 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { Eye, EyeOff } from "lucide-react";
 import { type ComponentProps, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { IconButton } from "../../ui/Button";
-import { Field } from "../../ui/Field";
 
 /** A password field with a visibility toggle. */
 export function PasswordField(props: Omit<ComponentProps<typeof Field>, "type" | "trailing">) {

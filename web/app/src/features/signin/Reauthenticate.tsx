@@ -1,10 +1,10 @@
 import type { KodamaApi } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { useLoad } from "../../requests/useLoad";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 import { PasswordField } from "./PasswordField";
 import { proofWithoutPassword } from "./passkeys";

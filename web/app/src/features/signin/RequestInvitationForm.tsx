@@ -1,11 +1,11 @@
 import { KodamaApi } from "@kodama/client";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useLanguage, useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
 import { withLanguage } from "../../requests/withLanguage";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
-import { ErrorNotice } from "../../ui/Notice";
 
 /**
  * Requests a registration link by email, on servers that allow certain email domains to register.

@@ -1,11 +1,11 @@
 import { ProblemError, type Session } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isPassword } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { navigate } from "../../browser/router";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { isPassword } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
 import { AuthLayout } from "./AuthLayout";
 import { InvalidLink } from "./InvalidLink";
 import { PasswordField } from "./PasswordField";

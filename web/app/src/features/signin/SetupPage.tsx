@@ -1,10 +1,10 @@
 import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useTeamName } from "../../browser/teamName";
-import { useT } from "../../i18n/i18n";
-import { isRoomName, MAX_ROOM_NAME } from "../../text/validation";
-import { Button } from "../../ui/Button";
-import { Field } from "../../ui/Field";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { useTwoFactor } from "./useTwoFactor";

@@ -1,8 +1,8 @@
 import { KodamaApi, type Session } from "@kodama/client";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, expect, it, vi } from "vitest";
-import { useLanguage } from "../../i18n/i18n";
 import SsoCallbackPage from "./SsoCallbackPage";
 import { redirectToProvider, type SsoIntent } from "./singleSignOn";
 

@@ -1,9 +1,10 @@
 import { type ConfirmedIdentity, KodamaApi, type Registration, type Session } from "@kodama/client";
+import { parseRoute } from "@kodama/react/internal/browser/routes";
+import { type Translate, useT } from "@kodama/react/internal/i18n/i18n";
+import { Spinner } from "@kodama/react/internal/ui/Spinner";
 import { useEffect, useRef, useState } from "react";
-import { navigate, parseRoute } from "../../browser/router";
-import { type Translate, useT } from "../../i18n/i18n";
+import { navigate } from "../../browser/router";
 import { describeCodes } from "../../requests/describeCodes";
-import { Spinner } from "../../ui/Spinner";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { rememberSession } from "./earlierSession";

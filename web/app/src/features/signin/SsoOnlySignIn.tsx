@@ -1,5 +1,5 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import type { ComponentProps } from "react";
-import { useT } from "../../i18n/i18n";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 
 /** Replaces a password form while single sign-on is required. */

@@ -1,5 +1,5 @@
-import { readStorage, writeStorage } from "../../browser/storage";
-import type { ChatPlugin } from "../../chat/chat";
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
 
 const KEY = "kodama.hadSession";
 

@@ -1,8 +1,8 @@
 import { ProblemError, type Session } from "@kodama/client";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { render, screen } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { useLanguage } from "../../i18n/i18n";
 import AuthPage from "./AuthPage";
 import ForgotPasswordPage from "./ForgotPasswordPage";
 import InvitePage from "./InvitePage";

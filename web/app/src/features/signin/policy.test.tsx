@@ -1,8 +1,8 @@
 import { MemoryTokenStore, Session } from "@kodama/client";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, expect, it, vi } from "vitest";
-import { useLanguage } from "../../i18n/i18n";
 import AuthPage from "./AuthPage";
 import InvitePage from "./InvitePage";
 import { DEFAULT_OPTIONS } from "./policy";

@@ -1,7 +1,7 @@
 import { KodamaApi, ProblemError, type SignInOptions } from "@kodama/client";
-import type { Translate } from "../../i18n/i18n";
-import { describeError } from "../../requests/errors";
-import { useLoad } from "../../requests/useLoad";
+import type { Translate } from "@kodama/react/internal/i18n/i18n";
+import { describeError } from "@kodama/react/internal/requests/errors";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 
 export const DEFAULT_OPTIONS: SignInOptions = {
   ssoOnly: false,

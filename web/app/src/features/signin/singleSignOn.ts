@@ -1,5 +1,5 @@
 import type { EmailAddressChange, KodamaApi, ProviderCallback } from "@kodama/client";
-import { clearStorage, readStorage, writeStorage } from "../../browser/storage";
+import { clearStorage, readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
 import { hadSession } from "./earlierSession";
 
 /** A change of the account that waits for a reauthentication at the provider. */

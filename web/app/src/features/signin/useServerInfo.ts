@@ -1,7 +1,7 @@
 import { KodamaApi, type ServerInfo } from "@kodama/client";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
-import { useLoad } from "../../requests/useLoad";
 
 /** After this timeout the normal sign-in page is shown, which works without the response. */
 const TIMEOUT_MS = 300;

@@ -1,29 +1,30 @@
 import { isGroupMessage, type Room, type UserStatus } from "@kodama/client";
+import { useNavigation, useRouteValue } from "@kodama/react/internal/browser/navigation";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { roomSearchTerm, useOnline, useRoomName } from "@kodama/react/internal/chat/store/names";
+import { InlineText } from "@kodama/react/internal/content/InlineText";
+import { ProfileButton } from "@kodama/react/internal/features/users/ProfileButton";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { AvatarStack } from "@kodama/react/internal/ui/AvatarStack";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { ArrowLeft, ChevronDown, PanelRight, Search } from "lucide-react";
 import { useRef } from "react";
-import { useWidth } from "../../browser/page";
-import { navigate, previousRoute, useRoute } from "../../browser/router";
-import { useChat, useChatState } from "../../chat/context";
-import { roomSearchTerm, useOnline, useRoomName } from "../../chat/store/names";
-import { InlineText } from "../../content/InlineText";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useToday } from "../../i18n/today";
-import { Avatar } from "../../ui/Avatar";
-import { AvatarStack } from "../../ui/AvatarStack";
-import { IconButton } from "../../ui/Button";
-import { cx } from "../../ui/classes";
-import { Link } from "../../ui/Link";
 import { CallButton } from "../calls/CallButton";
 import { closeRoomMenu, openRoomMenu, useRoomMenu } from "../rooms/menu/openMenu";
-import { searchOf } from "../search/plugin";
 import { formatFilter } from "../search/query";
+import { searchRoute } from "../search/view";
 
 /** The room's header. On phones it includes a back button. */
 export function ConversationHeader({ room }: { readonly room: Room }) {
   const t = useT();
-  const route = useRoute();
-  const detailed = route.page === "room" && route.panel === "about";
+  const { navigate, previousRoute } = useNavigation();
+  const detailed = useRouteValue((route) => route.page === "room" && route.panel === "about");
   const label = useRoomName(room);
   // A user who came from search results goes back to them.
   const isFound = previousRoute().page === "search";
@@ -42,7 +43,7 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
   return (
     <header className="flex min-h-13 shrink-0 items-center gap-2 border-b border-line py-1.5 pe-1 ps-1 [--around:var(--paper)] md:min-h-14 md:gap-2.5 md:pe-3 md:ps-5">
       <Link
-        to={{ page: isFound ? "search" : "home" }}
+        to={isFound ? previousRoute() : { page: "home" }}
         how="up"
         aria-label={backLabel}
         title={backLabel}
@@ -50,7 +51,16 @@ export function ConversationHeader({ room }: { readonly room: Room }) {
       >
         <ArrowLeft size={20} aria-hidden="true" />
       </Link>
-      {room.peer && <Avatar id={room.peer.userId} name={room.peer.displayName} online={isOnline} />}
+      {room.peer && (
+        <ProfileButton
+          userId={room.peer.userId}
+          title={t("profile.view")}
+          className="flex shrink-0 rounded-full"
+        >
+          <Avatar id={room.peer.userId} name={room.peer.displayName} online={isOnline} />
+          <span className="sr-only">{t("profile.view")}</span>
+        </ProfileButton>
+      )}
       <div className="min-w-0 flex-1">
         <h1 translate="no" className="flex text-base leading-snug font-bold" title={label}>
           {room.role === null ? (
@@ -124,12 +134,13 @@ function TitleButton({ roomId, name }: { readonly roomId: string; readonly name:
 function SearchInRoomButton({ room }: { readonly room: Room }) {
   const t = useT();
   const chat = useChat();
+  const { navigate } = useNavigation();
   return (
     <IconButton
       label={t("room.search")}
       onClick={async () => {
-        searchOf(chat).begin(`${formatFilter("in", await roomSearchTerm(chat, room))} `);
-        navigate({ page: "search" });
+        const text = `${formatFilter("in", await roomSearchTerm(chat, room))} `;
+        navigate(searchRoute({ text }));
       }}
       className="max-md:size-11"
     >

@@ -1,13 +1,13 @@
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Popover } from "@kodama/react/internal/ui/Popover";
 import { SmilePlus } from "lucide-react";
 import { type FormEvent, type ReactNode, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useDates } from "../../i18n/dates";
-import { useT } from "../../i18n/i18n";
-import { useAction } from "../../requests/useAction";
-import { Button } from "../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../ui/Dialog";
-import { ErrorNotice } from "../../ui/Notice";
-import { Popover } from "../../ui/Popover";
 import { EXPIRY_OPTIONS, type ExpiryOption, expiryTime } from "./statusExpiry";
 
 /** The status presets, with their default durations. */
@@ -22,9 +22,12 @@ const PRESETS = [
 
 /** Sets the user's custom status, which all users can see, and when it expires. */
 export function StatusDialog({
+  initialText,
   emojiSlot,
   onClose,
 }: {
+  /** Replaces the text of the current status. */
+  readonly initialText?: string;
   readonly emojiSlot: (onChoose: (emoji: string) => void) => ReactNode;
   readonly onClose: () => void;
 }) {
@@ -32,7 +35,7 @@ export function StatusDialog({
   const chat = useChat();
   const present = useChatState((state) => state.self.status);
   const [emoji, setEmoji] = useState(present?.emoji);
-  const [text, setText] = useState(present?.text ?? "");
+  const [text, setText] = useState(initialText || (present?.text ?? ""));
   const dates = useDates();
   const [storedEnd] = useState(present?.until);
   const [until, setUntil] = useState<ExpiryOption | "stored">(

@@ -1,11 +1,11 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useId } from "react";
-import { useChatState } from "../../chat/context";
-import { useName } from "../../chat/store/names";
-import { useAction } from "../../requests/useAction";
-import { Avatar } from "../../ui/Avatar";
-import { Button } from "../../ui/Button";
-import { ErrorNotice } from "../../ui/Notice";
-import { AccountBadge } from "./UserBadges";
 
 /** A user in a dialog's list, with an optional button that removes them from that list. */
 export function UserListItem({

@@ -1,17 +1,18 @@
 import type { User } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { fold } from "@kodama/react/internal/text/fold";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { hasKeyboard } from "@kodama/react/internal/ui/focus";
+import { LIST_ITEM, useListNavigation } from "@kodama/react/internal/ui/listNavigation";
+import { Spinner } from "@kodama/react/internal/ui/Spinner";
 import { Check, X } from "lucide-react";
 import { useCallback, useId, useRef, useState } from "react";
-import { useChat, useChatState } from "../../chat/context";
-import { useT } from "../../i18n/i18n";
-import { LoadStatus } from "../../requests/LoadStatus";
-import { useSearch } from "../../requests/useSearch";
-import { fold } from "../../text/fold";
-import { Avatar } from "../../ui/Avatar";
-import { cx } from "../../ui/classes";
-import { hasKeyboard } from "../../ui/focus";
-import { LIST_ITEM, useListNavigation } from "../../ui/listNavigation";
-import { Spinner } from "../../ui/Spinner";
-import { AccountBadge } from "./UserBadges";
+import { UserCaption } from "./UserCaption";
 
 /** Searches users by name and selects several, or just one with `single`. */
 export function UserPicker({
@@ -74,7 +75,7 @@ export function UserPicker({
   };
 
   return (
-    <div ref={choices} className="[--around:var(--surface)]">
+    <div ref={choices} className="[--around:var(--paper)]">
       <label htmlFor={id} className="mb-1.5 block text-sm font-semibold">
         {t("create.people")}
       </label>
@@ -156,12 +157,13 @@ export function UserPicker({
                         </span>
                         <AccountBadge userId={user.userId} />
                       </span>
-                      <span
-                        translate={member ? undefined : "no"}
-                        className="block truncate text-xs text-ink-faint"
-                      >
-                        {member ? t("invite.member") : `@${user.username}`}
-                      </span>
+                      {member ? (
+                        <span className="block truncate text-xs text-ink-faint">
+                          {t("invite.member")}
+                        </span>
+                      ) : (
+                        <UserCaption user={user} className="text-xs" />
+                      )}
                     </span>
                     {isChosen(user) && (
                       <Check size={17} aria-hidden="true" className="me-1 text-accent-text" />

@@ -5,9 +5,10 @@ import type {
   Grant,
   PasswordReset,
   Registration,
-} from "../api/signin/types.js";
-import type { User } from "../api/users/types.js";
+  User,
+} from "../api/schemas.js";
 import { NetworkError, ProblemError, UnauthenticatedError } from "../errors.js";
+import { timeoutSignal } from "../http/signals.js";
 import { Cell } from "../runtime/readable.js";
 import { monotonicMs } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
@@ -267,7 +268,7 @@ export class Session implements TokenSource {
     }
     const tokens = { accessToken: async () => ({ value: accessToken }) };
     const api = new KodamaApi({ baseUrl: this.api.baseUrl, fetch: this.#fetch, tokens });
-    await api.logout(refreshToken, { signal: AbortSignal.timeout(LOGOUT_TIMEOUT_MS) });
+    await api.logout(refreshToken, { signal: timeoutSignal(LOGOUT_TIMEOUT_MS) });
   }
 
   #setCurrent(session: StoredSession | undefined): void {

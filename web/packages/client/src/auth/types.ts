@@ -1,4 +1,4 @@
-import type { User } from "../api/users/types.js";
+import type { User } from "../api/schemas.js";
 
 /** The sign-in state of the origin. All tabs share one session. */
 export type SessionState =

@@ -1,4 +1,4 @@
-import type { Call } from "../api/calls/types.js";
+import type { Call } from "../api/schemas.js";
 import type { Refusal } from "../connection/types.js";
 
 /** The state of a call in one of the user's rooms. */

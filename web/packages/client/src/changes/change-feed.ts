@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { ServerFrame } from "../connection/frames.js";
 import type { RoomPosition } from "../connection/types.js";
 import type { HeldVersion } from "../sync/epochs.js";

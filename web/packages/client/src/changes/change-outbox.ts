@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { MarkedUnread } from "../connection/types.js";
 import { ClosedError, OutboxFullError, ProblemError } from "../errors.js";
 import { type ContentLimits, checkContent } from "../outbox/content-limits.js";

@@ -1,5 +1,5 @@
 import { placementOf } from "../api/messages/placement.js";
-import type { Message, Reaction } from "../api/messages/types.js";
+import type { Message, Reaction } from "../api/schemas.js";
 import type { MessageAction, MessageRef, PendingChange, PrivateMessageAction } from "./types.js";
 
 /**

@@ -1,6 +1,6 @@
 import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import { ProblemError } from "../errors.js";
 import { isApplied } from "./pending-change.js";
 import type { MessageAction, MessageRef, PendingChange } from "./types.js";

@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { StoredItem } from "../outbox/types.js";
 
 /** Identifies a message by room and sequence number. With `messageId`, a change reaches no other message. */

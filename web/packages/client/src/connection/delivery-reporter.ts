@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import { Timer } from "../runtime/timing.js";
 import type { FrameSender } from "./connection.js";
 

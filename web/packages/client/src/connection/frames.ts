@@ -1,6 +1,12 @@
 import type { EphemeralMessage } from "../api/integrations/types.js";
-import type { ChangePage, Message, Placement, SendExtras } from "../api/messages/types.js";
-import type { User, UserPresence } from "../api/users/types.js";
+import type {
+  ChangePage,
+  Message,
+  Placement,
+  SendExtras,
+  User,
+  UserPresence,
+} from "../api/schemas.js";
 import type { CallSignal, RoomCall } from "../calls/types.js";
 import { fromWire, toWire } from "../http/json.js";
 import type { Keep, LiveEvent } from "../live-events/types.js";
@@ -9,6 +15,7 @@ import type { EpochChange } from "../sync/types.js";
 import type {
   ErrorCode,
   MarkedUnread,
+  MentionStatus,
   ReadMark,
   RoomChange,
   RoomHead,
@@ -41,6 +48,7 @@ export type ClientFrame =
   | { type: "delivered"; roomId: string; seq: number }
   | { type: "typing"; roomId: string; isTyping: boolean }
   | { type: "watch_presence"; userIds: readonly string[] }
+  | { type: "watch_profiles"; userIds: readonly string[]; replace?: boolean }
   | { type: "focus"; roomIds: readonly string[] }
   | { type: "watch"; roomIds: readonly string[] }
   | { type: "event"; roomId: string; name: string; data: unknown; keep?: Keep }
@@ -59,6 +67,7 @@ export type ServerFrame =
   | ({ type: "head" } & RoomHead)
   | ({ type: "read" } & ReadMark)
   | ({ type: "unread" } & MarkedUnread)
+  | ({ type: "mention" } & MentionStatus)
   | ({ type: "state" } & StateChange)
   | ({ type: "epoch" } & EpochChange)
   | { type: "sidebar"; rev: number }
@@ -174,6 +183,7 @@ const VALIDATORS = new Map<string, (frame: Fields) => boolean>([
   ],
   ["read", (f) => text(f["roomId"], f["userId"]) && isCount(f["seq"])],
   ["unread", (f) => text(f["roomId"]) && isCount(f["readSeq"], f["unread"])],
+  ["mention", (f) => text(f["roomId"], f["userId"], f["status"]) && isCount(f["seq"])],
   ["state", (f) => text(f["changed"])],
   ["epoch", (f) => text(f["epoch"])],
   ["sidebar", (f) => isCount(f["rev"])],

@@ -1,4 +1,4 @@
-import { anySignal } from "../http/any-signal.js";
+import { anySignal, timeoutSignal } from "../http/signals.js";
 import { monotonicMs, sleep } from "../runtime/timing.js";
 import * as CloseCode from "./close-codes.js";
 import { withPollingSlot } from "./polling-slots.js";
@@ -93,7 +93,7 @@ export class PollingSocket {
   /** Drops the unsent frames. Idempotent. */
   close(): void {
     if (!this.#closed.signal.aborted && this.#session) {
-      const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+      const signal = timeoutSignal(REQUEST_TIMEOUT_MS);
       void this.#put("session", `close 0 ${this.#session}`, { keepalive: true, signal });
     }
     this.#closed.abort();
@@ -151,7 +151,7 @@ export class PollingSocket {
   }
 
   #requestSignal(): AbortSignal {
-    return anySignal([this.#closed.signal, AbortSignal.timeout(REQUEST_TIMEOUT_MS)]);
+    return anySignal([this.#closed.signal, timeoutSignal(REQUEST_TIMEOUT_MS)]);
   }
 
   /** A network error has the status 0. */

@@ -1,8 +1,9 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import { KodamaError } from "../errors.js";
 import { monotonicMs, Timer, type Timing } from "../runtime/timing.js";
 import type { FrameSender } from "./connection.js";
 import type { ErrorFrame } from "./frames.js";
+import { ProfileWatch } from "./profile-watch.js";
 import type { MarkedUnread, ReadMark, Typing, Welcome } from "./types.js";
 
 export interface SignalsOptions {
@@ -30,6 +31,7 @@ const MAX_TYPING_USERS = 500;
  * are not.
  */
 export class Signals {
+  readonly profiles: ProfileWatch;
   readonly #options: SignalsOptions;
   #link: FrameSender | undefined;
   #pausedUntilMs = 0;
@@ -56,11 +58,13 @@ export class Signals {
 
   constructor(options: SignalsOptions) {
     this.#options = options;
+    this.profiles = new ProfileWatch(options);
   }
 
   connected(link: FrameSender, { rooms, features }: Welcome): void {
     this.#link = link;
     this.#hasFocus = !!features?.includes("focus");
+    this.profiles.setLink(features?.includes("profiles") ? link : undefined);
     if (this.#focused.length > 0) {
       this.#sendFocus();
     }
@@ -75,6 +79,7 @@ export class Signals {
 
   disconnected(): void {
     this.#link = undefined;
+    this.profiles.setLink(undefined);
     this.#readTimer.stop();
     this.#watchTimer.stop();
     this.#hasFocus = false;
@@ -97,6 +102,9 @@ export class Signals {
       this.#pausedUntilMs =
         monotonicMs() + (frame.retryAfterMs ?? this.#options.timing.backoffBaseMs);
       this.#resendReads();
+      if (frame.code === "rate_limited") {
+        this.profiles.resend(this.#pausedUntilMs);
+      }
       this.#focusTimer.set(this.#pausedUntilMs - monotonicMs(), () => this.#sendFocus());
       if (this.#watched.length > 0) {
         this.#watchTimer.set(this.#pausedUntilMs - monotonicMs(), () => this.#sendWatched());
@@ -216,6 +224,7 @@ export class Signals {
       return;
     }
     this.#watched = unique;
+    this.profiles.setPresence(unique);
     if (this.#link && !this.#watchTimer.isSet) {
       this.#sendWatched();
     }

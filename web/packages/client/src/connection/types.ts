@@ -1,4 +1,4 @@
-import type { PostsFrom, Role, RoomType } from "../api/rooms/types.js";
+import type { PostsFrom, Role, RoomType } from "../api/schemas.js";
 import type { EpochChange } from "../sync/types.js";
 
 /** The state of the connection. */
@@ -154,6 +154,16 @@ export interface Welcome extends EpochChange {
  * `calls` enables `KodamaClient.calls` and signalling, and `ephemeral` the event of that name.
  */
 export type Feature = "state" | "focus" | "sidebar" | "calls" | "ephemeral";
+
+/** Whether a message with `@all`, `@here` or a group's handle mentions the user. */
+export interface MentionStatus {
+  readonly roomId: string;
+  readonly seq: number;
+  /** The author. */
+  readonly userId: string;
+  readonly threadSeq?: number;
+  readonly status: "none" | "read" | "unread";
+}
 
 /**
  * The user changed their own state on some device, possibly this one, or a thread that they follow

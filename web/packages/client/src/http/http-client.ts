@@ -1,8 +1,9 @@
+import type { ExceededQuota } from "../api/schemas.js";
 import type { TokenSource } from "../auth/types.js";
 import { NetworkError, ProblemError } from "../errors.js";
-import { anySignal } from "./any-signal.js";
 import { fromWire } from "./json.js";
-import type { CallOptions, DownloadOptions, ExceededQuota, UploadOptions } from "./types.js";
+import { anySignal, timeoutSignal } from "./signals.js";
+import type { CallOptions, DownloadOptions, UploadOptions } from "./types.js";
 import { upload } from "./upload.js";
 
 /** Effectively unlimited. Callers can abort a download with a signal. */
@@ -166,7 +167,7 @@ export class HttpClient {
     signal: AbortSignal | undefined,
     timeoutMs: number,
   ): Promise<Response> {
-    const timeout = AbortSignal.timeout(timeoutMs);
+    const timeout = timeoutSignal(timeoutMs);
     const isFile = body instanceof Blob;
     try {
       return await this.#fetch(`${this.#base}/api/v1${path}`, {
@@ -220,7 +221,10 @@ async function readWithProgress(
   const parts: BlobPart[] = [];
   let received = 0;
   const reader = response.body?.getReader();
-  for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) {
+  if (!reader) {
+    return response.blob(); // In React Native, a response has no stream.
+  }
+  for (let next = await reader.read(); !next.done; next = await reader.read()) {
     parts.push(next.value);
     received += next.value.length;
     onProgress(received);
@@ -229,7 +233,9 @@ async function readWithProgress(
 }
 
 function toNetworkError(request: string, cause: unknown, signal: AbortSignal | undefined): unknown {
-  return signal?.aborted ? signal.reason : new NetworkError(`${request} failed`, { cause });
+  return signal?.aborted
+    ? (signal.reason ?? cause)
+    : new NetworkError(`${request} failed`, { cause });
 }
 
 /** Returns whether a proxy has redirected a download to a page on the same origin. */
@@ -283,7 +289,7 @@ export function withQuery(
   const pairs = new URLSearchParams();
   for (const [name, value] of Object.entries(values)) {
     if (value !== undefined) {
-      pairs.set(name, String(value));
+      pairs.append(name, String(value)); // React Native before 0.80 has no `set`.
     }
   }
   return String(pairs) === "" ? path : `${path}?${pairs}`;

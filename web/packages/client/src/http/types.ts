@@ -1,10 +1,3 @@
-/** The storage quota that an upload exceeded: the server's or the uploader's. */
-export interface ExceededQuota {
-  readonly of: "server" | "person";
-  readonly bytes: number;
-  readonly left: number;
-}
-
 export interface UploadOptions extends CallOptions {
   readonly name?: string | undefined;
   /** Called with the number of bytes sent. Only supported in browsers. */

@@ -7,6 +7,7 @@ export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 export const DEFAULT_LIMITS: ContentLimits = { maxContent: 4_000 };
 
 const MAX_SIGNAL_BYTES = 65_536;
+const MAX_DATA_BYTES = 4096;
 
 /**
  * Validates a message against the server's rules.
@@ -41,8 +42,17 @@ export function checkContent(content: string, messageType: string, limits: Conte
  * @throws RefusedError if the server would reject it
  */
 export function checkSignal(data: unknown): void {
-  if (new TextEncoder().encode(JSON.stringify(data)).length > MAX_SIGNAL_BYTES) {
-    throw new RefusedError("too_large", `data exceeds ${MAX_SIGNAL_BYTES} bytes`);
+  checkSize(data, MAX_SIGNAL_BYTES);
+}
+
+/** @throws RefusedError if the server would send the message without its data */
+export function checkMessageData(data: unknown): void {
+  checkSize(data, MAX_DATA_BYTES);
+}
+
+function checkSize(data: unknown, maxBytes: number): void {
+  if (new TextEncoder().encode(JSON.stringify(data)).length > maxBytes) {
+    throw new RefusedError("too_large", `data exceeds ${maxBytes} bytes`);
   }
 }
 

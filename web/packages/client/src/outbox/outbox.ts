@@ -1,6 +1,6 @@
 import { extrasOf } from "../api/messages/extras.js";
 import { placementOf } from "../api/messages/placement.js";
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { FrameSender } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
 import type { Refusal } from "../connection/types.js";

@@ -1,5 +1,4 @@
-import type { Attachment } from "../api/attachments/types.js";
-import type { Placement, SendExtras } from "../api/messages/types.js";
+import type { Attachment, Placement, SendExtras } from "../api/schemas.js";
 import type { Refusal } from "../connection/types.js";
 
 /** The state of an outgoing message. */

@@ -1,8 +1,15 @@
+import { KodamaError } from "../errors.js";
+
 /**
  * Returns a random UUID (RFC 9562, version 4) in canonical form. `crypto.randomUUID` requires a
  * secure context, and servers in home networks often run without TLS.
  */
 export function randomUuid(): string {
+  if (!globalThis.crypto?.getRandomValues) {
+    throw new KodamaError(
+      "crypto.getRandomValues is missing. Import a polyfill before the client.",
+    );
+  }
   const bytes = crypto.getRandomValues(new Uint8Array(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;

@@ -1,4 +1,4 @@
-import type { StreamPiece, StreamState } from "../api/integrations/types.js";
+import type { StreamPiece, StreamState } from "../api/schemas.js";
 import type { KodamaClient } from "../client.js";
 import { ProblemError } from "../errors.js";
 import { liveEvents } from "../live-events/live-events.js";

@@ -1,4 +1,4 @@
-import type { StreamPiece } from "../api/integrations/types.js";
+import type { StreamPiece } from "../api/schemas.js";
 
 /** Assembles a text from pieces that may be repeated, overlapping or missing. */
 export class StreamText {

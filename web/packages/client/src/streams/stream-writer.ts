@@ -1,7 +1,6 @@
 import type { BotsApi } from "../api/integrations/bots-api.js";
-import type { NewStream, StreamResult } from "../api/integrations/types.js";
 import type { KodamaApi } from "../api/kodama-api.js";
-import type { Message } from "../api/messages/types.js";
+import type { Message, NewStream, StreamResult } from "../api/schemas.js";
 import { ClosedError, NetworkError, ProblemError, RefusedError } from "../errors.js";
 import { Backoff } from "../runtime/backoff.js";
 import { sleep } from "../runtime/timing.js";

@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { EpochChange } from "./types.js";
 
 /** The wire value for a missing epoch. */

@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { FrameSender } from "../connection/connection.js";
 import type { ErrorFrame } from "../connection/frames.js";
 import type { RoomPosition } from "../connection/types.js";

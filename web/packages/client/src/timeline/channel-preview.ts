@@ -1,6 +1,7 @@
 import type { KodamaClient } from "../client.js";
 import type { ThreadSource } from "./thread.js";
 import { Timeline } from "./timeline.js";
+import type { ReplyOptions } from "./types.js";
 
 /**
  * Reads public channels without joining them, and retains nothing. Pass it to `new Thread` for a
@@ -9,9 +10,11 @@ import { Timeline } from "./timeline.js";
  */
 export class ChannelPreview {
   readonly #client: KodamaClient;
+  readonly #options: ReplyOptions;
 
-  constructor(client: KodamaClient) {
+  constructor(client: KodamaClient, options: ReplyOptions = {}) {
     this.#client = client;
+    this.#options = options;
   }
 
   /** Opens a timeline at the message `from`, or at the end. */
@@ -25,6 +28,7 @@ export class ChannelPreview {
     const preview = true;
     return {
       ...this.#client.source(),
+      ...this.#options,
       api: {
         messages: (roomId, range, options) => api.messages(roomId, range, { ...options, preview }),
         changes: {

@@ -1,4 +1,5 @@
-import type { ChangePage, ChangeRange, Message } from "../api/messages/types.js";
+import type { ChangeRange } from "../api/messages/types.js";
+import type { ChangePage, Message } from "../api/schemas.js";
 import type { ChangeFeed, ChangeListener, ChangesFrame } from "../changes/change-feed.js";
 import { ProblemError } from "../errors.js";
 import { Timer } from "../runtime/timing.js";

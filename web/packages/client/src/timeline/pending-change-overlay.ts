@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import { withChanges } from "../changes/pending-change.js";
 import type { PendingChange } from "../changes/types.js";
 import type { Readable } from "../runtime/types.js";

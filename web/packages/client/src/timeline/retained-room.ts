@@ -1,8 +1,8 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { ChangeFeed, ChangeListener, ChangesFrame } from "../changes/change-feed.js";
 import { type HeldVersion, versionOf } from "../sync/epochs.js";
 import type { RoomVersion, RoomVersions } from "../sync/room-versions.js";
-import { MessageWindow } from "./message-window.js";
+import { consecutive, MessageWindow } from "./message-window.js";
 import type { TimelineSnapshot, TimelineStore } from "./types.js";
 
 /** The size of each retained range. */
@@ -202,7 +202,7 @@ export class RetainedRoom implements ChangeListener {
     const snapshot = this.findAny();
     if (snapshot) {
       const epoch = this.#storedEpoch ?? this.#versions.epochs.current;
-      this.#store?.put({ ...snapshot, ...(epoch && { epoch }) });
+      this.#store?.put({ ...consecutive(snapshot), ...(epoch && { epoch }) });
     }
   }
 }

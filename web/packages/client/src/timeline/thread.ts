@@ -1,10 +1,12 @@
-import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
+import type { HistoryRange } from "../api/messages/types.js";
+import type { Message, MessagePage } from "../api/schemas.js";
 import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { OutboxEntry } from "../outbox/types.js";
 import { Computed } from "../runtime/readable.js";
 import { sleep } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { MessageChangeTracker, mergeNewer } from "./message-change-tracker.js";
+import { consecutive } from "./message-window.js";
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import { pageFetcher, type TimelineSource } from "./timeline.js";
 import type { ThreadView } from "./types.js";
@@ -324,7 +326,8 @@ export class Thread implements Readable<ThreadView> {
 
   /** Returns the whole thread if it fits in a page and the room's retained tail contains it. */
   #findRetained(): ThreadWindow | undefined {
-    const copy = this.#client.retained?.(this.roomId)?.findCurrentTail();
+    const tail = this.#client.retained?.(this.roomId)?.findCurrentTail();
+    const copy = tail && !tail.skippedSeq ? consecutive(tail) : undefined;
     const root = copy?.messages.find(({ seq }) => seq === this.rootSeq);
     const messages = copy?.messages.filter(({ threadSeq }) => threadSeq === this.rootSeq) ?? [];
     // Given a reply instead of a root, the server returns the thread of that reply.
@@ -346,8 +349,9 @@ export class Thread implements Readable<ThreadView> {
     // Fetch the replies first, so that changes after their `rev` also cover the root.
     const page = around ?? (await this.#fetchPage({}));
     const copy = retained?.find(rootSeq);
-    if (copy && copy.rev >= (page.rev ?? 0)) {
-      return { root: copy.messages.find(({ seq }) => seq === rootSeq), page };
+    const retainedRoot = copy?.messages.find(({ seq }) => seq === rootSeq);
+    if (copy && retainedRoot && copy.rev >= (page.rev ?? 0)) {
+      return { root: retainedRoot, page };
     }
     // The root may have expired before its replies.
     const root = await this.#client.api.changes.message(roomId, rootSeq).catch(ignoreNotFound);

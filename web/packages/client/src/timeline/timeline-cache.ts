@@ -1,4 +1,4 @@
-import type { Message } from "../api/messages/types.js";
+import type { Message } from "../api/schemas.js";
 import type { KodamaClient } from "../client.js";
 import { sleep } from "../runtime/timing.js";
 import { PAGE_SIZE } from "./pages.js";
@@ -89,6 +89,11 @@ export class TimelineCache {
     }
   }
 
+  /** Counts a room as opened now, so that its prefetched messages are not the first to be discarded. */
+  keep(roomId: string): void {
+    this.#touch(roomId);
+  }
+
   /** Returns whether any messages of a room are retained. They may be out of date. */
   has(roomId: string): boolean {
     return this.#rooms.get(roomId)?.findAny() !== undefined;
@@ -105,6 +110,8 @@ export class TimelineCache {
     return {
       ...this.#source,
       fetchPage: this.#options.fetchPage,
+      skipReplies: this.#options.skipReplies,
+      lastSeqOf: this.#options.lastSeqOf,
       retained: (roomId) => this.#rooms.get(roomId),
       restoring: this.#restoring,
     };

@@ -1,6 +1,8 @@
 import type { KodamaApi } from "../api/kodama-api.js";
 import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
-import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
+import { isInRoom } from "../api/messages/placement.js";
+import type { HistoryRange } from "../api/messages/types.js";
+import type { Message, MessagePage } from "../api/schemas.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
 import type { PendingChange } from "../changes/types.js";
 import type { RoomHead } from "../connection/types.js";
@@ -11,14 +13,14 @@ import { Computed } from "../runtime/readable.js";
 import { sleep, Timer } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { MessageChangeTracker } from "./message-change-tracker.js";
-import { MessageWindow } from "./message-window.js";
+import { MessageWindow, type NextPage } from "./message-window.js";
 import { alignedPageBefore, FIRST_PAGE_SIZE, firstPage, PAGE_SIZE } from "./pages.js";
 import { PendingChangeOverlay } from "./pending-change-overlay.js";
 import type { RetainedRoom } from "./retained-room.js";
-import type { PageFetcher, TimelineSnapshot, TimelineView } from "./types.js";
+import type { PageFetcher, ReplyOptions, TimelineSnapshot, TimelineView } from "./types.js";
 
 /** The client dependencies of a timeline. */
-export interface TimelineSource {
+export interface TimelineSource extends ReplyOptions {
   readonly api: Pick<KodamaApi, "messages"> & {
     readonly changes: Pick<MessageChangesApi, "since">;
   };
@@ -194,7 +196,8 @@ export class Timeline implements Readable<TimelineView> {
    * exist.
    */
   async loadAround(seq: number): Promise<void> {
-    if (this.#showCopy(this.#retained?.find(seq), seq)) {
+    const copy = this.#retained?.find(seq);
+    if (copy?.messages.some((message) => message.seq === seq) && this.#showCopy(copy, seq)) {
       return this.#fill();
     }
     const page = await this.#attempt(this.#fetchPage({ aroundSeq: seq, limit: PAGE_SIZE }));
@@ -255,6 +258,18 @@ export class Timeline implements Readable<TimelineView> {
     return this.#isStale || (!hasAfter && lastSeq < this.#knownSeq);
   }
 
+  /** The room's last `seq` as far as it is known, or else 0. */
+  get #endSeq(): number {
+    const listed = this.#retained?.version?.lastSeq ?? this.#client.lastSeqOf?.(this.roomId);
+    return Math.max(this.#knownSeq, listed ?? 0);
+  }
+
+  /** Whether a long run of replies probably follows the window, and may be skipped. */
+  get #isBeforeReplies(): boolean {
+    const isFarFromEnd = this.#endSeq === 0 || this.#endSeq - this.#window.lastSeq > PAGE_SIZE;
+    return !!this.#client.skipReplies && isFarFromEnd && this.#window.endsWithReplies;
+  }
+
   #compute(): TimelineView {
     return {
       status: this.#status,
@@ -264,6 +279,7 @@ export class Timeline implements Readable<TimelineView> {
       loadingBefore: this.#isLoadingBefore,
       hasAfter: this.#window.hasAfter,
       loadingAfter: this.#isLoadingAfter,
+      ...this.#window.skipped,
       ...(this.#window.expiredSeq > 0 && { expiredSeq: this.#window.expiredSeq }),
       ...(this.#error && { error: this.#error }),
     };
@@ -431,7 +447,7 @@ export class Timeline implements Readable<TimelineView> {
   // Loading
 
   /** Returns a page of history, or undefined after storing the failure in `#error`. */
-  async #attempt(request: Promise<MessagePage | undefined>): Promise<MessagePage | undefined> {
+  async #attempt(request: Promise<NextPage | undefined>): Promise<NextPage | undefined> {
     try {
       const page = await request;
       this.#error = undefined;
@@ -478,6 +494,7 @@ export class Timeline implements Readable<TimelineView> {
     if (this.#isStale || (isFarBehind && this.#from === undefined && this.#window.isReadAtEnd)) {
       await this.#loadFirstPage();
       this.#isStale = false;
+      await this.#loadAroundReplies();
     } else if (isFarBehind || this.#from !== undefined) {
       // The missing messages are history. A view would scroll past them if they arrived as live ones.
       this.#window.detach();
@@ -485,7 +502,7 @@ export class Timeline implements Readable<TimelineView> {
     } else {
       const page = await this.#fetchAfter(this.#isUnverified ? PAGE_SIZE : FIRST_PAGE_SIZE);
       if (page) {
-        this.#window.append(page.messages);
+        this.#window.appendPage(page);
         this.#changeTracker.joined(page.rev);
         this.#trim();
       }
@@ -509,6 +526,9 @@ export class Timeline implements Readable<TimelineView> {
   }
 
   async #fetchBefore(seq: number): Promise<MessagePage> {
+    if (this.#client.skipReplies && this.#window.startsWithReplies) {
+      return this.#fetchPage({ beforeSeq: seq, limit: PAGE_SIZE, inRoom: true });
+    }
     if (this.#retained) {
       const page = await this.#fetchPage(alignedPageBefore(seq));
       // The server shortens a page of very large messages, which can leave only the overlap.
@@ -524,15 +544,49 @@ export class Timeline implements Readable<TimelineView> {
    * differs, the room was restored and has grown again, so this restarts and returns undefined.
    * That covers servers and copies without epochs.
    */
-  async #fetchAfter(limit: number): Promise<MessagePage | undefined> {
-    const last = this.#isUnverified ? this.#window.last : undefined;
-    const page = await this.#fetchPage({ afterSeq: this.#window.lastSeq - (last ? 1 : 0), limit });
+  async #fetchAfter(limit: number): Promise<NextPage | undefined> {
+    const { lastSeq, skipped } = this.#window;
+    const last = this.#isUnverified && !skipped.skippedSeq ? this.#window.last : undefined;
+    const page = await (!last && this.#isBeforeReplies
+      ? this.#fetchPastReplies()
+      : this.#fetchPage({ afterSeq: lastSeq - (last ? 1 : 0), limit }));
     if (last && page.messages[0]?.messageId !== last.messageId) {
       this.#restart();
       return undefined;
     }
     this.#setVerified();
     return page;
+  }
+
+  /** Fetches the messages after the window without thread replies, and optionally some before its end. */
+  async #fetchPastReplies(isAround = false): Promise<NextPage> {
+    const afterSeq = this.#window.lastSeq;
+    // Read before the request, so that the page covers at least this position.
+    const endSeq = this.#endSeq;
+    const range = isAround ? { aroundSeq: afterSeq } : { afterSeq };
+    const page = await this.#fetchPage({ ...range, limit: PAGE_SIZE, inRoom: true });
+    return { ...page, withoutReplies: { afterSeq, upToSeq: page.hasMore ? 0 : endSeq } };
+  }
+
+  /** Extends a first page that has little to show in both directions, with one request. */
+  async #loadAroundReplies(): Promise<void> {
+    const { lastSeq, readingSeq, hasAfter, messages } = this.#window;
+    if (
+      !hasAfter ||
+      !this.#isBeforeReplies ||
+      messages.filter(isInRoom).length >= FIRST_PAGE_SIZE
+    ) {
+      return;
+    }
+    this.#isLoadingBefore = this.#isLoadingAfter = true;
+    const page = await this.#attempt(this.#fetchPastReplies(true));
+    this.#isLoadingBefore = this.#isLoadingAfter = false;
+    if (page && this.#window.lastSeq === lastSeq) {
+      this.#window.prepend({ ...page, hasMore: page.hasBefore ?? true });
+      this.#window.extend(page);
+      this.#window.reading(readingSeq);
+      this.#changeTracker.joined(page.rev);
+    }
   }
 
   #fetchPage(range: HistoryRange, isFirst = false): Promise<MessagePage> {

@@ -1,4 +1,5 @@
-import type { HistoryRange, Message, MessagePage } from "../api/messages/types.js";
+import type { HistoryRange } from "../api/messages/types.js";
+import type { Message, MessagePage } from "../api/schemas.js";
 import type { OutboxEntry } from "../outbox/types.js";
 
 /** A snapshot of a thread for rendering. */
@@ -11,8 +12,10 @@ export interface ThreadView extends TimelineView {
 export interface TimelineView {
   /** `loading` until the first page has arrived; `failed` until a retry succeeds. */
   readonly status: "loading" | "ready" | "failed";
-  /** Ascending by `seq`, without gaps. */
+  /** Ascending by `seq`. Without gaps, except for those of the option `skipReplies`. */
   readonly messages: readonly Message[];
+  /** Present if `skipReplies` has omitted the replies between the last message and this `seq`. */
+  readonly skippedSeq?: number;
   /** The outgoing messages that are not in `messages` yet, in send order. */
   readonly pending: readonly OutboxEntry[];
   /** Whether there are messages before the first one in `messages`. */
@@ -30,9 +33,12 @@ export interface TimelineView {
   readonly error?: Error;
 }
 
-/** Consecutive messages of a room as the server confirmed them, without local changes. */
+/**
+ * Messages of a room as the server confirmed them, without local changes. A `TimelineStore`
+ * receives only consecutive ones.
+ */
 export interface TimelineSnapshot
-  extends Pick<TimelineView, "messages" | "hasBefore" | "hasAfter"> {
+  extends Pick<TimelineView, "messages" | "skippedSeq" | "hasBefore" | "hasAfter"> {
   readonly roomId: string;
   /** The room revision up to which the messages are current. */
   readonly rev: number;
@@ -64,7 +70,20 @@ export type PageFetcher = (
   options: { readonly signal: AbortSignal; readonly isFirst: boolean },
 ) => Promise<MessagePage>;
 
-export interface TimelineCacheOptions {
+export interface ReplyOptions {
+  /**
+   * Lets timelines skip long runs of replies that appear only in their thread, with one request
+   * for each. Use it if the view hides these replies. Default: false.
+   */
+  readonly skipReplies?: boolean | undefined;
+  /**
+   * Returns a `lastSeq` that the server has reported for a room, such as in the room list. It saves
+   * `skipReplies` a request before the client is connected. Never return a stored value.
+   */
+  readonly lastSeqOf?: ((roomId: string) => number | undefined) | undefined;
+}
+
+export interface TimelineCacheOptions extends ReplyOptions {
   /** Replaces `api.messages`, for example to request and consume included parts. */
   readonly fetchPage?: PageFetcher | undefined;
   /** Default: the messages are kept only in memory. */

@@ -443,6 +443,7 @@ export class FakeServer {
       case "delivered":
       case "signal":
       case "typing":
+      case "watch_profiles":
         break;
       case "watch_presence": {
         connection.watched = frame["user_ids"] as string[];
@@ -582,6 +583,9 @@ export class FakeServer {
       const seen = messages
         .slice(number("after_seq") === undefined ? expiredSeq : 0)
         .filter((message) => thread === undefined || message.thread_seq === thread)
+        .filter(
+          (message) => number("in_room") === undefined || !message.thread_seq || message.in_room,
+        )
         .map((message) => found[1].seenBy(userId, message));
       if ((number("around_seq") ?? 0) > messages.length) {
         this.#problem(response, 404, "not_found");

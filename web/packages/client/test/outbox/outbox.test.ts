@@ -112,6 +112,7 @@ describe("sending", () => {
     // The limit is 4,000 code points, regardless of the number of UTF-16 units.
     ann.client.send("r1", "😀".repeat(4_000));
     expect(() => ann.client.send("r1", "x", { messageType: "No" })).toThrow(RefusedError);
+    expect(() => ann.client.send("r1", "x", { data: { a: "x".repeat(4_089) } })).toThrow("4096");
     // For other message types the limit is in bytes.
     ann.client.send("r1", "木".repeat(10_922), { messageType: "doc" });
     expect(() => ann.client.send("r1", "木".repeat(10_923), { messageType: "doc" })).toThrow(

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import type { HistoryRange, Message } from "../../src/api/messages/types.js";
+import type { HistoryRange } from "../../src/api/messages/types.js";
+import type { Message } from "../../src/api/schemas.js";
 import { ChangeFeed } from "../../src/changes/change-feed.js";
 import type { KodamaEvents } from "../../src/events.js";
 import { MemoryCursors, type PendingChange } from "../../src/index.js";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { fromWire } from "../../src/http/json.js";
-import type { Timeline } from "../../src/index.js";
+import { isInRoom, type Message, type Timeline } from "../../src/index.js";
 import { startServer, until, upTo } from "../fake/harness.js";
 import { Random } from "../fake/random.js";
 import { MemoryTimelineStore, Reader } from "../fake/reader.js";
@@ -15,17 +15,19 @@ class Model {
   readonly #server: FakeServer;
   readonly #random: Random;
   readonly #store = new MemoryTimelineStore();
+  readonly #skipReplies: boolean;
   #reader: Reader;
   #backup: readonly (readonly [string, FakeRoom])[] = [];
 
-  constructor(server: FakeServer, random: Random) {
+  constructor(server: FakeServer, random: Random, skipReplies: boolean) {
+    this.#skipReplies = skipReplies;
     this.#server = server;
     this.#random = random;
     for (const roomId of ROOMS) {
       this.#post(server.room(roomId, "ann", "bob"), random.below(300));
     }
     this.#backUp();
-    this.#reader = new Reader(server, { store: this.#store });
+    this.#reader = new Reader(server, { store: this.#store, skipReplies });
   }
 
   async step(): Promise<void> {
@@ -67,9 +69,16 @@ class Model {
     const room = this.#room(timeline.roomId);
     const { status, messages, hasBefore, hasAfter } = timeline.get();
     const start = Math.max(room.expiredSeq, hasBefore ? (messages[0]?.seq ?? 1) - 1 : 0);
-    const fresh = room.messages.slice(start, hasAfter ? start + messages.length : undefined);
+    const loaded = new Set(messages.map(({ seq }) => seq));
+    const fresh = room.messages.slice(
+      start,
+      hasAfter ? (messages.at(-1)?.seq ?? start) : undefined,
+    );
+    const seen = fromWire(fresh.map((message) => room.seenBy("ann", message))) as Message[];
     expect(status).toBe("ready");
-    expect(messages).toEqual(fromWire(fresh.map((message) => room.seenBy("ann", message))));
+    expect(messages).toEqual(
+      seen.filter((one) => !this.#skipReplies || isInRoom(one) || loaded.has(one.seq)),
+    );
   }
 
   #write(): void {
@@ -95,6 +104,13 @@ class Model {
     for (const _ of upTo(count)) {
       this.#server.post(roomId, "bob", "text");
     }
+    if (this.#skipReplies && count > 0 && this.#random.chance(0.2)) {
+      const thread_seq = this.#room(roomId).messages.length;
+      for (const _ of upTo(this.#random.below(300))) {
+        this.#server.append(roomId, "bob", crypto.randomUUID(), "reply", { thread_seq });
+      }
+      this.#server.post(roomId, "bob", "reply", { thread_seq });
+    }
   }
 
   #backUp(): void {
@@ -114,7 +130,7 @@ class Model {
   #reload(meanwhile: () => void): void {
     this.#reader.close();
     meanwhile();
-    this.#reader = new Reader(this.#server, { store: this.#store });
+    this.#reader = new Reader(this.#server, { store: this.#store, skipReplies: this.#skipReplies });
     this.#reader.show(this.#random.pick(ROOMS));
   }
 
@@ -136,10 +152,15 @@ class Model {
   }
 }
 
-it.each(upTo(Number(process.env["SEEDS"] ?? 5)))(
-  "should show each retained room as a fresh read would, with seed %i",
-  async (seed) => {
-    const model = new Model(await startServer(), new Random(seed));
+const seeds = upTo(Number(process.env["SEEDS"] ?? 5));
+
+it.each([
+  ...seeds.map((seed) => [seed, false] as const),
+  ...seeds.filter((seed) => seed % 2 === 0).map((seed) => [seed, true] as const),
+])(
+  "should show each retained room as a fresh read would, with seed %i and skipReplies %s",
+  async (seed, skipReplies) => {
+    const model = new Model(await startServer(), new Random(seed), skipReplies);
     for (const _ of upTo(STEPS)) {
       await model.step();
     }

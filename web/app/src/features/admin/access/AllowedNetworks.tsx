@@ -1,5 +1,4 @@
-import { useT } from "../../../i18n/i18n";
-import { SettingGroup } from "../../../ui/Setting";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 
@@ -9,22 +8,20 @@ const INTEGRATIONS = ["api-keys", "scim", "webhooks", "bots", "mcp"] as const;
 export function AllowedNetworks() {
   const t = useT();
   return (
-    <SettingGroup title={t("network.title")}>
-      <ConfigForm label={t("network.title")}>
-        <ConfigText
-          name="network.allowed"
-          label={t("network.allowed")}
-          hint={t("network.allowed.hint")}
-          placeholder="192.0.2.0/24, 2001:db8::/32"
-        />
-        <fieldset className="space-y-3">
-          <legend className="mb-0 font-semibold">{t("network.exceptions")}</legend>
-          <p className="phrases text-fine text-ink-faint">{t("network.exceptions.hint")}</p>
-          {INTEGRATIONS.map((type) => (
-            <ConfigText key={type} name={`network.${type}`} label={t(`network.${type}`)} />
-          ))}
-        </fieldset>
-      </ConfigForm>
-    </SettingGroup>
+    <ConfigForm label={t("network.title")}>
+      <ConfigText
+        name="network.allowed"
+        label={t("network.allowed")}
+        hint={t("network.allowed.hint")}
+        placeholder="192.0.2.0/24, 2001:db8::/32"
+      />
+      <fieldset className="space-y-3">
+        <legend className="mb-0 font-semibold">{t("network.exceptions")}</legend>
+        <p className="phrases text-fine text-ink-faint">{t("network.exceptions.hint")}</p>
+        {INTEGRATIONS.map((type) => (
+          <ConfigText key={type} name={`network.${type}`} label={t(`network.${type}`)} />
+        ))}
+      </fieldset>
+    </ConfigForm>
   );
 }

@@ -1,8 +1,8 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { fireEvent, render, screen, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import type { Chat } from "../../../chat/chat";
-import { ChatProvider } from "../../../chat/context";
-import { useLanguage } from "../../../i18n/i18n";
 import ApiKeysPage from "./ApiKeysPage";
 
 const SHOP = {

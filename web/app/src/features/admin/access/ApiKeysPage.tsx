@@ -1,15 +1,15 @@
 import type { ApiKey } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { SettingGroup } from "@kodama/react/internal/ui/Setting";
 import { useId, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { SettingGroup } from "../../../ui/Setting";
-import { ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
+import { ConfigQuantity } from "../config/ConfigQuantity";
 import { NewApiKeyDialog } from "./NewApiKeyDialog";
 
 /** Lists, creates and revokes API keys, and sets their maximum lifetime. */
@@ -45,8 +45,9 @@ export default function ApiKeysPage() {
       )}
       <SettingGroup title={t("apiKeys.policy")}>
         <ConfigForm label={t("apiKeys.policy")} onSaved={() => void loaded.reload()}>
-          <ConfigText
+          <ConfigQuantity
             name="api-keys.max-lifetime"
+            units={["d", "h", "min"]}
             label={t("apiKeys.max")}
             hint={t("apiKeys.max.hint")}
           />

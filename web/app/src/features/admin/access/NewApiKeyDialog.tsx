@@ -1,10 +1,10 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
 import { duration } from "../../../i18n/duration";
-import { useCurrentLanguage, useT } from "../../../i18n/i18n";
 import { DurationSelect } from "../../../ui/DurationSelect";
-import { Field } from "../../../ui/Field";
-import { Setting, Switch } from "../../../ui/Setting";
 import { IntegrationDialog } from "../../integrations/IntegrationDialog";
 
 const RIGHTS = ["read", "write", "manage"] as const;

@@ -1,7 +1,7 @@
 import type { AuditRange } from "@kodama/client";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { nameComparator } from "@kodama/react/internal/text/collation";
 import { type ReactNode, useId } from "react";
-import { useLanguage, useT } from "../../../i18n/i18n";
-import { nameComparator } from "../../../text/collation";
 import { ACTIONS } from "./actions";
 
 /** The filter of the audit log. */

@@ -1,9 +1,9 @@
 import type { AuditEntry } from "@kodama/client";
-import { useName } from "../../../chat/store/names";
-import { useDates } from "../../../i18n/dates";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { type Translate, useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
 import { duration } from "../../../i18n/duration";
-import { type Translate, useCurrentLanguage, useT } from "../../../i18n/i18n";
-import { useFormatSize } from "../../../i18n/size";
 import { ACTIONS } from "./actions";
 import { FieldChange } from "./FieldChange";
 import { RoomName, UserName, UserText } from "./names";

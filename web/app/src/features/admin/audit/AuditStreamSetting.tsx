@@ -1,5 +1,5 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
 import { ConfigSwitch } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
 

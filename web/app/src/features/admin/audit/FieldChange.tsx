@@ -1,9 +1,10 @@
 import type { AuditChange, AuditEntry } from "@kodama/client";
-import { useDates } from "../../../i18n/dates";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
 import { duration } from "../../../i18n/duration";
-import { useCurrentLanguage, useT } from "../../../i18n/i18n";
-import { useFormatSize } from "../../../i18n/size";
-import { RoomName, UserName, UserText } from "./names";
+import { ChannelName, RoomName, UserName, UserText } from "./names";
+import { RUNTIME_LABELS, RuntimeValue } from "./runtimeSettings";
 import { type Formatters, isOneOf, SETTINGS } from "./settingChanges";
 
 /** The fields that have a label. Others are shown by name. */
@@ -12,6 +13,9 @@ const FIELDS = [
   "username",
   "display_name",
   "email",
+  "job_title",
+  "department",
+  "phone",
   "handle",
   "topic",
   "room_type",
@@ -61,6 +65,7 @@ export function FieldChange({
   const dates = useDates();
   const formatters = { t, language: useCurrentLanguage(), size: useFormatSize() };
   const setting = /^(settings|retention)_changed$/.test(entry.action) ? SETTINGS[field] : undefined;
+  const label = field === "default_channels" ? "team.defaults" : RUNTIME_LABELS[field];
   const show = (value: string | undefined) => {
     if (value === undefined) {
       return t("audit.unset");
@@ -76,6 +81,20 @@ export function FieldChange({
         </span>
       ));
     }
+    if (field === "default_channels") {
+      return value.split(", ").map((roomId, i) => (
+        <span key={roomId}>
+          {i > 0 && <span>{", "}</span>}
+          <ChannelName roomId={roomId} />
+        </span>
+      ));
+    }
+    if (field === "sign-in.emergency-admins") {
+      return <Users list={value.split(/[\s,]+/).join(", ")} />;
+    }
+    if (label) {
+      return <RuntimeValue field={field} value={value} />;
+    }
     if (isOneOf(field, ["owner_id", "inviter_id", "author_id", "member_ids"])) {
       return <Users list={value} />;
     }
@@ -89,7 +108,7 @@ export function FieldChange({
     <p className="min-w-0">
       <span>
         {setting?.("0", formatters)[0] ??
-          (isOneOf(field, FIELDS) ? t(`audit.field.${field}`) : field)}
+          (isOneOf(field, FIELDS) ? t(`audit.field.${field}`) : label ? t(label) : field)}
       </span>
       {(before ?? after) !== undefined && (
         <>

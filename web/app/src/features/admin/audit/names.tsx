@@ -1,6 +1,7 @@
-import { useChatState } from "../../../chat/context";
-import { roomTitle, useName } from "../../../chat/store/names";
-import { useT } from "../../../i18n/i18n";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { roomTitle, useName } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 
 export function UserName({ userId }: { readonly userId: string }) {
   const name = useName(userId);
@@ -20,6 +21,17 @@ export function RoomName({
   const t = useT();
   const room = useChatState((state) => state.rooms.get(roomId));
   return <UserText text={room ? roomTitle(room, t) : (name ?? t("adminRooms.id", { roomId }))} />;
+}
+
+/** A public channel whose name is not in the entry. */
+export function ChannelName({ roomId }: { readonly roomId: string }) {
+  const { api } = useChat().client;
+  const isKnown = useChatState((state) => state.rooms.has(roomId));
+  const room = useLoad((signal) => api.room(roomId, { signal }), [api, roomId], {
+    enabled: !isKnown,
+  });
+  const isLoading = !isKnown && room.value === undefined && room.failure == null;
+  return <RoomName roomId={roomId} name={isLoading ? "…" : (room.value?.name ?? undefined)} />;
 }
 
 /** Renders text supplied by a user or an integration. */

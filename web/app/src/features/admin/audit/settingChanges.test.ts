@@ -1,5 +1,5 @@
+import { translator } from "@kodama/react/internal/i18n/i18n";
 import { expect, test } from "vitest";
-import { translator } from "../../../i18n/i18n";
 import { describeSettingChanges, type Formatters } from "./settingChanges";
 
 const ENGLISH: Formatters = {

@@ -1,5 +1,5 @@
+import type { Language, Translate } from "@kodama/react/internal/i18n/i18n";
 import { duration } from "../../../i18n/duration";
-import type { Language, Translate } from "../../../i18n/i18n";
 import { formatRetention } from "../../compliance/RetentionField";
 
 export interface Formatters {

@@ -1,6 +1,6 @@
-import { useT } from "../../../i18n/i18n";
-import { ErrorNotice } from "../../../ui/Notice";
-import { SettingGroup } from "../../../ui/Setting";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { SettingGroup } from "@kodama/react/internal/ui/Setting";
 import { MeetingLinkForm } from "./MeetingLinkForm";
 import { RelaySection } from "./RelaySection";
 

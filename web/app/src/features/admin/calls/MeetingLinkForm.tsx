@@ -1,12 +1,12 @@
 import { ProblemError } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 import { SettingsForm } from "../SettingsForm";
 
 /** The template's own placeholder, as a value for the texts that mention it. */

@@ -1,9 +1,9 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
 import { CheckResult } from "../CheckResult";
 import { probeRelays, type RelayResult } from "./relayProbe";
 

@@ -1,10 +1,10 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
 import { Lock, X } from "lucide-react";
 import type { ReactNode } from "react";
-import { useT } from "../../../i18n/i18n";
-import { IconButton } from "../../../ui/Button";
-import { Field } from "../../../ui/Field";
-import { Setting, Switch } from "../../../ui/Setting";
-import { TextAreaField } from "../../../ui/TextAreaField";
 import { useConfigForm, useConfigValue } from "./ConfigForm";
 
 interface Props {

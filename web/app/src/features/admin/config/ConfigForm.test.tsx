@@ -2,7 +2,7 @@ import { type ConfigSetting, ProblemError } from "@kodama/client";
 import { act, fireEvent, screen, within } from "@testing-library/react";
 import type { ReactElement } from "react";
 import { expect, test, vi } from "vitest";
-import { click, showInChat } from "../../../../test/show";
+import { click, showInChat } from "../../../../../packages/react/test/show";
 import EmailPage from "./EmailPage";
 import SsoPage from "./SsoPage";
 

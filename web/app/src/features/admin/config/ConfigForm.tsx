@@ -4,14 +4,15 @@ import {
   ProblemError,
   type ServerConfig,
 } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { createContext, type ReactNode, use, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { ErrorNotice } from "../../../ui/Notice";
 import { SettingsForm } from "../SettingsForm";
+import { TeamSettingsContext } from "../settings/TeamSettings";
 
 export interface FormState {
   readonly settings: readonly ConfigSetting[];
@@ -58,7 +59,10 @@ export function useConfigValue(key: string, fallback = "") {
   };
 }
 
-/** A form for runtime settings. It saves the changed fields in one atomic request. */
+/**
+ * A form for runtime settings. It saves the changed fields in one atomic request. Inside
+ * `TeamSettings`, it saves those next, so that a page has one Save button.
+ */
 export function ConfigForm({
   label,
   actionsSlot,
@@ -81,6 +85,7 @@ export function ConfigForm({
   const [rejections, setRejections] = useState<readonly string[]>([]);
   const [isSaved, setSaved] = useState(false);
   const action = useAction();
+  const team = use(TeamSettingsContext);
   if (loaded.value === undefined) {
     return <LoadStatus of={loaded} />;
   }
@@ -105,16 +110,24 @@ export function ConfigForm({
         throw error;
       }
     });
+  const update = async (values: ConfigValues) => {
+    const result = await config.update(values);
+    loaded.set(result);
+    // Keeps what was typed during the request.
+    setChanges((now) =>
+      Object.fromEntries(Object.entries(now).filter(([key, value]) => value !== changes[key])),
+    );
+    onSaved?.(result);
+  };
   const save: FormState["save"] = (values) =>
     run(async () => {
-      const result = await config.update(values);
-      loaded.set(result);
-      // Keeps what was typed during the request.
-      setChanges((now) =>
-        Object.fromEntries(Object.entries(now).filter(([key, value]) => value !== changes[key])),
-      );
+      if (Object.keys(values).length > 0) {
+        await update(values);
+      }
+      if (team?.isChanged) {
+        await team.save();
+      }
       setSaved(true);
-      onSaved?.(result);
     });
   const problems = [...new Set(settings.flatMap(({ problem }) => problem?.split("\n") ?? []))];
   const form = { settings, publicUrl, changes, rejections, busy: action.busy, change, run, save };
@@ -123,7 +136,8 @@ export function ConfigForm({
     <FormContext value={form}>
       <SettingsForm
         label={label}
-        isChanged={Object.keys(changes).length > 0}
+        isChanged={Object.keys(changes).length > 0 || team?.isChanged === true}
+        isValid={team?.isValid ?? true}
         busy={action.busy}
         savedText={isSaved && t("config.saved")}
         errorSlot={
@@ -136,6 +150,8 @@ export function ConfigForm({
         onSave={() => void onSubmit(form)}
         onDiscard={() => {
           setChanges({});
+          team?.discard();
+          setSaved(false);
           setRejections([]);
           action.clear();
         }}

@@ -1,8 +1,8 @@
 import type { ConfigValues, ConnectionReport, LdapTestResult } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { Button } from "../../../ui/Button";
 import { CheckResult } from "../CheckResult";
 import { useConfigForm } from "./ConfigForm";
 

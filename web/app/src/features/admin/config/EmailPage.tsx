@@ -1,10 +1,11 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 import { ConfigSecret, ConfigSelect, ConfigText, MoreFields } from "./ConfigFields";
 import { ConfigForm, useConfigForm } from "./ConfigForm";
+import { ConfigQuantity } from "./ConfigQuantity";
 import { RemoveButton, TestButton } from "./ConnectionActions";
 
 /** The SMTP settings. */
@@ -66,8 +67,9 @@ export default function EmailPage() {
             none: t("config.mail.missed-messages.none"),
           }}
         />
-        <ConfigText
+        <ConfigQuantity
           name="mail.missed-delay"
+          units={["min", "h"]}
           label={t("config.mail.missed-delay")}
           hint={t("config.mail.missed-delay.hint")}
         />

@@ -1,11 +1,11 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { SettingGroup } from "@kodama/react/internal/ui/Setting";
 import { type FormEvent, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Field } from "../../../ui/Field";
-import { SettingGroup } from "../../../ui/Setting";
 import { ProviderForm } from "./ProviderForm";
 
 /** The OpenID Connect identity providers. */

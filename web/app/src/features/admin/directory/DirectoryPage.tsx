@@ -1,8 +1,8 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { SettingGroup } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
 import { CopyField } from "../../../ui/CopyField";
-import { SettingGroup } from "../../../ui/Setting";
 import { LdapForm } from "./LdapForm";
 import { LdapSection } from "./LdapSection";
 import { ScimForm } from "./ScimForm";

@@ -1,5 +1,5 @@
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import {
   ConfigSecret,
   ConfigSelect,
@@ -8,6 +8,7 @@ import {
   MoreFields,
 } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
+import { ConfigQuantity } from "../config/ConfigQuantity";
 import { RemoveButton, TestButton } from "../config/ConnectionActions";
 
 /** The LDAP settings. */
@@ -52,8 +53,9 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
         label={t("config.ldap.base-dn")}
         placeholder="dc=example,dc=com"
       />
-      <ConfigText
+      <ConfigQuantity
         name="ldap.sync.interval"
+        units={["min", "h", "d"]}
         label={t("config.ldap.sync.interval")}
         hint={t("config.ldap.sync.interval.hint")}
       />
@@ -93,6 +95,18 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
           name="ldap.users.email-attribute"
           label={t("config.ldap.users.email-attribute")}
         />
+        <ConfigText
+          name="ldap.users.job-title-attribute"
+          label={t("config.ldap.users.job-title-attribute")}
+        />
+        <ConfigText
+          name="ldap.users.department-attribute"
+          label={t("config.ldap.users.department-attribute")}
+        />
+        <ConfigText
+          name="ldap.users.phone-attribute"
+          label={t("config.ldap.users.phone-attribute")}
+        />
         <ConfigSelect
           name="ldap.users.link-by"
           label={t("config.ldap.users.link-by")}
@@ -123,7 +137,7 @@ export function LdapForm({ onSaved }: { readonly onSaved: () => void }) {
           label={t("config.ldap.id-attribute")}
           hint={t("config.ldap.id-attribute.hint")}
         />
-        <ConfigText name="ldap.timeout" label={t("config.ldap.timeout")} />
+        <ConfigQuantity name="ldap.timeout" units={["s", "min"]} label={t("config.ldap.timeout")} />
         <ConfigText name="ldap.sync.page-size" label={t("config.ldap.sync.page-size")} />
         <ConfigText
           name="ldap.sync.max-removal-percent"

@@ -1,7 +1,7 @@
 import type { LdapSyncReport } from "@kodama/client";
 import { act, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { click, showInChat } from "../../../../test/show";
+import { click, showInChat } from "../../../../../packages/react/test/show";
 import { LdapSection } from "./LdapSection";
 
 const STOPPED: LdapSyncReport = {

@@ -1,14 +1,14 @@
 import type { LdapSyncRequest } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
 
 import { SyncReport } from "./SyncReport";
 

@@ -1,11 +1,11 @@
 import type { Group } from "@kodama/client";
 import { ProblemError } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { isRoomName, isUsername, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { useRef, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { FormDialog } from "../../../requests/FormDialog";
-import { isRoomName, isUsername, MAX_ROOM_NAME } from "../../../text/validation";
-import { Field } from "../../../ui/Field";
 import { GroupRooms } from "./GroupRooms";
 
 /** Creates a group, or changes its name, handle and rooms. */

@@ -1,15 +1,15 @@
 import type { Group } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { Ellipsis, Pencil, Trash2, UsersRound } from "lucide-react";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { LoadMore } from "../../../requests/LoadMore";
 import { useDebounced } from "../../../requests/useDebounced";
-import { isEmptyList, usePages } from "../../../requests/usePages";
-import { Button, IconButton } from "../../../ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
-import { Empty } from "../../../ui/Notice";
 import { GroupDialog } from "./GroupDialog";
 import { GroupMembersDialog, SOURCE_NAMES } from "./GroupMembersDialog";
 

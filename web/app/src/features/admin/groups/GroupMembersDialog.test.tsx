@@ -1,7 +1,7 @@
 import { screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../test/show";
-import { member } from "../../../../test/values";
+import { showInChat } from "../../../../../packages/react/test/show";
+import { member } from "../../../../../packages/react/test/values";
 import { GroupMembersDialog } from "./GroupMembersDialog";
 
 test.each([

@@ -1,13 +1,13 @@
 import type { Group, User } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadMore } from "../../../requests/LoadMore";
-import { useAction } from "../../../requests/useAction";
-import { isEmptyList, usePages } from "../../../requests/usePages";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
 import { UserListItem } from "../../users/UserListItem";
 import { UserPicker } from "../../users/UserPicker";
 

@@ -1,11 +1,11 @@
 import type { AdminRoom, AdminRoomRange } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
-import { useSearch } from "../../../requests/useSearch";
-import { Field } from "../../../ui/Field";
 
 const PAGE_SIZE = 200;
 /** A linked room that is not within this many pages is shown by its ID. */

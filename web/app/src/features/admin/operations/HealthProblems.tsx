@@ -1,10 +1,9 @@
 import type { HealthProblem } from "@kodama/client";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { CircleAlert, TriangleAlert } from "lucide-react";
 import { createContext } from "react";
-
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
 
 /** The problems that the Administration area polls. Null until they are loaded. */
 export const HealthProblemsContext = createContext<readonly HealthProblem[] | null>(null);

@@ -1,6 +1,6 @@
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { type PointerEvent, useId, useState } from "react";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
 import type { Sample } from "./metrics";
 import { niceCeiling } from "./scale";
 
@@ -112,7 +112,7 @@ export function LineChart({
               x2={x(hovered.atMs)}
               y1={0}
               y2={HEIGHT}
-              stroke="var(--line-strong)"
+              stroke="var(--edge)"
               vectorEffect="non-scaling-stroke"
             />
           )}

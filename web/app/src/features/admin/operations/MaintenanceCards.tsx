@@ -1,9 +1,9 @@
 import type { HealthProblem, StoredFiles } from "@kodama/client";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { useFormatSize } from "../../../i18n/size";
-import { cx } from "../../../ui/classes";
 import { filesLevel, type Level, maintenanceStatus } from "./maintenance";
 import type { Process } from "./metrics";
 import { formatBytes } from "./scale";

@@ -1,12 +1,11 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { Spinner } from "@kodama/react/internal/ui/Spinner";
 import { ChartNoAxesCombined, ShieldX } from "lucide-react";
 import { type ReactNode, use, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
-
-import { Empty } from "../../../ui/Notice";
-import { SegmentedControl } from "../../../ui/SegmentedControl";
-import { Spinner } from "../../../ui/Spinner";
 import { HealthProblemsContext } from "./HealthProblems";
 import { LineChart, type Series } from "./LineChart";
 import { MaintenanceCards } from "./MaintenanceCards";

@@ -1,7 +1,7 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { Cog, Database, Inbox, RadioTower, Send } from "lucide-react";
 import type { ReactNode } from "react";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
 import type { Hop, Process, Sample } from "./metrics";
 import { formatBytes, formatMilliseconds, formatNumber } from "./scale";
 
@@ -151,7 +151,7 @@ function Flow({
   // A tenfold rate looks about twice as fast.
   const seconds = running ? Math.max(0.25, 1.6 / (1 + Math.log10(1 + perSecond))) : 0;
   const strokes = {
-    stroke: running ? "var(--accent)" : "var(--line-strong)",
+    stroke: running ? "var(--ink)" : "var(--edge)",
     strokeWidth: 2.5,
     strokeDasharray: "8 8",
     style: running ? { animation: `flow ${seconds.toFixed(2)}s linear infinite` } : undefined,

@@ -1,7 +1,7 @@
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { CircleAlert, CircleCheck, CircleHelp } from "lucide-react";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
 import type { Process } from "./metrics";
 import { formatBytes, formatNumber } from "./scale";
 

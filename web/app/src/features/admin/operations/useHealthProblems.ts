@@ -1,7 +1,7 @@
 import type { HealthProblem } from "@kodama/client";
-import { useChat } from "../../../chat/context";
-import { useCurrentLanguage } from "../../../i18n/i18n";
-import { useLoad } from "../../../requests/useLoad";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useCurrentLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
 
 const POLL_INTERVAL_MS = 15_000;

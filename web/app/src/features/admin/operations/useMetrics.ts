@@ -1,6 +1,6 @@
 import { ProblemError, type Session, type StoredFiles } from "@kodama/client";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 import { useEffect, useRef, useState } from "react";
-import { useLoad } from "../../../requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
 import { type Process, readMetrics, type Sample, withSamples } from "./metrics";
 

@@ -1,7 +1,7 @@
 import type { Group } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { Field } from "../../../ui/Field";
 
 const MAX_MATCHES = 12;
 

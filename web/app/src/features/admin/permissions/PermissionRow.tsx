@@ -1,7 +1,7 @@
 import type { Group } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { Setting } from "../../../ui/Setting";
 import { LockedNote } from "../config/ConfigFields";
 import { useConfigValue } from "../config/ConfigForm";
 import { GroupChoice } from "./GroupChoice";

@@ -1,26 +1,34 @@
-import type { Group, KodamaApi } from "@kodama/client";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
 import { ConfigForm } from "../config/ConfigForm";
+import { TeamChoice } from "../settings/TeamFields";
+import { TeamSettings, useTeamSettings } from "../settings/TeamSettings";
+import { allGroups } from "./allGroups";
 import { PermissionRow } from "./PermissionRow";
 
 /** The permission table. */
 export default function PermissionsPage() {
+  return (
+    <TeamSettings>
+      <PermissionsForm />
+    </TeamSettings>
+  );
+}
+
+function PermissionsForm() {
   const t = useT();
+  const team = useTeamSettings().saved;
   const {
     client: { api },
     store,
   } = useChat();
-  const loaded = useLoad(
-    (signal) => Promise.all([allGroups(api, signal), api.admin.settings({ signal })]),
-    [api],
-  );
+  const loaded = useLoad((signal) => allGroups(api, signal), [api]);
   if (loaded.value === undefined) {
     return <LoadStatus of={loaded} />;
   }
-  const [groups, team] = loaded.value;
+  const groups = loaded.value;
   // If this fails, the next connection loads the administrator's own permissions.
   const reloadSelf = () =>
     api.me().then(
@@ -42,18 +50,17 @@ export default function PermissionsPage() {
         <PermissionRow name="export-rooms" groups={groups} />
         <PermissionRow name="add-webhooks" groups={groups} />
         <PermissionRow name="connect-assistants" groups={groups} />
+        <TeamChoice
+          name="emoji"
+          label={t("team.emoji")}
+          options={{ members: t("team.members"), admins: t("team.admins") }}
+        />
+        <TeamChoice
+          name="roomRetention"
+          label={t("team.keep.rooms")}
+          options={{ owners: t("team.keep.owners"), admins: t("team.admins") }}
+        />
       </div>
     </ConfigForm>
   );
-}
-
-async function allGroups(api: KodamaApi, signal: AbortSignal): Promise<readonly Group[]> {
-  const groups: Group[] = [];
-  let cursor: string | undefined;
-  do {
-    const page = await api.admin.groups.list({ cursor, limit: 200 }, { signal });
-    groups.push(...page.groups);
-    cursor = page.nextCursor;
-  } while (cursor !== undefined);
-  return groups;
 }

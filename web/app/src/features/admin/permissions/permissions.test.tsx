@@ -1,7 +1,7 @@
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../test/show";
+import { showInChat } from "../../../../../packages/react/test/show";
 import { InviteButton } from "../../invitations/InviteButton";
 import PermissionsPage from "./PermissionsPage";
 
@@ -17,7 +17,7 @@ function show(exportRooms: string) {
       me: async () => ({ userId: "1", username: "ann", displayName: "Ann", permissions: [] }),
       admin: {
         config: { get: async () => ({ settings }), update },
-        settings: async () => ({ invites: "admins", fixed: ["invites"] }),
+        settings: async () => ({ invites: "admins", emailDomains: [], fixed: ["invites"] }),
         groups: {
           list: async () => ({ groups: [{ groupId: "7", handle: "legal", name: "Legal" }] }),
         },

@@ -1,21 +1,21 @@
 import type { MessageReport, ReportState } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { InlineText } from "@kodama/react/internal/content/InlineText";
+import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
+import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
 import { useCallback, useId, useRef, useState } from "react";
 import { navigate } from "../../../browser/router";
-import { useChat, useChatState } from "../../../chat/context";
-import { useName } from "../../../chat/store/names";
-import { InlineText } from "../../../content/InlineText";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { LoadMore } from "../../../requests/LoadMore";
-import { useAction } from "../../../requests/useAction";
-import { isEmptyList, usePages } from "../../../requests/usePages";
-import { textDirection } from "../../../text/textDirection";
-import { Button } from "../../../ui/Button";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
-import { SegmentedControl } from "../../../ui/SegmentedControl";
-import { AccountBadge } from "../../users/UserBadges";
 import { ReportedParts } from "./ReportedParts";
 
 /** The moderation queue of reported messages. */

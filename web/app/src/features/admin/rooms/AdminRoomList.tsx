@@ -1,12 +1,12 @@
 import type { AdminRoom } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
+import { usePages } from "@kodama/react/internal/requests/usePages";
+import { Empty } from "@kodama/react/internal/ui/Notice";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadMore } from "../../../requests/LoadMore";
 import { useDebounced } from "../../../requests/useDebounced";
-import { usePages } from "../../../requests/usePages";
-import { Empty } from "../../../ui/Notice";
-import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { AdminRoomRow } from "./AdminRoomRow";
 
 const STATES = ["any", "live", "archived", "ownerless"] as const;

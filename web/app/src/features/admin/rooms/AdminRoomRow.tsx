@@ -1,17 +1,17 @@
 import type { AdminRoom, AdminRoomChange } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { Archive, ArchiveRestore, Crown, Ellipsis, Hash, Lock, Scale, Trash2 } from "lucide-react";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { useFormatSize } from "../../../i18n/size";
-import { useToday } from "../../../i18n/today";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { useAction } from "../../../requests/useAction";
-import { IconButton } from "../../../ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
-import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { ChangeOwnerDialog } from "./ChangeOwnerDialog";
 import { DeleteRoomDialog } from "./DeleteRoomDialog";
@@ -45,12 +45,14 @@ export function AdminRoomRow({
             </IconButton>
           }
         >
-          <MenuItem
-            icon={<Crown size={16} aria-hidden="true" />}
-            onSelect={() => setDialog("owner")}
-          >
-            {t("adminRooms.owner")}
-          </MenuItem>
+          {!room.managed && (
+            <MenuItem
+              icon={<Crown size={16} aria-hidden="true" />}
+              onSelect={() => setDialog("owner")}
+            >
+              {t("adminRooms.owner")}
+            </MenuItem>
+          )}
           {room.archivedAt === undefined ? (
             <MenuItem
               icon={<Archive size={16} aria-hidden="true" />}
@@ -124,7 +126,7 @@ function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: 
   const size = useFormatSize();
   const { owner, lastMessageAt, archivedAt, filesCount, filesBytes } = room;
   const Icon = archivedAt ? Archive : room.roomType === "channel" ? Hash : Lock;
-  const lost = owner === undefined || owner.deactivated === true;
+  const lost = !room.managed && (owner === undefined || owner.deactivated === true);
   return (
     <>
       <Icon size={18} aria-hidden="true" className="shrink-0 text-ink-faint" />

@@ -1,15 +1,15 @@
 import type { User } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useSearch } from "@kodama/react/internal/requests/useSearch";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Spinner } from "@kodama/react/internal/ui/Spinner";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useSearch } from "../../../requests/useSearch";
-import { Avatar } from "../../../ui/Avatar";
-import { Dialog, DialogBody } from "../../../ui/Dialog";
-import { ErrorNotice } from "../../../ui/Notice";
-import { Spinner } from "../../../ui/Spinner";
-import { UserBadge } from "../../users/UserBadges";
 
 /**
  * Searches the eligible owners of a room by name. Selecting one transfers ownership immediately.

@@ -1,10 +1,10 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 
 /** Confirms deleting a room. The user must type its name, because deletion affects all members. */
 export function DeleteRoomDialog({

@@ -1,28 +1,30 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Setting } from "@kodama/react/internal/ui/Setting";
+import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { FormDialog } from "../../../requests/FormDialog";
-import { Button } from "../../../ui/Button";
-import { Setting } from "../../../ui/Setting";
-import { TextAreaField } from "../../../ui/TextAreaField";
+import { isFixed } from "./settings";
+import { FixedSetting } from "./TeamFields";
+import { useTeamSettings } from "./TeamSettings";
 
 const MAX_WORDS = 1_000;
 /** In code points. */
 const MAX_LENGTH = 100;
 
 /** The words that messages must not contain. They are shown only in the dialog, because they may offend. */
-export function BlockedWords({
-  words,
-  onSave,
-}: {
-  readonly words: readonly string[];
-  readonly onSave: (words: readonly string[]) => Promise<void>;
-}) {
+export function BlockedWords() {
   const t = useT();
+  const { saved, apply } = useTeamSettings();
+  const words = saved.blockedWords ?? [];
   /** The text of the dialog, while it is open. */
   const [text, setText] = useState<string>();
   const typed = [...new Set(text?.split("\n").map((line) => line.trim()))].filter(Boolean);
   const isValid =
     typed.length <= MAX_WORDS && typed.every((word) => [...word].length <= MAX_LENGTH);
+  if (isFixed(saved, "blockedWords")) {
+    return <FixedSetting label={t("words.title")} value={words.join(", ")} />;
+  }
   return (
     <Setting label={t("words.title")} hint={t("words.count", { count: words.length })}>
       <Button onClick={() => setText(words.join("\n"))}>{t("words.edit")}</Button>
@@ -32,7 +34,7 @@ export function BlockedWords({
           hint={t("words.hint")}
           action={t("app.save")}
           isValid={isValid}
-          onSubmit={() => onSave(typed)}
+          onSubmit={() => apply({ blockedWords: typed })}
           onClose={() => setText(undefined)}
         >
           <TextAreaField

@@ -1,25 +1,68 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { Plus, X } from "lucide-react";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { type LoadState, useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Field } from "../../../ui/Field";
-import type { Channel } from "./useTeamSettings";
+import { SettingsForm } from "../SettingsForm";
+
+interface Channel {
+  readonly roomId: string;
+  readonly name: string;
+}
 
 const MAX_CHANNELS = 20;
 const MAX_OFFERED = 8;
 const ROW = "flex flex-wrap gap-1.5 empty:hidden";
 
-/** Chooses the channels that every new account joins. */
-export function DefaultChannels({
+/** The channels that every new account joins. */
+export function DefaultChannelsPage() {
+  const t = useT();
+  const { rooms } = useChat().client.api.admin;
+  const loaded = useLoad((signal) => rooms.defaultChannels({ signal }), [rooms]);
+  const [edited, setEdited] = useState<readonly Channel[]>();
+  const [isSaved, setSaved] = useState(false);
+  const saving = useAction();
+  if (loaded.value === undefined) {
+    return <LoadStatus of={loaded} />;
+  }
+  const chosen = edited ?? loaded.value;
+  const save = async () => {
+    loaded.set(await rooms.setDefaultChannels(idsOf(chosen)));
+    setEdited((now) => (now === edited ? undefined : now)); // Keeps a change during the request.
+  };
+  return (
+    <SettingsForm
+      label={t("team.defaults")}
+      isChanged={idsOf(chosen).join() !== idsOf(loaded.value).join()}
+      busy={saving.busy}
+      savedText={isSaved && t("config.saved")}
+      errorSlot={saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      onSave={() => void saving.run(save).then(setSaved)}
+      onDiscard={() => {
+        setEdited(undefined);
+        setSaved(false);
+        saving.clear();
+      }}
+    >
+      <ChannelPicker chosen={chosen} onChange={setEdited} />
+    </SettingsForm>
+  );
+}
+
+function idsOf(channels: readonly Channel[]): string[] {
+  return channels.map(({ roomId }) => roomId);
+}
+
+function ChannelPicker({
   chosen,
-  loading,
   onChange,
 }: {
-  readonly chosen: readonly Channel[] | undefined;
-  readonly loading: LoadState;
+  readonly chosen: readonly Channel[];
   readonly onChange: (chosen: readonly Channel[]) => void;
 }) {
   const t = useT();
@@ -30,14 +73,14 @@ export function DefaultChannels({
     enabled: query !== "",
     delayMs: 150,
   });
-  const ids = chosen?.map(({ roomId }) => roomId) ?? [];
+  const ids = idsOf(chosen);
   const offered = found.value
     ?.filter(({ roomId, archived }) => !archived && !ids.includes(roomId))
     .slice(0, MAX_OFFERED);
   const toggle = (channel: Channel, button: HTMLElement) => {
     // The button is about to be removed.
     button.closest("fieldset")?.querySelector("input")?.focus();
-    const others = chosen?.filter(({ roomId }) => roomId !== channel.roomId) ?? [];
+    const others = chosen.filter(({ roomId }) => roomId !== channel.roomId);
     onChange(ids.includes(channel.roomId) ? others : [...others, channel]);
     setText("");
   };
@@ -60,31 +103,24 @@ export function DefaultChannels({
       </Button>
     ));
   return (
-    <fieldset className="min-w-0 space-y-2 py-3">
-      <legend className="float-left w-full">{t("team.defaults")}</legend>
-      <p className="clear-both text-fine text-ink-faint">
-        {t("team.defaults.hint", { max: MAX_CHANNELS })}
-      </p>
-      <LoadStatus of={loading} quiet />
-      {chosen && (
-        <>
-          <div className={ROW}>{buttons(chosen, "remove")}</div>
-          <Field
-            type="search"
-            label={t("team.defaults.find")}
-            autoComplete="off"
-            value={text}
-            onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
-            onChange={(event) => setText(event.target.value)}
-          />
-          <LoadStatus of={found} quiet />
-          <div className={ROW}>{buttons(offered ?? [], "add")}</div>
-          {offered?.length === 0 && (
-            <p role="status" className="text-sm text-ink-faint">
-              {t("browse.none")}
-            </p>
-          )}
-        </>
+    <fieldset className="min-w-0 space-y-3">
+      <legend className="sr-only">{t("team.defaults")}</legend>
+      <p className="phrases text-ink-soft">{t("team.defaults.hint", { max: MAX_CHANNELS })}</p>
+      <div className={ROW}>{buttons(chosen, "remove")}</div>
+      <Field
+        type="search"
+        label={t("team.defaults.find")}
+        autoComplete="off"
+        value={text}
+        onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <LoadStatus of={found} quiet />
+      <div className={ROW}>{buttons(offered ?? [], "add")}</div>
+      {offered?.length === 0 && (
+        <p role="status" className="text-sm text-ink-faint">
+          {t("browse.none")}
+        </p>
       )}
     </fieldset>
   );

@@ -1,9 +1,9 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { usePages } from "@kodama/react/internal/requests/usePages";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useCallback } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { usePages } from "../../../requests/usePages";
-import { Button } from "../../../ui/Button";
 import { LockedNote } from "../config/ConfigFields";
 import { useConfigValue } from "../config/ConfigForm";
 

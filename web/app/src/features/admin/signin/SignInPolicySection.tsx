@@ -1,25 +1,16 @@
-import { useT } from "../../../i18n/i18n";
-import { AllowedNetworks } from "../access/AllowedNetworks";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { ConfigSelect, ConfigSwitch, ConfigText } from "../config/ConfigFields";
 import { ConfigForm } from "../config/ConfigForm";
+import { ConfigQuantity } from "../config/ConfigQuantity";
 import { EmergencyAdmins } from "./EmergencyAdmins";
 import { useLockoutConfirmation } from "./useLockoutConfirmation";
 
-/** The sign-in policy and the allowed networks. */
+/** The sign-in policy. */
 export default function SignInPolicySection() {
-  return (
-    <>
-      <PolicyForm />
-      <AllowedNetworks />
-    </>
-  );
-}
-
-function PolicyForm() {
   const t = useT();
   const { submit, dialogSlot } = useLockoutConfirmation();
   return (
-    <ConfigForm label={t("section.sign-in")} onSubmit={submit}>
+    <ConfigForm label={t("section.policy")} onSubmit={submit}>
       <h2 className="text-base font-bold">{t("signInPolicy.sso")}</h2>
       <ConfigSwitch
         name="sign-in.sso-only"
@@ -49,8 +40,9 @@ function PolicyForm() {
           everyone: t("signInPolicy.twoFactor.everyone"),
         }}
       />
-      <ConfigText
+      <ConfigQuantity
         name="sign-in.max-session-age"
+        units={["d", "h", "min"]}
         label={t("signInPolicy.age")}
         hint={t("signInPolicy.age.hint")}
       />

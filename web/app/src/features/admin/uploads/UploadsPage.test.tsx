@@ -1,10 +1,10 @@
+import type { Chat } from "@kodama/react/internal/chat/chat";
+import { ChatProvider } from "@kodama/react/internal/chat/context";
+import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
 import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { SELF } from "../../../../test/values";
-import type { Chat } from "../../../chat/chat";
-import { ChatProvider } from "../../../chat/context";
-import { createChatStore } from "../../../chat/store/store";
-import { useLanguage } from "../../../i18n/i18n";
+import { SELF } from "../../../../../packages/react/test/values";
 import UploadsPage from "./UploadsPage";
 
 test.each([
@@ -16,9 +16,17 @@ test.each([
     get: async () => ({ settings: [] }),
     testVirusScanner: vi.fn(async () => result),
   };
+  const settings = async () => ({
+    emailDomains: [],
+    maxFileSize: 0,
+    fileQuota: 0,
+    fileQuotaPerPerson: 0,
+  });
   const store = createChatStore({ userId: SELF, username: "self", displayName: "Self" });
   render(
-    <ChatProvider value={{ client: { api: { admin: { config } } }, store } as unknown as Chat}>
+    <ChatProvider
+      value={{ client: { api: { admin: { config, settings } } }, store } as unknown as Chat}
+    >
       <UploadsPage />
     </ChatProvider>,
   );

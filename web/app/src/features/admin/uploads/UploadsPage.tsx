@@ -1,37 +1,48 @@
 import type { ConfigValues, ScannerTestResult } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
 import { ConfigText } from "../config/ConfigFields";
 import { ConfigForm, useConfigForm, useConfigValue } from "../config/ConfigForm";
+import { ConfigQuantity } from "../config/ConfigQuantity";
+import { TeamSettings } from "../settings/TeamSettings";
+import { UploadLimits } from "./UploadLimits";
 
-/** The upload policy: allowed file types and virus scanning. */
+/** The upload policy: size limits, allowed file types and virus scanning. */
 export default function UploadsPage() {
   const t = useT();
   return (
-    <ConfigForm label={t("section.uploads")}>
-      <ConfigText
-        name="uploads.allowed-types"
-        label={t("uploads.types")}
-        hint={t("uploads.types.hint")}
-        placeholder="pdf, docx, xlsx, txt, image/*"
-      />
-      <ConfigText
-        name="uploads.clamd"
-        label={t("uploads.clamd")}
-        hint={t("uploads.clamd.hint")}
-        placeholder="/run/clamav/clamd.ctl"
-      />
-      <ConfigText
-        name="uploads.max-scan-size"
-        label={t("uploads.size")}
-        hint={t("uploads.size.hint")}
-      />
-      <ConfigText name="uploads.scan-timeout" label={t("uploads.timeout")} />
-      <ScannerTest />
-    </ConfigForm>
+    <TeamSettings>
+      <ConfigForm label={t("section.uploads")}>
+        <UploadLimits />
+        <ConfigText
+          name="uploads.allowed-types"
+          label={t("uploads.types")}
+          hint={t("uploads.types.hint")}
+          placeholder="pdf, docx, xlsx, txt, image/*"
+        />
+        <ConfigText
+          name="uploads.clamd"
+          label={t("uploads.clamd")}
+          hint={t("uploads.clamd.hint")}
+          placeholder="/run/clamav/clamd.ctl"
+        />
+        <ConfigQuantity
+          name="uploads.max-scan-size"
+          units={["MiB", "KiB", "GiB"]}
+          label={t("uploads.size")}
+          hint={t("uploads.size.hint")}
+        />
+        <ConfigQuantity
+          name="uploads.scan-timeout"
+          units={["s", "min"]}
+          label={t("uploads.timeout")}
+        />
+        <ScannerTest />
+      </ConfigForm>
+    </TeamSettings>
   );
 }
 

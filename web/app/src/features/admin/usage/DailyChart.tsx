@@ -29,7 +29,7 @@ export function DailyChart({
   return (
     <figure aria-label={title} className="min-w-0 rounded-xl border border-line p-4">
       <figcaption>
-        <h2 className="text-sm font-bold">{title}</h2>
+        <h3 className="text-sm font-bold">{title}</h3>
         <p className="flex items-baseline gap-2">
           <span className="tabular text-xl font-bold">{format(shown.value)}</span>
           <span className="text-fine text-ink-faint">{shown.label}</span>

@@ -1,15 +1,15 @@
 import type { UsageDay, UsageStatistics } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
 import { useState } from "react";
 import { downloadCsv } from "../../../browser/csv";
-import { useChat } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useCurrentLanguage, useT } from "../../../i18n/i18n";
-import { useFormatSize } from "../../../i18n/size";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
 import { usePolling } from "../../../requests/usePolling";
-import { Button } from "../../../ui/Button";
-import { SegmentedControl } from "../../../ui/SegmentedControl";
 import { DailyChart } from "./DailyChart";
 
 const PERIODS = ["7", "30", "90", "365"] as const;

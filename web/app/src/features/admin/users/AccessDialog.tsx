@@ -1,9 +1,9 @@
 import type { UserAccount, UserAccountChange } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { FormDialog } from "../../../requests/FormDialog";
-import { Field } from "../../../ui/Field";
-import { Setting, Switch } from "../../../ui/Setting";
 
 /** Makes a user a guest or a regular user, and sets the last day of their access. */
 export function AccessDialog({

@@ -5,14 +5,14 @@ import {
   type UserAction,
   type UserActionResult,
 } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { describeError } from "@kodama/react/internal/requests/errors";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useEffect, useRef, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { describeError } from "../../../requests/errors";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { ErrorNotice } from "../../../ui/Notice";
 
 /** Small enough for a request to finish quickly, even if it deletes users. */
 const BATCH_SIZE = 25;

@@ -1,10 +1,10 @@
 import type { UserAccount, UserAction } from "@kodama/client";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Menu, MenuItem } from "@kodama/react/internal/ui/Menu";
 import { ChevronDown, LogOut, Shield, Trash2, UserCheck, UserX } from "lucide-react";
 import { useState } from "react";
-import { useChatState } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
-import { Menu, MenuItem } from "../../../ui/Menu";
 import { BulkActionDialog } from "./BulkActionDialog";
 
 const ACTIONS = [

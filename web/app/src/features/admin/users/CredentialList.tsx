@@ -1,8 +1,8 @@
 import type { UserCredential } from "@kodama/client";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { useToday } from "../../../i18n/today";
-import { Button } from "../../../ui/Button";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { Button } from "@kodama/react/internal/ui/Button";
 
 const KINDS = [
   "access_token",

@@ -1,16 +1,16 @@
 import type { MessageDelivery, UserAccount } from "@kodama/client";
+import { parseRoute } from "@kodama/react/internal/browser/routes";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { parseRoute } from "../../../browser/router";
-import { useChat } from "../../../chat/context";
-import { useName } from "../../../chat/store/names";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogBody } from "../../../ui/Dialog";
-import { Field } from "../../../ui/Field";
-import { Empty } from "../../../ui/Notice";
 import { DeliveryReport } from "../../notifications/diagnostics/DeliveryReport";
 
 interface Filter {

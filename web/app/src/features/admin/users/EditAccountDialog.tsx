@@ -1,14 +1,14 @@
 import type { UserAccount } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { isDisplayName, isUsername } from "@kodama/react/internal/text/validation";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
 import { describeCodes } from "../../../requests/describeCodes";
-import { useAction } from "../../../requests/useAction";
-import { isDisplayName, isUsername } from "../../../text/validation";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 
 /** Lets an administrator change a user's names and email address. Sends only the changed fields. */
 export function EditAccountDialog({

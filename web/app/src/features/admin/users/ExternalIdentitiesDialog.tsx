@@ -1,15 +1,15 @@
 import { type IdentityProvider, ProblemError, type UserAccount } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { describeError } from "@kodama/react/internal/requests/errors";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { describeError } from "../../../requests/errors";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Field } from "../../../ui/Field";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
 
 /** Only the server's text names the account that has the identity. */
 const describeLinkError: typeof describeError = (error, t) =>

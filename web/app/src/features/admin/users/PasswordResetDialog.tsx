@@ -1,14 +1,14 @@
 import type { ResetLink, UserAccount } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
 import { CopyField } from "../../../ui/CopyField";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { ErrorNotice } from "../../../ui/Notice";
 
 /** Shows a user's password reset link. The administrator never sees the new password. */
 export function PasswordResetDialog({

@@ -1,8 +1,8 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
 import { useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 
 type Messages = "keep" | "delete";
 

@@ -1,15 +1,15 @@
 import type { UserAccount, UserCredential } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { clientName } from "../../../browser/clientName";
-import { useChat, useChatState } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { useToday } from "../../../i18n/today";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
 import { CredentialList } from "./CredentialList";
 
 /** Older ones appear as these are revoked. */

@@ -1,11 +1,11 @@
 import type { UserAccount } from "@kodama/client";
-import { useChatState } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { useToday } from "../../../i18n/today";
-import { Avatar } from "../../../ui/Avatar";
-import { cx } from "../../../ui/classes";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { cx } from "@kodama/react/internal/ui/classes";
 import { describeAccount } from "./accounts";
 
 /** A user's cells in the table. A compact row has only one, which lists the main properties. */

@@ -1,6 +1,6 @@
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useId } from "react";
-import { useWidth } from "../../../browser/page";
-import { useT } from "../../../i18n/i18n";
 import { type ChangeView, COLUMNS, FILTERS, sortingOf, type UserView } from "./userView";
 
 const NAMES = Object.keys(FILTERS) as (keyof typeof FILTERS)[];

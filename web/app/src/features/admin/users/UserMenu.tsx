@@ -1,4 +1,12 @@
 import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import {
   Bell,
   Building2,
@@ -18,15 +26,7 @@ import {
 } from "lucide-react";
 import { useState } from "react";
 import { downloadFile } from "../../../browser/download";
-import { useChat, useChatState } from "../../../chat/context";
-import { useLanguage, useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { useAction } from "../../../requests/useAction";
 import { withLanguage } from "../../../requests/withLanguage";
-import { Button, IconButton } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
-import { ErrorNotice } from "../../../ui/Notice";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
 import { describeSignInError } from "../../signin/policy";
 import { AccessDialog } from "./AccessDialog";

@@ -1,11 +1,11 @@
 import type { UserAccount } from "@kodama/client";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import type { Pages } from "@kodama/react/internal/requests/usePages";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { ArrowDown, ArrowUp } from "lucide-react";
-import { useWidth } from "../../../browser/page";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { useLoad } from "../../../requests/useLoad";
-import type { Pages } from "../../../requests/usePages";
-import { Button } from "../../../ui/Button";
 import { useCanManage } from "./accounts";
 import { UserCells } from "./UserCells";
 import { UserMenu } from "./UserMenu";

@@ -2,8 +2,8 @@ import { NetworkError, type UserAction } from "@kodama/client";
 import { screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
-import { showInChat } from "../../../../test/show";
-import { member, SELF } from "../../../../test/values";
+import { showInChat } from "../../../../../packages/react/test/show";
+import { member, SELF } from "../../../../../packages/react/test/values";
 import AdminPage from "../AdminPage";
 
 function account(userId: string, admin = false) {
@@ -35,7 +35,7 @@ async function show(role: object, search = "", ann = {}) {
     ),
   };
   showInChat(
-    <AdminPage sectionId="users" />,
+    <AdminPage route={{ page: "manage", section: "users" }} />,
     { admin, access: { providers: async () => [] } },
     { self: { ...member(SELF), ...role } },
   );
@@ -90,9 +90,9 @@ it("confirms a bulk action for all matches, resumes it, and names rejected users
 
 it("gives a user manager no other section", () => {
   const self = { ...member(SELF), userManager: true };
-  showInChat(<AdminPage sectionId={undefined} />, {}, { self });
+  showInChat(<AdminPage route={{ page: "manage", section: undefined }} />, {}, { self });
   expect(texts("listitem")).toEqual(["Users"]);
-  showInChat(<AdminPage sectionId="export" />, {}, { self });
+  showInChat(<AdminPage route={{ page: "manage", section: "export" }} />, {}, { self });
   expect(screen.getByText(/Only administrators/)).toBeVisible();
 });
 

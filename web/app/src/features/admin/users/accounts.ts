@@ -1,6 +1,6 @@
 import type { UserAccount } from "@kodama/client";
-import { useChatState } from "../../../chat/context";
-import type { Translate } from "../../../i18n/i18n";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import type { Translate } from "@kodama/react/internal/i18n/i18n";
 import { FILTERS } from "./userView";
 
 const DEACTIVATION_SOURCES = [

@@ -1,13 +1,13 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { useNameList } from "@kodama/react/internal/features/calls/useNameList";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Link } from "@kodama/react/internal/ui/Link";
 import { useLayoutEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
-import { useChatState } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Link } from "../../../ui/Link";
 import { CallAlert } from "../CallAlert";
 import { restoreFocus } from "../focus";
 import type { MediaCall } from "../media/mediaCall";
 import { RoomTitle } from "../RoomTitle";
-import { useNameList } from "../useNameList";
 import { CallControls } from "./CallControls";
 import { CallStatus } from "./CallStatus";
 import { type Participant, ParticipantAvatars, ParticipantTiles } from "./Participants";

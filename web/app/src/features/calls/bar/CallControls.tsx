@@ -1,3 +1,6 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { Popover } from "@kodama/react/internal/ui/Popover";
 import {
   ChevronDown,
   ChevronUp,
@@ -13,9 +16,6 @@ import {
 } from "lucide-react";
 import { type ComponentProps, type MouseEvent, useRef } from "react";
 import { useStore } from "zustand";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
-import { Popover } from "../../../ui/Popover";
 import { canShareScreen, type MediaCall } from "../media/mediaCall";
 import { DevicePicker } from "./DevicePicker";
 

@@ -1,11 +1,11 @@
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { formatClock } from "@kodama/react/internal/features/calls/clock";
+import type { CallSnapshot } from "@kodama/react/internal/features/calls/media/types";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
-import { useChatState } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { formatClock } from "../clock";
 import { RING_MS } from "../hangUp";
 import type { MediaCall } from "../media/mediaCall";
-import type { CallSnapshot } from "../media/types";
 import { useRingtone } from "../useRingtone";
 
 /** The state and duration of the call. Plays the ringback tone while the call rings. */

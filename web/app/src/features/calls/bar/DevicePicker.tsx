@@ -1,6 +1,6 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
-import { useT } from "../../../i18n/i18n";
 import type { MediaCall } from "../media/mediaCall";
 
 const KINDS = ["microphone", "camera", "speaker"] as const;

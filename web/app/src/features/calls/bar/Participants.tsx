@@ -1,11 +1,11 @@
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import type { RemoteParticipant } from "@kodama/react/internal/features/calls/media/types";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { userColor } from "@kodama/react/internal/ui/userColor";
 import { AudioLines, Ellipsis, MicOff, WifiOff } from "lucide-react";
-import { useWidth } from "../../../browser/page";
-import { useName } from "../../../chat/store/names";
-import { useT } from "../../../i18n/i18n";
-import { Avatar } from "../../../ui/Avatar";
-import { cx } from "../../../ui/classes";
-import { userColor } from "../../../ui/userColor";
-import type { RemoteParticipant } from "../media/types";
 import { StreamVideo } from "./StreamVideo";
 
 export interface Participant extends RemoteParticipant {

@@ -1,8 +1,8 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useName } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { Maximize, Minimize } from "lucide-react";
 import { useRef, useSyncExternalStore } from "react";
-import { useChat } from "../../../chat/context";
-import { useName } from "../../../chat/store/names";
-import { useT } from "../../../i18n/i18n";
 import { restoreFocus } from "../focus";
 import { StreamVideo } from "./StreamVideo";
 

@@ -1,5 +1,5 @@
+import { cx } from "@kodama/react/internal/ui/classes";
 import { useCallback } from "react";
-import { cx } from "../../../ui/classes";
 
 /** Fills its positioned parent with a video stream. The call plays the audio separately. */
 export function StreamVideo({

@@ -1,6 +1,6 @@
+import type { Source } from "@kodama/react/internal/features/calls/media/types";
 import { encodingLimits } from "./encoding";
 import type { Negotiation } from "./signals";
-import type { Source } from "./types";
 
 /** The sources in the order of their transceivers. */
 const SOURCES = ["microphone", "camera", "screen"] as const;

@@ -1,6 +1,11 @@
+import {
+  capture,
+  captureProblem,
+  preferredDevice,
+  setPreferredDevice,
+} from "@kodama/react/internal/features/calls/media/devices";
+import type { DeviceProblem, Source } from "@kodama/react/internal/features/calls/media/types";
 import type { Streams } from "./connection";
-import { capture, captureProblem, preferredDevice, setPreferredDevice } from "./devices";
-import type { DeviceProblem, Source } from "./types";
 
 interface Listener {
   onChange(): void;

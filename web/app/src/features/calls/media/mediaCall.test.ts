@@ -6,12 +6,12 @@ import {
   ProblemError,
   type RoomCall,
 } from "@kodama/client";
+import type { JoinOptions } from "@kodama/react/internal/features/calls/media/types";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { Emitter } from "../../../../../packages/client/src/runtime/emitter";
 import { Cell } from "../../../../../packages/client/src/runtime/readable";
 import { MediaCall } from "./mediaCall";
 import { JOIN_TIMEOUT_MS, RETRY_MS } from "./membership";
-import type { JoinOptions } from "./types";
 
 const SELF = { sessionId: "s1", userId: "ann" };
 const JOINED: JoinedCall = { callId: "c", participants: [SELF], iceServers: [] };

@@ -1,15 +1,25 @@
 import type { JoinedCall, KodamaClient } from "@kodama/client";
+import {
+  listDevices,
+  preferredDevice,
+  setPreferredDevice,
+} from "@kodama/react/internal/features/calls/media/devices";
+import type {
+  CallFailure,
+  CallSnapshot,
+  DeviceKind,
+  JoinOptions,
+  Source,
+} from "@kodama/react/internal/features/calls/media/types";
 import { createStore } from "zustand";
-import { listDevices, preferredDevice, setPreferredDevice } from "./devices";
 import { LocalMedia } from "./localMedia";
 import { Membership } from "./membership";
 import { Mesh } from "./mesh";
 import { Playback } from "./playback";
 import { SpeakingDetector } from "./speaking";
-import type { CallFailure, CallSnapshot, DeviceKind, JoinOptions, Source } from "./types";
 import { keepScreenAwake } from "./wakeLock";
 
-export { canShareScreen } from "./devices";
+export { canShareScreen } from "@kodama/react/internal/features/calls/media/devices";
 
 const INITIAL: CallSnapshot = {
   phase: "joining",

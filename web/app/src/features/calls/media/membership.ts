@@ -6,7 +6,7 @@ import {
   ProblemError,
   type RoomCall,
 } from "@kodama/client";
-import type { CallFailure, JoinOptions } from "./types";
+import type { CallFailure, JoinOptions } from "@kodama/react/internal/features/calls/media/types";
 
 export const RETRY_MS = 2_000;
 export const JOIN_TIMEOUT_MS = 20_000;

@@ -1,7 +1,7 @@
 import { randomUuid } from "@kodama/client";
+import type { PeerConnectionState } from "@kodama/react/internal/features/calls/media/types";
 import { Connection, type Outgoing, type Streams } from "./connection";
 import type { MediaFlags, Signal, SignalBody } from "./signals";
-import type { PeerConnectionState } from "./types";
 
 /** How often a peer repeats its state, which reveals lost signals, and retries a broken connection. */
 export const CHECK_INTERVAL_MS = 10_000;

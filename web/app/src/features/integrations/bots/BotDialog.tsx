@@ -1,11 +1,11 @@
 import type { Bot, BotCommand, BotFeatures } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
 import { X } from "lucide-react";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Button, IconButton } from "../../../ui/Button";
 import { CopyField } from "../../../ui/CopyField";
-import { Field } from "../../../ui/Field";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
 import {
   ALL_RIGHTS,

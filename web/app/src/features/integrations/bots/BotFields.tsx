@@ -1,7 +1,7 @@
 import type { AnyBotPermission, BotFeatures } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Field } from "@kodama/react/internal/ui/Field";
 import type { ReactNode } from "react";
-import { useT } from "../../../i18n/i18n";
-import { Field } from "../../../ui/Field";
 
 export const MAIN_RIGHTS: readonly AnyBotPermission[] = ["read", "write", "users", "rooms"];
 export const ALL_RIGHTS = [

@@ -1,14 +1,14 @@
 import type { Bot, UnsupportedSlackMethod } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { Button, IconButton } from "@kodama/react/internal/ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { Ellipsis, FileCode, KeyRound, Pencil, Trash2 } from "lucide-react";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { ConfirmDialog } from "../../../requests/ConfirmDialog";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { Button, IconButton } from "../../../ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
-import { ErrorNotice } from "../../../ui/Notice";
 
 import { IntegrationDialog } from "../IntegrationDialog";
 import { IntegrationItem, LastUsed, useIntegrations } from "../IntegrationList";

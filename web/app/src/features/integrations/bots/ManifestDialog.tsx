@@ -1,8 +1,8 @@
 import { type Bot, type ManifestPreview, ProblemError } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
 import { useEffect, useRef, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { TextAreaField } from "../../../ui/TextAreaField";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
 import {
   FeatureLists,

@@ -1,7 +1,7 @@
 import type { IncomingWebhook, Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { useCallback, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
 import { LastUsed } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";

@@ -1,9 +1,9 @@
 import type { OutgoingWebhook, Room } from "@kodama/client";
+import { useChat, usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useCallback, useState } from "react";
-import { useChat, usePermission } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { Button } from "../../../ui/Button";
 import { IntegrationDialog, UrlField } from "../IntegrationDialog";
 import { useIntegrations } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";

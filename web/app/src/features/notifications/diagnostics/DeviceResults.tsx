@@ -1,7 +1,7 @@
 import type { DeviceDelivery } from "@kodama/client";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
 import { clientName } from "../../../browser/clientName";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
 import { storedPushDeviceId } from "../push";
 
 /** The known results of a push. A newer server may report others. */

@@ -1,10 +1,10 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
 import { navigate } from "../../../browser/router";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { Dialog, DialogActions, DialogBody } from "../../../ui/Dialog";
 import { DeliveryReport } from "./DeliveryReport";
 
 /** Answers "Why was I not notified?" for one message. */

@@ -1,11 +1,11 @@
 import type { DeviceDelivery } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Setting } from "@kodama/react/internal/ui/Setting";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
-import { Setting } from "../../../ui/Setting";
 import { DeviceResults } from "./DeviceResults";
 
 /** Sends a test notification to the user's devices and shows the push services' responses. */

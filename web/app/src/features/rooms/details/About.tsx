@@ -1,13 +1,13 @@
 import type { Room } from "@kodama/client";
-import { isNotes } from "../../../chat/store/names";
-import { InlineText } from "../../../content/InlineText";
-import { useDates } from "../../../i18n/dates";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
+import { isNotes } from "@kodama/react/internal/chat/store/names";
+import { InlineText } from "@kodama/react/internal/content/InlineText";
+import { UserProfile } from "@kodama/react/internal/features/users/UserProfile";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { MeetingButton } from "../../calls/MeetingButton";
 import { OutgoingWebhooksNotice } from "../../integrations/outgoing/OutgoingWebhooks";
 import { BlockButton } from "../../moderation/BlockControls";
-import { UserProfile } from "../../users/UserProfile";
 import type { RoomAction } from "../RoomActionDialog";
 import { useRoomRights } from "./permissions";
 
@@ -50,7 +50,7 @@ export function About({
           </>
         )}
         {peer && !peer.former && !isNotes(room) && <BlockButton userId={peer.userId} />}
-        {room.roomType !== "direct" && (
+        {room.roomType !== "direct" && !room.managed && (
           <Button kind="quietDanger" size="small" onClick={() => onChoose({ kind: "leave" })}>
             {t("admin.leave")}
           </Button>

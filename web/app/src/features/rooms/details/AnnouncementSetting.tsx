@@ -1,7 +1,7 @@
 import type { Room } from "@kodama/client";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Setting, Switch } from "../../../ui/Setting";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
 
 /** Restricts posting to the room's admins. */
 export function AnnouncementSetting({ room }: { readonly room: Room }) {

@@ -1,4 +1,13 @@
 import type { Member, Role, Room } from "@kodama/client";
+import { useChatState, useIsBlocked, useIsManaged } from "@kodama/react/internal/chat/context";
+import { nameOf, useOnline } from "@kodama/react/internal/chat/store/names";
+import { opensProfile, ProfileButton } from "@kodama/react/internal/features/users/ProfileButton";
+import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
 import {
   Ban,
   Crown,
@@ -10,15 +19,8 @@ import {
   UserMinus,
   Users,
 } from "lucide-react";
-import { useChatState, useIsBlocked } from "../../../chat/context";
-import { nameOf, useOnline } from "../../../chat/store/names";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { Avatar } from "../../../ui/Avatar";
-import { IconButton } from "../../../ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
 import { BlockMenuItem } from "../../moderation/BlockControls";
-import { StatusBadge } from "../../users/UserBadges";
+import { UserCaption } from "../../users/UserCaption";
 import { useRoomRights } from "./permissions";
 
 /** A member's row, with the actions that the user's role allows. */
@@ -44,6 +46,7 @@ export function MemberItem({
   const t = useT();
   const selfId = useChatState((state) => state.self.userId);
   const connected = useChatState((state) => state.connection.status === "online");
+  const isManaged = useIsManaged();
   const isSelf = member.userId === selfId;
   const present = useOnline(member.userId);
   const name = useChatState((state) => nameOf(state, member.userId)) ?? member.displayName;
@@ -57,13 +60,20 @@ export function MemberItem({
   const hasGroup = sources.some(({ type }) => type !== "direct");
   const mayChangeSource = hasGroup && (isDirect ? mayRemove : !isSelf && manages);
   // Most bots do not read direct messages. One that does can be found by name.
-  const mayMessage = !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
+  const mayMessage =
+    !isManaged && !isSelf && !member.bot && !member.deactivated && room.roomType !== "direct";
   return (
     <div className="flex min-h-13 items-center gap-3 rounded-lg px-3 py-1.5">
-      <Avatar id={member.userId} name={member.displayName} online={isSelf ? connected : present} />
+      <span {...opensProfile(member.userId)} className="flex cursor-pointer">
+        <Avatar
+          id={member.userId}
+          name={member.displayName}
+          online={isSelf ? connected : present}
+        />
+      </span>
       <div className="min-w-0 flex-1">
         <p className="flex gap-1.5 text-sm font-medium" title={member.displayName}>
-          <span className="truncate">
+          <ProfileButton userId={member.userId} className="truncate hover:underline">
             <Sentence
               text={
                 isSelf
@@ -71,12 +81,10 @@ export function MemberItem({
                   : isolateName(member.displayName)
               }
             />
-          </span>
+          </ProfileButton>
           <StatusBadge userId={member.userId} />
         </p>
-        <p translate="no" className="truncate text-xs text-ink-faint">
-          {`@${member.username}`}
-        </p>
+        <UserCaption user={member} className="text-xs" />
         {hasGroup && (
           <p className="text-xs wrap-anywhere text-ink-faint">
             {sources

@@ -1,17 +1,18 @@
 import { isGroupMessage, type Member, type Room } from "@kodama/client";
+import { useChat, useChatState, useIsGuest } from "@kodama/react/internal/chat/context";
+import { byRank, NO_MEMBERS } from "@kodama/react/internal/chat/store/members";
+import { nameOf } from "@kodama/react/internal/chat/store/names";
+import { openDirect } from "@kodama/react/internal/features/users/openDirect";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { matchRank } from "@kodama/react/internal/text/fold";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useVirtualizer, type VirtualItem } from "@tanstack/react-virtual";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { navigate } from "../../../browser/router";
-import { useChat, useChatState, useIsGuest } from "../../../chat/context";
-import { byRank, NO_MEMBERS } from "../../../chat/store/members";
-import { nameOf } from "../../../chat/store/names";
-import { useLanguage, useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { matchRank } from "../../../text/fold";
-import { Button } from "../../../ui/Button";
-import { Empty, ErrorNotice } from "../../../ui/Notice";
 import type { RoomAction } from "../RoomActionDialog";
 import { MemberItem } from "./MemberItem";
 import { useRoomRights } from "./permissions";
@@ -88,12 +89,7 @@ export function Members({
             onDirect={(direct) =>
               void changing.run(() => chat.members.setDirect(room.roomId, member.userId, direct))
             }
-            onMessage={() =>
-              void changing.run(async () => {
-                const { roomId } = await chat.rooms.direct(member);
-                navigate({ page: "room", roomId });
-              })
-            }
+            onMessage={() => void changing.run(() => openDirect(chat, navigate, member))}
             onRemove={() => onChoose({ kind: "remove", member: withFullName(member) })}
             onBan={() => onChoose({ kind: "ban", member: withFullName(member) })}
             onTransferOwnership={() => onChoose({ kind: "handOver", member: withFullName(member) })}
@@ -108,7 +104,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {(edits || isGroupMessage(room)) && !isGuest && (
+        {(edits || isGroupMessage(room)) && !isGuest && !room.managed && (
           <Button size="small" onClick={() => onChoose({ kind: "invite" })}>
             {t("members.invite")}
           </Button>

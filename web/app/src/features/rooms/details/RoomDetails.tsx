@@ -1,12 +1,12 @@
 import { isGroupMessage, type Room } from "@kodama/client";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useRoomName } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { direction } from "@kodama/react/internal/ui/direction";
 import { ArrowLeft, X } from "lucide-react";
 import { Tabs } from "radix-ui";
 import { useEffect, useRef, useState } from "react";
-import { useWidth } from "../../../browser/page";
-import { useRoomName } from "../../../chat/store/names";
-import { useT } from "../../../i18n/i18n";
-import { IconButton } from "../../../ui/Button";
-import { direction } from "../../../ui/direction";
 import { RoomFiles } from "../../attachments/RoomFiles";
 import { type RoomAction, RoomActionDialog } from "../RoomActionDialog";
 import { About } from "./About";

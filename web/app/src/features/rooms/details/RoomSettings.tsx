@@ -1,9 +1,9 @@
 import type { Room } from "@kodama/client";
-import { useChat, useIsGuest, usePermission } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
+import { useChat, useIsGuest, usePermission } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { MakePrivate } from "../../channels/MakePrivate";
 import { RoomArchiveButton } from "../../compliance/RoomArchiveButton";
 import { RoomRetention } from "../../compliance/RoomRetention";

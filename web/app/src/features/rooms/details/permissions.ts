@@ -1,9 +1,12 @@
 import type { Room } from "@kodama/client";
-import { useIsGuest } from "../../../chat/context";
+import { useIsGuest } from "@kodama/react/internal/chat/context";
+
+export function useRoomRights(room: Room) {
+  return roomRights(room, useIsGuest());
+}
 
 /** Returns what the user may change in a room. A guest has at most the rights of a room admin. */
-export function useRoomRights(room: Room) {
-  const isGuest = useIsGuest();
+export function roomRights(room: Room, isGuest: boolean) {
   const manages = room.role === "owner" || room.role === "admin";
   return {
     owns: room.role === "owner" && !isGuest,

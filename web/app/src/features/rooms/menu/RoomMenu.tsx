@@ -1,32 +1,30 @@
 import type { Room, RoomNotificationSettings } from "@kodama/client";
-import {
-  Bell,
-  BellOff,
-  CheckCheck,
-  FolderInput,
-  Link2,
-  LogOut,
-  PanelRight,
-  Plus,
-  Star,
-  StarOff,
-} from "lucide-react";
+import { useRoomName } from "@kodama/react/internal/chat/store/names";
+import { type Command, isAvailable } from "@kodama/react/internal/commands/command";
+import { useCommandContext } from "@kodama/react/internal/commands/context";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { deviceTimeZone, presetTime } from "@kodama/react/internal/i18n/localTime";
+import TimeDialog from "@kodama/react/internal/requests/TimeDialog";
+import { MenuItem, MenuPopup, MenuSeparator, Submenu } from "@kodama/react/internal/ui/Menu";
+import { BellOff, FolderInput, Plus } from "lucide-react";
 import { useMemo } from "react";
-import { navigate, pathOf } from "../../../browser/router";
-import { useChat } from "../../../chat/context";
-import { markRoomsRead } from "../../../chat/store/markAsRead";
-import { isMuted } from "../../../chat/store/muted";
-import { useRoomName } from "../../../chat/store/names";
-import { useDates } from "../../../i18n/dates";
+import { CommandItem } from "../../../commands/CommandItem";
 import { duration } from "../../../i18n/duration";
-import { useLanguage, useT } from "../../../i18n/i18n";
-import { deviceTimeZone, presetTime } from "../../../i18n/localTime";
-import { copyToClipboard } from "../../../ui/clipboard";
-import { MenuItem, MenuPopup, MenuSeparator, Submenu } from "../../../ui/Menu";
 import { changeRoomSettings } from "../../notifications/roomSettings";
-import { changeLayout, type LayoutChange, moveRoom, setFavorite } from "../sidebarChanges";
+import {
+  COPY_LINK,
+  FAVORITE,
+  LEAVE,
+  MARK_READ,
+  MUTED,
+  SHOW_DETAILS,
+  UNFAVORITE,
+  UNMUTE,
+} from "../roomCommands";
+import { SectionNameDialog } from "../SectionNameDialog";
+import { changeLayout, type LayoutChange, moveRoom } from "../sidebarChanges";
 import { useSidebarLayout } from "../sidebarLayout";
-import type { MenuDialog } from "./RoomMenuDialog";
 
 const MAX_SECTIONS = 50;
 const MUTE_SECONDS = [3_600, 8 * 3_600, 7 * 86_400];
@@ -35,27 +33,32 @@ const MUTE_SECONDS = [3_600, 8 * 3_600, 7 * 86_400];
 export default function RoomMenu({
   room,
   anchor,
-  onDialog,
   onClose,
 }: {
   readonly room: Room;
   readonly anchor: HTMLElement;
-  readonly onDialog: (kind: MenuDialog["kind"]) => void;
   readonly onClose: () => void;
 }) {
-  const t = useT();
-  const chat = useChat();
+  const context = useCommandContext(room);
+  const { t, chat, showDialog } = context;
   const name = useRoomName(room);
   const control = useMemo(() => ({ current: anchor }), [anchor]);
   const { roomId } = room;
-  const run = async (action: () => Promise<unknown>) => {
-    await chat.attempt(action);
-    requestAnimationFrame(() => refocusRow(roomId));
-  };
-  const copyLink = async () => {
-    const isCopied = await copyToClipboard(location.origin + pathOf({ page: "room", roomId }));
-    chat.notify(t(isCopied ? "message.linkCopied" : "message.copyFailed"));
-  };
+  const refocus = () => requestAnimationFrame(() => refocusRow(roomId));
+  const run = (action: () => Promise<unknown>) => void chat.attempt(action).then(refocus);
+  const muteUntil = () =>
+    showDialog((close) => (
+      <TimeDialog
+        title={t("mute.until")}
+        action={t("mute.title")}
+        onSubmit={(at) => changeRoomSettings(chat, roomId, { mutedUntil: at.toISOString() })}
+        onClose={close}
+      />
+    ));
+  const createSection = () =>
+    showDialog((close) => (
+      <SectionNameDialog change={(section) => moveRoom(roomId, section)} onClose={close} />
+    ));
   return (
     <MenuPopup
       control={control}
@@ -63,42 +66,27 @@ export default function RoomMenu({
       focusesFirst
       onClose={onClose}
     >
-      {(room.unread > 0 || !!room.unreadMentions) && (
-        <MenuItem
-          icon={<CheckCheck size={16} />}
-          onSelect={() => void run(() => markRoomsRead(chat, [room]))}
-        >
-          {t("room.markRead")}
-        </MenuItem>
+      <CommandItem command={MARK_READ} room={room} />
+      {isAvailable(UNMUTE, context) ? (
+        <UnmuteItem room={room} />
+      ) : (
+        <MuteSubmenu
+          onChange={(change) => run(() => changeRoomSettings(chat, roomId, change))}
+          onCustom={muteUntil}
+        />
       )}
-      <MuteItem
-        room={room}
-        onChange={(change) => void run(() => changeRoomSettings(chat, roomId, change))}
-        onCustom={() => onDialog("mute")}
-      />
-      <PlacementItems
+      <CommandItem command={FAVORITE} room={room} onDone={refocus} />
+      <CommandItem command={UNFAVORITE} room={room} onDone={refocus} />
+      <SectionSubmenu
         roomId={roomId}
-        onChange={(change) => void run(() => changeLayout(chat, change))}
-        onNewSection={() => onDialog("section")}
+        onChange={(change) => run(() => changeLayout(chat, change))}
+        onNewSection={createSection}
       />
       <MenuSeparator />
-      <MenuItem icon={<Link2 size={16} />} onSelect={() => void copyLink()}>
-        {t("message.copyLink")}
-      </MenuItem>
-      <MenuItem
-        icon={<PanelRight size={16} />}
-        onSelect={() => navigate({ page: "room", roomId, panel: "about" })}
-      >
-        {t("room.details")}
-      </MenuItem>
-      {room.roomType !== "direct" && (
-        <>
-          <MenuSeparator />
-          <MenuItem danger icon={<LogOut size={16} />} onSelect={() => onDialog("leave")}>
-            {t("admin.leave")}
-          </MenuItem>
-        </>
-      )}
+      <CommandItem command={COPY_LINK} room={room} />
+      <CommandItem command={SHOW_DETAILS} room={room} />
+      {isAvailable(LEAVE, context) && <MenuSeparator />}
+      <CommandItem command={LEAVE} room={room} />
     </MenuPopup>
   );
 }
@@ -113,31 +101,27 @@ function refocusRow(roomId: string): void {
   }
 }
 
-function MuteItem({
-  room: { notificationSettings: settings = {} },
+/** Names the end of a temporary mute. */
+function UnmuteItem({ room }: { readonly room: Room }) {
+  const dates = useDates();
+  const { level, mutedUntil } = room.notificationSettings ?? {};
+  const until = level !== "none" && mutedUntil && new Date(mutedUntil);
+  const time = until && `${dates.day(until, new Date())} ${dates.time(until)}`;
+  const command: Command = time
+    ? { ...UNMUTE, title: (t) => t("mute.endEarly", { time }) }
+    : UNMUTE;
+  return <CommandItem command={command} room={room} />;
+}
+
+function MuteSubmenu({
   onChange,
   onCustom,
 }: {
-  readonly room: Room;
   readonly onChange: (change: RoomNotificationSettings) => void;
   readonly onCustom: () => void;
 }) {
   const t = useT();
-  const dates = useDates();
   const language = useLanguage((state) => state.language);
-  if (isMuted(settings)) {
-    const until = settings.level !== "none" && settings.mutedUntil && new Date(settings.mutedUntil);
-    return (
-      <MenuItem
-        icon={<Bell size={16} />}
-        onSelect={() => onChange({ mutedUntil: null, ...(!until && { level: null }) })}
-      >
-        {until
-          ? t("mute.endEarly", { time: `${dates.day(until, new Date())} ${dates.time(until)}` })
-          : t("mute.end")}
-      </MenuItem>
-    );
-  }
   const muteUntil = (at: Date) => onChange({ mutedUntil: at.toISOString() });
   return (
     <Submenu icon={<BellOff size={16} />} label={t("mute.title")}>
@@ -149,15 +133,13 @@ function MuteItem({
       <MenuItem onSelect={() => muteUntil(presetTime("tomorrow", new Date(), deviceTimeZone()))}>
         {t("mute.tomorrow")}
       </MenuItem>
-      <MenuItem onSelect={() => onChange({ level: "none", mutedUntil: null })}>
-        {t("mute.forever")}
-      </MenuItem>
+      <MenuItem onSelect={() => onChange(MUTED)}>{t("mute.forever")}</MenuItem>
       <MenuItem onSelect={onCustom}>{t("time.custom")}</MenuItem>
     </Submenu>
   );
 }
 
-function PlacementItems({
+function SectionSubmenu({
   roomId,
   onChange,
   onNewSection,
@@ -171,34 +153,26 @@ function PlacementItems({
   const isFavorite = favorites.includes(roomId);
   const current = isFavorite ? undefined : sections.find(({ roomIds }) => roomIds.includes(roomId));
   return (
-    <>
-      <MenuItem
-        icon={isFavorite ? <StarOff size={16} /> : <Star size={16} />}
-        onSelect={() => onChange(setFavorite(roomId, !isFavorite))}
-      >
-        {t(isFavorite ? "section.unfavorite" : "section.favorite")}
-      </MenuItem>
-      <Submenu icon={<FolderInput size={16} />} label={t("section.move")}>
-        {sections
-          .filter((section) => section !== current)
-          .map(({ name }) => (
-            <MenuItem key={name} onSelect={() => onChange(moveRoom(roomId, name))}>
-              <bdi translate="no" className="wrap-anywhere">
-                {name}
-              </bdi>
-            </MenuItem>
-          ))}
-        {current && (
-          <MenuItem onSelect={() => onChange(moveRoom(roomId, ""))}>
-            {t("section.remove", { name: current.name })}
+    <Submenu icon={<FolderInput size={16} />} label={t("section.move")}>
+      {sections
+        .filter((section) => section !== current)
+        .map(({ name }) => (
+          <MenuItem key={name} onSelect={() => onChange(moveRoom(roomId, name))}>
+            <bdi translate="no" className="wrap-anywhere">
+              {name}
+            </bdi>
           </MenuItem>
-        )}
-        {sections.length < MAX_SECTIONS && (
-          <MenuItem icon={<Plus size={16} />} onSelect={onNewSection}>
-            {t("section.new")}
-          </MenuItem>
-        )}
-      </Submenu>
-    </>
+        ))}
+      {current && (
+        <MenuItem onSelect={() => onChange(moveRoom(roomId, ""))}>
+          {t("section.remove", { name: current.name })}
+        </MenuItem>
+      )}
+      {sections.length < MAX_SECTIONS && (
+        <MenuItem icon={<Plus size={16} />} onSelect={onNewSection}>
+          {t("section.new")}
+        </MenuItem>
+      )}
+    </Submenu>
   );
 }

@@ -1,7 +1,7 @@
+import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { useLongPress } from "@kodama/react/internal/ui/useLongPress";
 import { useEffect } from "react";
 import { create } from "zustand";
-import { onShortcuts } from "../../../ui/shortcuts";
-import { useLongPress } from "../../../ui/useLongPress";
 
 export interface MenuTarget {
   readonly roomId: string;

@@ -1,11 +1,10 @@
 import { act, cleanup, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { create } from "zustand";
-import { click, showInChat } from "../../../../test/show";
-import { room } from "../../../../test/values";
+import { click, showInChat } from "../../../../../packages/react/test/show";
+import { room } from "../../../../../packages/react/test/values";
 import { RoomMenuLayer } from "../menu/RoomMenuLayer";
-import { RoomList } from "./RoomList";
-import { useSections } from "./useSections";
+import { Sidebar } from "./Sidebar";
 
 /** A row reads `room.mentions` whenever it renders. */
 const rendered = new Set<string>();
@@ -13,19 +12,19 @@ const rendered = new Set<string>();
 const useOpenRoomId = create<string>(() => "");
 
 function List() {
-  const openRoomId = useOpenRoomId();
+  const openRoomId = useOpenRoomId() || undefined;
+  const slot = () => null;
   return (
-    <nav data-part="list">
-      <RoomList
-        sections={useSections(openRoomId)}
+    <>
+      <Sidebar
         openRoomId={openRoomId}
         rail={false}
-        beforeSlot={null}
-        emptySlot={null}
-        onCreate={vi.fn()}
+        searchSlot={slot}
+        linksSlot={slot}
+        footerSlot={slot}
       />
       <RoomMenuLayer />
-    </nav>
+    </>
   );
 }
 
@@ -46,31 +45,45 @@ function show(length: number, openRoomId = "", api = {}) {
       },
     ]),
   );
-  Object.assign(showInChat(<List />, api, { rooms }), {
+  return Object.assign(showInChat(<List />, api, { rooms }), {
     attempt: (action: () => unknown) => action(),
     rooms: { invalidate: vi.fn() },
   });
 }
 
-const listed = () => [...document.querySelectorAll("a bdi")].map(({ textContent }) => textContent);
+const listed = () =>
+  [...document.querySelectorAll("a [translate] > bdi")].map(({ textContent }) => textContent);
 
 test("a long section shows its first rows and the open room, and the rest on request", () => {
-  show(30, "129");
-  expect(listed().slice(19)).toEqual(["119", "129"]);
-  click("Show 9 more");
-  expect(listed()).toHaveLength(30);
-  expect(document.activeElement).toHaveAttribute("href", "/r/120");
+  show(40, "139");
+  expect(listed().slice(29)).toEqual(["129", "139"]);
+  click("Show 9 more9 unread");
+  expect(listed()).toHaveLength(40);
+  expect(document.activeElement).toHaveAttribute("href", "/r/130");
   click("Show fewer");
-  expect(listed()).toHaveLength(21);
+  expect(listed()).toHaveLength(31);
 });
 
 test("a collapsed section shows only the open room and a count, also on the next visit", () => {
   show(3);
-  click("Unread");
+  click("Channels");
   cleanup();
   show(3, "101");
   expect(listed()).toEqual(["101"]);
-  expect(screen.getByRole("button", { expanded: false })).toHaveTextContent("2 unread");
+  expect(screen.getByRole("button", { name: /^Channels/ })).toHaveTextContent("2 unread");
+});
+
+test("a room that arrives under the pointer takes its place when the pointer leaves", () => {
+  const { store } = show(2);
+  const sidebar = screen.getByRole("navigation").parentElement as HTMLElement;
+  const added = room({ roomId: "1", name: "1", createdAt: new Date().toISOString() });
+  fireEvent(sidebar, new Event("pointerenter"));
+  act(() => store.setState(({ rooms }) => ({ rooms: new Map(rooms).set("1", added) })));
+  expect(listed()).toEqual(["100", "101", "1"]);
+  fireEvent(sidebar, new Event("pointerleave"));
+  expect(listed()).toEqual(["1", "100", "101"]);
+  click("Unread only");
+  expect(listed()).toEqual(["100", "101"]);
 });
 
 test("changing rooms renders two rows", () => {

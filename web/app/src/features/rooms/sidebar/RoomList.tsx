@@ -1,47 +1,59 @@
+import { useChatState, useIsGuest, useIsManaged } from "@kodama/react/internal/chat/context";
+import { runCommand } from "@kodama/react/internal/commands/command";
+import { useCommandContext } from "@kodama/react/internal/commands/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { Empty } from "@kodama/react/internal/ui/Notice";
 import { Compass, Plus } from "lucide-react";
 import { type ReactNode, Suspense } from "react";
-import { useChat, useChatState, useIsGuest } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
-import { cx } from "../../../ui/classes";
-import { lazyComponent } from "../../../ui/lazy";
-import { Empty } from "../../../ui/Notice";
-import type { CreateKind } from "../CreateRoomDialog";
-import { useRowMenu } from "../menu/openMenu";
+import { BROWSE_CHANNELS, NEW_DIRECT } from "../createCommands";
 import { ROW_CLASSES } from "../RoomItem";
 import { RoomSection } from "./RoomSection";
 import type { Section } from "./sections";
 
-const MoreRooms = lazyComponent(() => import("./MoreRooms"));
+const MoreRooms = lazyComponent(
+  () => import("@kodama/react/internal/features/rooms/sidebar/MoreRooms"),
+);
 
 /** The sidebar's room list, in sections. */
 export function RoomList({
   sections,
   openRoomId,
   rail,
+  unreadOnly,
   beforeSlot,
   emptySlot,
-  onCreate,
 }: {
   readonly sections: readonly Section[];
   readonly openRoomId: string | undefined;
   readonly rail: boolean;
+  /** Whether the sections are filtered. Empty ones are then hidden. */
+  readonly unreadOnly: boolean;
   readonly beforeSlot: ReactNode;
   /** Replaces all sections if the user has no rooms. */
   readonly emptySlot: ReactNode;
-  readonly onCreate: (kind: CreateKind | "browse") => void;
 }) {
   const t = useT();
   const isGuest = useIsGuest();
-  const chat = useChat();
+  const isManaged = useIsManaged();
+  const context = useCommandContext();
+  const { chat } = context;
   const status = useChatState((state) => state.roomsStatus);
   const hasMore = useChatState((state) => state.roomsCursor !== undefined);
-  const rowMenu = useRowMenu();
-  const none = sections.every(({ rooms, name }) => rooms.length === 0 && name === undefined);
+  const listed = unreadOnly ? sections.filter(({ rooms }) => rooms.length > 0) : sections;
+  const none = listed.every(({ rooms, name }) => rooms.length === 0 && name === undefined);
   const renderSection = (section: Section) => {
     const { kind, name } = section;
     const creates =
-      kind === "directs" ? "direct" : kind === "channels" && !isGuest ? "browse" : undefined;
+      kind === "directs" && !isManaged
+        ? "direct"
+        : kind === "channels" && !isGuest
+          ? "browse"
+          : undefined;
+    const create = () =>
+      void runCommand(creates === "direct" ? NEW_DIRECT : BROWSE_CHANNELS, context);
     const Icon = creates === "direct" ? Plus : Compass;
     return (
       <RoomSection
@@ -52,12 +64,12 @@ export function RoomList({
         add={
           creates && {
             label: t(creates === "direct" ? "sidebar.directs.add" : "sidebar.channels.add"),
-            run: () => onCreate(creates),
+            run: create,
           }
         }
         emptySlot={
           creates && (
-            <EmptyList onPress={() => onCreate(creates)}>
+            <EmptyList onPress={create}>
               <Icon strokeWidth={1.75} aria-hidden="true" />
               <span>{t(creates === "direct" ? "sidebar.directs.add" : "sidebar.browse")}</span>
             </EmptyList>
@@ -67,10 +79,7 @@ export function RoomList({
     );
   };
   return (
-    <div
-      {...rowMenu}
-      className="quiet-scroll relative select-none [-webkit-touch-callout:none] -mx-2 min-h-0 flex-1 overflow-y-auto overscroll-contain px-2 pb-2"
-    >
+    <div className="quiet-scroll relative select-none [-webkit-touch-callout:none] -mx-2 min-h-0 flex-1 overflow-y-auto overscroll-contain px-2 pb-2">
       {beforeSlot}
       {none && status === "loading" ? (
         <Skeleton />
@@ -78,10 +87,12 @@ export function RoomList({
         <Empty title={t("error.unreachable")}>
           <Button onClick={() => void chat.rooms.load()}>{t("app.retry")}</Button>
         </Empty>
+      ) : none && unreadOnly ? (
+        !rail && <p className="px-2.5 pt-4 text-ink-faint md:px-2">{t("inbox.all.none")}</p>
       ) : none && emptySlot ? (
         emptySlot
       ) : (
-        sections.map(renderSection)
+        listed.map(renderSection)
       )}
       <Suspense>{hasMore && <MoreRooms />}</Suspense>
     </div>
@@ -114,7 +125,7 @@ function Skeleton() {
   return (
     <ul aria-hidden="true" className="animate-pulse pt-8">
       {["w-1/2", "w-2/3", "w-2/5", "w-3/5"].map((width) => (
-        <li key={width} className="flex h-12 items-center gap-3 px-2 md:h-8">
+        <li key={width} className="flex h-15 items-center gap-3 px-2 md:h-8">
           <span className="size-5 rounded-full bg-wash" />
           <span className={cx("block h-3 rounded bg-wash", width)} />
         </li>

@@ -1,22 +1,22 @@
 import type { Room } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
 import { ChevronDown, Plus } from "lucide-react";
 import { type ReactNode, Suspense, useRef, useState } from "react";
 import { flushSync } from "react-dom";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { cx } from "../../../ui/classes";
-import { lazyComponent } from "../../../ui/lazy";
-import { LIST_ITEM } from "../../../ui/listNavigation";
 import { hasUnread } from "../../notifications/badge";
 import { ROW_CLASSES, RoomItem } from "../RoomItem";
-import { collapsedOf, visitedOf } from "../sidebarLayout";
+import { collapsedOf } from "../sidebarLayout";
 import type { Section } from "./sections";
 
 const SectionControls = lazyComponent(() => import("./SectionControls"));
 
 /** A collapsible section of the sidebar. It always shows the open room, and counts the unread rooms that it hides. */
 export function RoomSection({
-  section: { kind, name = "", collapsed, rooms, preferred },
+  section: { kind, name = "", collapsed, rooms, shown: preferred },
   openRoomId,
   rail,
   add,
@@ -35,11 +35,7 @@ export function RoomSection({
   const [showsAll, setShowsAll] = useState(false);
   const isCustom = kind === "custom";
   const title = isCustom ? name : t(`sidebar.${kind}`);
-  // A channel that the user has just visited stays listed. Each visit renders the section.
-  const visited = kind === "channels" ? visitedOf(chat).getState() : [];
-  const isShown = (room: Room) =>
-    room.roomId === openRoomId ||
-    (!collapsed && (showsAll || preferred.has(room) || visited.includes(room.roomId)));
+  const isShown = (room: Room) => preferred.has(room) || (showsAll && !collapsed);
   const shown = rooms.filter(isShown);
   const hidden = rooms.filter((room) => !isShown(room));
   if (rail ? shown.length === 0 : rooms.length === 0 && !emptySlot && !isCustom) {
@@ -80,6 +76,7 @@ export function RoomSection({
               {...LIST_ITEM}
               type="button"
               aria-expanded={!collapsed}
+              disabled={kind === "arrived"}
               onClick={toggleCollapsed}
               className="flex min-h-9 w-full items-center gap-1 rounded-md pe-1.5 ps-2.5 text-fine font-semibold tracking-wide outline-offset-[-2px] hover:text-ink md:min-h-7 md:ps-2 md:text-xs"
             >
@@ -89,7 +86,10 @@ export function RoomSection({
               <ChevronDown
                 size={14}
                 aria-hidden="true"
-                className={cx("shrink-0", collapsed && "-rotate-90 rtl:rotate-90")}
+                className={cx(
+                  "shrink-0 in-disabled:hidden",
+                  collapsed && "-rotate-90 rtl:rotate-90",
+                )}
               />
               {collapsed && <UnreadRooms rooms={hidden} />}
             </button>
@@ -112,14 +112,14 @@ export function RoomSection({
         {shown.map((room) => (
           <li
             key={room.roomId}
-            className="[contain-intrinsic-size:auto_3rem] [content-visibility:auto] md:[contain-intrinsic-size:auto_2rem]"
+            className="[contain-intrinsic-size:auto_3.75rem] [content-visibility:auto] md:[contain-intrinsic-size:auto_2rem]"
           >
             <RoomItem room={room} open={room.roomId === openRoomId} rail={rail} />
           </li>
         ))}
       </ul>
       {!rail && !collapsed && rooms.length === 0 && emptySlot}
-      {!rail && !collapsed && (showsAll ? rooms.length > preferred.size : hidden.length > 0) && (
+      {!rail && !collapsed && (showsAll || hidden.length > 0) && (
         <button
           {...LIST_ITEM}
           type="button"
@@ -129,7 +129,7 @@ export function RoomSection({
           <span className="truncate ps-10 md:ps-7">
             {showsAll ? t("sidebar.showFewer") : t("sidebar.showMore", { count: hidden.length })}
           </span>
-          {kind !== "unreads" && <UnreadRooms rooms={hidden} />}
+          <UnreadRooms rooms={hidden} />
         </button>
       )}
     </section>

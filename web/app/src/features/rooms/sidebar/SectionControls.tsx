@@ -1,8 +1,8 @@
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Menu, MenuItem } from "@kodama/react/internal/ui/Menu";
 import { Ellipsis } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Menu, MenuItem } from "../../../ui/Menu";
 import { SectionNameDialog } from "../SectionNameDialog";
 import {
   changeLayout,

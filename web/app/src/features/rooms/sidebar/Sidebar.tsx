@@ -1,27 +1,27 @@
 import type { Room } from "@kodama/client";
-import { Compass, Hash, PenLine, UserRound, UsersRound } from "lucide-react";
-import { type ReactNode, Suspense, useEffect, useState } from "react";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { nextRoom, nextUnread } from "@kodama/react/internal/chat/store/rooms";
+import { useCommandContext } from "@kodama/react/internal/commands/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { cx } from "@kodama/react/internal/ui/classes";
+import { useListNavigation } from "@kodama/react/internal/ui/listNavigation";
+import { Menu } from "@kodama/react/internal/ui/Menu";
+import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { ListFilter, PenLine } from "lucide-react";
+import { type ReactNode, useEffect } from "react";
+import { useStore } from "zustand";
 import { BASE } from "../../../browser/base";
-import { navigate } from "../../../browser/router";
 import { useTeamName } from "../../../browser/teamName";
-import { useIsGuest, usePermission } from "../../../chat/context";
-import { nextRoom, nextUnread } from "../../../chat/store/rooms";
-import { useT } from "../../../i18n/i18n";
-import { IconButton } from "../../../ui/Button";
-import { cx } from "../../../ui/classes";
-import { lazyComponent } from "../../../ui/lazy";
-import { useListNavigation } from "../../../ui/listNavigation";
-import { Menu, MenuItem, MenuSeparator } from "../../../ui/Menu";
-import { onShortcuts } from "../../../ui/shortcuts";
+import { CommandItem } from "../../../commands/CommandItem";
 import { hasUnread } from "../../notifications/badge";
-import type { CreateKind } from "../CreateRoomDialog";
+import { BROWSE_CHANNELS, NEW_CHANNEL, NEW_DIRECT } from "../createCommands";
+import { useRowMenu } from "../menu/openMenu";
 import { routeTo } from "../RoomItem";
+import { filtersOf } from "../sidebarLayout";
 import { RoomList } from "./RoomList";
 import { usePrefetch } from "./usePrefetch";
 import { useSections } from "./useSections";
-
-const BrowseChannelsDialog = lazyComponent(() => import("../BrowseChannelsDialog"));
-const CreateRoomDialog = lazyComponent(() => import("../CreateRoomDialog"));
 
 /** The sidebar: search, the user's rooms, and a footer with their account. */
 export function Sidebar({
@@ -50,8 +50,11 @@ export function Sidebar({
 }) {
   const t = useT();
   const team = useTeamName((state) => state.name);
-  const [dialog, setDialog] = useState<CreateKind | "browse" | null>(null);
-  const sections = useSections(openRoomId);
+  const { navigate } = useCommandContext();
+  const filters = filtersOf(useChat());
+  const unreadOnly = useStore(filters).includes("unread");
+  const { sections, ref } = useSections(openRoomId, unreadOnly);
+  const rowMenu = useRowMenu();
   const isOpen = (room: Room) => room.roomId === openRoomId;
   const expanded = sections.flatMap(({ rooms, collapsed }) =>
     collapsed ? rooms.filter(isOpen) : rooms,
@@ -80,8 +83,9 @@ export function Sidebar({
   });
 
   return (
-    <div className={cx("h-full shrink-0", rail ? "w-14" : "w-full md:w-60 wide:w-68")}>
+    <div ref={ref} className={cx("h-full shrink-0", rail ? "w-14" : "w-full md:w-60 wide:w-68")}>
       <nav
+        {...rowMenu}
         ref={choices}
         data-part="list"
         aria-label={t("sidebar.label")}
@@ -103,17 +107,29 @@ export function Sidebar({
               >
                 {team}
               </bdi>
-              <NewMenu onChoose={setDialog} />
+              <NewMenu />
               {headerSlot}
             </>
           )}
         </div>
-        {searchSlot(rail)}
+        <div className="my-1 flex shrink-0 items-center gap-1">
+          {searchSlot(rail)}
+          {!rail && (
+            <IconButton
+              label={t("sidebar.unreadOnly")}
+              aria-pressed={unreadOnly}
+              onClick={() => filters.setState(unreadOnly ? [] : ["unread"], true)}
+              className="aria-pressed:bg-accent aria-pressed:text-accent-ink max-md:size-11 forced-colors:aria-pressed:border"
+            >
+              <ListFilter size={18} strokeWidth={1.75} aria-hidden="true" />
+            </IconButton>
+          )}
+        </div>
         <RoomList
           sections={sections}
           openRoomId={openRoomId}
           rail={rail}
-          onCreate={setDialog}
+          unreadOnly={unreadOnly}
           emptySlot={emptySlot}
           beforeSlot={
             <>
@@ -124,26 +140,13 @@ export function Sidebar({
         />
         {footerSlot(rail)}
       </nav>
-      <Suspense>
-        {dialog === "browse" && (
-          <BrowseChannelsDialog
-            onCreate={() => setDialog("channel")}
-            onClose={() => setDialog(null)}
-          />
-        )}
-        {dialog !== null && dialog !== "browse" && (
-          <CreateRoomDialog kind={dialog} onClose={() => setDialog(null)} />
-        )}
-      </Suspense>
     </div>
   );
 }
 
 /** The menu for starting a conversation. */
-function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "browse") => void }) {
+function NewMenu() {
   const t = useT();
-  const isGuest = useIsGuest();
-  const mayCreateChannels = usePermission("create_channels");
   return (
     <Menu
       trigger={
@@ -152,25 +155,9 @@ function NewMenu({ onChoose }: { readonly onChoose: (dialog: CreateKind | "brows
         </IconButton>
       }
     >
-      <MenuItem icon={<UserRound size={17} />} onSelect={() => onChoose("direct")}>
-        {t("sidebar.new.direct")}
-      </MenuItem>
-      {!isGuest && (
-        <>
-          {mayCreateChannels && (
-            <MenuItem icon={<Hash size={17} />} onSelect={() => onChoose("channel")}>
-              {t("sidebar.new.channel")}
-            </MenuItem>
-          )}
-          <MenuItem icon={<UsersRound size={17} />} onSelect={() => onChoose("group")}>
-            {t("sidebar.new.group")}
-          </MenuItem>
-          <MenuSeparator />
-          <MenuItem icon={<Compass size={17} />} onSelect={() => onChoose("browse")}>
-            {t("sidebar.browse")}
-          </MenuItem>
-        </>
-      )}
+      <CommandItem command={NEW_DIRECT} />
+      <CommandItem command={NEW_CHANNEL} />
+      <CommandItem command={BROWSE_CHANNELS} />
     </Menu>
   );
 }

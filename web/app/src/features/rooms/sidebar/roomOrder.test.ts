@@ -1,19 +1,13 @@
+import type { Room } from "@kodama/client";
 import { expect, test } from "vitest";
-import { room } from "../../../../test/values";
+import { room } from "../../../../../packages/react/test/values";
 import { EMPTY_LAYOUT } from "../sidebarLayout";
-import { EMPTY_ORDER, type OrderContext, orderRooms, type RoomOrder } from "./roomOrder";
-import { toSections } from "./sections";
+import { EMPTY_ORDER, type OrderContext, orderRooms } from "./roomOrder";
+import { type SectionOptions, toSections } from "./sections";
 
-const CALM: OrderContext = {
-  openRoomId: undefined,
-  isMentioned: () => false,
-  isMuted: () => false,
-};
-
-function at(minute: number) {
-  const timestamp = new Date(Date.UTC(2026, 0, 15, 3, minute)).toISOString();
-  return { createdAt: timestamp };
-}
+const at = (minute: number) => ({
+  createdAt: new Date(Date.UTC(2026, 0, 15, 3, minute)).toISOString(),
+});
 
 const general = room({ roomId: "general", name: "general", unread: 3, ...at(1) });
 const tea = room({ roomId: "tea", name: "Tea", unread: 1, ...at(5) });
@@ -21,134 +15,129 @@ const ken = room({ roomId: "ken", roomType: "direct", name: null, unread: 1, ...
 const mei = room({ roomId: "mei", roomType: "direct", name: null, ...at(4) });
 const few = room({ roomId: "few", roomType: "group", name: null, ...at(9) });
 const rooms = [general, tea, ken, mei, few];
+const ALL = ["few", "mei", "ken", "general", "tea"];
 
-const VIEW = { layout: EMPTY_LAYOUT, collapsed: [], language: "en", now: Date.UTC(2026, 0, 16) };
+/** Forty channels, of which the first ten are beyond the row limit. */
+const many = Array.from({ length: 40 }, (_, i) =>
+  room({ roomId: `${10 + i}`, name: `${10 + i}`, ...at(i) }),
+);
 
-function shown(
-  places: RoomOrder,
-  of = rooms,
-  view = VIEW,
-  kinds = ["unreads", "channels", "directs"],
-) {
-  const sections = toSections(of, places, view);
-  return kinds.map((wanted) =>
-    sections.find(({ kind }) => kind === wanted)?.rooms.map(({ roomId }) => roomId),
-  );
+const OPTIONS: SectionOptions = {
+  layout: EMPTY_LAYOUT,
+  collapsed: [],
+  unreadOnly: false,
+  latestFirst: false,
+  language: "en",
+  now: Date.UTC(2026, 0, 16),
+};
+
+/** Returns a function that applies the next state of the rooms and returns the visible rows. */
+function list(options: Partial<SectionOptions> = {}) {
+  let order = EMPTY_ORDER;
+  return (of: readonly Room[], context: Partial<OrderContext> = {}) => {
+    order = orderRooms(order, of, { openRoomId: undefined, isFrozen: false, ...context });
+    return toSections(of, order, { ...OPTIONS, ...options }).flatMap(({ rooms, shown }) =>
+      rooms.filter((room) => shown.has(room)).map(({ roomId }) => roomId),
+    );
+  };
 }
 
-const read = (room: (typeof rooms)[number]) => ({ ...room, unread: 0 });
+const change = (of: readonly Room[], roomId: string, fields: Partial<Room>) =>
+  of.map((room) => (room.roomId === roomId ? { ...room, ...fields } : room));
+const read = (of: readonly Room[]) => of.map((room) => ({ ...room, unread: 0, unreadMentions: 0 }));
+const NEW_MESSAGE = { unread: 1, ...at(50) };
 
-test("mentions lead the unread rooms, and unread direct rooms lead their section", () => {
-  const places = orderRooms(EMPTY_ORDER, rooms, { ...CALM, isMentioned: (id) => id === "general" });
-
-  expect(shown(places)).toEqual([["general", "tea"], [], ["ken", "few", "mei"]]);
+test("direct messages are listed by activity and channels by name, whether unread or not", () => {
+  expect(list()(change(rooms, "tea", { unreadMentions: 1 }))).toEqual(ALL);
 });
 
-test("a room that is read stays until the next one is opened", () => {
-  const opened = orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, {
-    ...CALM,
-    openRoomId: "ken",
-  });
-  const after = rooms.map((room) => (room.roomId === "ken" ? read(room) : room));
-  const looking = orderRooms(opened, after, { ...CALM, openRoomId: "ken" });
-  expect(shown(looking, after)[2]).toEqual(["ken", "few", "mei"]);
-
-  const next = orderRooms(looking, after, { ...CALM, openRoomId: "mei" });
-  expect(shown(next, after)).toEqual([["tea", "general"], [], ["few", "mei", "ken"]]);
+test.each([false, true])("opening and reading move no row (unread only: %s)", (unreadOnly) => {
+  const next = list({ unreadOnly });
+  const all = [...rooms, ...change(many, "10", { unread: 1 })];
+  const rows = next(all);
+  expect(rows).toContain("10");
+  for (const openRoomId of rows) {
+    expect(next(read(all), { openRoomId })).toEqual(rows);
+  }
 });
 
-test("a room that is read on another device leaves the unread section at once", () => {
-  const after = rooms.map((room) => (room.roomId === "tea" ? read(room) : room));
-
-  expect(orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), after, CALM)).toEqual(
-    orderRooms(EMPTY_ORDER, after, CALM),
-  );
+test.each([
+  [false, ALL],
+  [true, ["ken", "few", "mei", "general", "tea"]],
+])("a message moves a direct message only in a list with times (%s)", (latestFirst, rows) => {
+  const next = list({ latestFirst });
+  next(rooms);
+  expect(next(change(rooms, "ken", NEW_MESSAGE))).toEqual(rows);
 });
 
-test("a room with an unread mention is unread even if its messages are read", () => {
-  const calm = rooms.map(read);
-  const places = orderRooms(EMPTY_ORDER, calm, { ...CALM, isMentioned: (id) => id === "tea" });
-
-  expect(shown(places, calm)[0]).toEqual(["tea"]);
+test("a hidden room with a new message appears once the pointer has left", () => {
+  const next = list();
+  const rows = next(many);
+  const after = change(change(many, "10", NEW_MESSAGE), "30", { name: "Renamed" });
+  expect(next(after, { isFrozen: true })).toEqual(rows);
+  expect(next(after).slice(0, 2)).toEqual(["10", "21"]);
 });
 
-test("messages in the open room do not reorder the list", () => {
-  const calm = rooms.map(read);
-  const before = orderRooms(EMPTY_ORDER, calm, { ...CALM, openRoomId: "mei" });
-  const busy = calm.map((item) =>
-    item.roomId === "mei" ? { ...item, unread: 1, ...at(30) } : item,
-  );
-
-  expect(shown(orderRooms(before, busy, { ...CALM, openRoomId: "mei" }), busy)).toEqual(
-    shown(before, calm),
-  );
+test("a new room is listed last until the pointer has left, unless it came with a page", () => {
+  const next = list();
+  next([general, tea]);
+  const paged = next([general, tea, mei], { isFrozen: true, isPageLoaded: true });
+  expect(paged).toEqual(["mei", "general", "tea"]);
+  expect(next([general, tea, mei, few], { isFrozen: true })).toEqual([...paged, "few"]);
+  expect(next([general, tea, mei, few])).toEqual(["few", ...paged]);
 });
 
-test("a muted room becomes unread only for a mention", () => {
-  const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
-
-  expect(shown(orderRooms(EMPTY_ORDER, rooms, muted))[1]).toEqual(["tea"]);
-  expect(shown(orderRooms(EMPTY_ORDER, rooms, { ...muted, isMentioned: () => true }))[0]).toContain(
-    "tea",
-  );
+test("a room beyond the row limit stays listed after the user has left it", () => {
+  const next = list();
+  const rows = next(many, { openRoomId: "10" });
+  expect(rows).toHaveLength(31);
+  expect(next(many, { openRoomId: "30" })).toEqual(rows);
 });
 
-test("a room leaves the unread section as soon as it is muted", () => {
-  const muted = { ...CALM, isMuted: (id: string) => id === "tea" };
-
-  expect(shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, muted))[1]).toEqual(["tea"]);
+test("the previous room stays in its collapsed section until the pointer has left", () => {
+  const next = list({ collapsed: ["directs"] });
+  const rows = next(rooms, { openRoomId: "mei" });
+  expect(next(rooms, { openRoomId: "tea", isFrozen: true })).toEqual(rows);
+  expect(next(rooms, { openRoomId: "tea" })).toEqual(["general", "tea"]);
 });
 
-test("the open room also leaves when muted, unless it had a mention", () => {
-  const open = { ...CALM, openRoomId: "tea" };
-  const muted = { ...open, isMuted: (id: string) => id === "tea" };
-  const called = { ...open, isMentioned: (id: string) => id === "tea" };
-  const after = rooms.map((room) => (room.roomId === "tea" ? read(room) : room));
-
-  expect(shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, open), after, muted), after)[1]).toEqual([
+test("the filter lists the open room, and a muted room only for a mention", () => {
+  const muted = change(rooms, "tea", { notificationSettings: { level: "none" } });
+  const next = list({ unreadOnly: true });
+  expect(next(muted, { openRoomId: "mei" })).toEqual(["mei", "ken", "general"]);
+  expect(next(change(read(muted), "tea", { unreadMentions: 1 }), { dropsRead: true })).toEqual([
     "tea",
   ]);
-  expect(
-    shown(orderRooms(orderRooms(EMPTY_ORDER, rooms, called), after, muted), after)[0],
-  ).toContain("tea");
 });
 
-test("placement is idempotent", () => {
-  const context = { ...CALM, openRoomId: "ken" };
-  const once = orderRooms(EMPTY_ORDER, rooms, context);
+const sectionsOf = (options: Partial<SectionOptions>) =>
+  toSections(rooms, orderRooms(EMPTY_ORDER, rooms, { openRoomId: undefined, isFrozen: false }), {
+    ...OPTIONS,
+    ...options,
+  });
 
-  expect(orderRooms(once, rooms, context)).toEqual(once);
-});
-
-test("lists a room once: as a favorite, else in its first section, also while it is unread", () => {
+test("lists a room once: as a favorite, else in its first section", () => {
   const sections = [
     { name: "One", roomIds: ["mei", "left", "tea", "general"] },
     { name: "Two", roomIds: ["general"] },
   ];
   const layout = { rev: 1, favorites: ["tea"], sections };
-  expect(
-    toSections(rooms, orderRooms(EMPTY_ORDER, rooms, CALM), { ...VIEW, layout }).map(
-      ({ kind, rooms }) => [kind, ...rooms],
-    ),
-  ).toEqual([
+  expect(sectionsOf({ layout }).map(({ kind, rooms }) => [kind, ...rooms])).toEqual([
     ["favorites", tea],
     ["custom", mei, general],
     ["custom"],
-    ["directs", ken, few],
-    ["unreads"],
+    ["directs", few, ken],
     ["channels"],
     ["quiet"],
+    ["arrived"],
   ]);
 });
 
 test.each([
   [29, []],
-  [30, ["mei"]],
+  [30, [mei]],
 ])("after %i days, folds quiet rooms that are neither unread nor placed", (days, quiet) => {
-  const view = {
-    ...VIEW,
-    layout: { ...EMPTY_LAYOUT, favorites: ["few"] },
-    now: VIEW.now + days * 86_400_000,
-  };
-  expect(shown(orderRooms(EMPTY_ORDER, rooms, CALM), rooms, view, ["quiet"])).toEqual([quiet]);
+  const layout = { ...EMPTY_LAYOUT, favorites: ["few"] };
+  const sections = sectionsOf({ layout, now: OPTIONS.now + days * 86_400_000 });
+  expect(sections.find(({ kind }) => kind === "quiet")?.rooms).toEqual(quiet);
 });

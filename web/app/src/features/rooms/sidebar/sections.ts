@@ -1,94 +1,99 @@
 import { isDirectMessage, type Room, type SidebarLayout } from "@kodama/client";
-import { activityOf } from "../../../chat/store/rooms";
-import { nameComparator } from "../../../text/collation";
-import type { RoomOrder } from "./roomOrder";
+import { nameComparator } from "@kodama/react/internal/text/collation";
+import { type Placement, PRIORITY, type RoomOrder } from "./roomOrder";
 
 /** A room without a message for this long is listed under "More". */
 const QUIET_MS = 30 * 86_400_000;
 
 /** The rows that a section shows until the user asks for all. They keep every heading within reach. */
-const ROW_LIMITS = { favorites: 30, custom: 30, directs: 8, unreads: 20, channels: 30, quiet: 30 };
-
-export type SectionKind = keyof typeof ROW_LIMITS;
+const ROW_LIMITS = { favorites: 30, custom: 30, directs: 8, channels: 30, quiet: 30 };
 
 export interface Section {
-  readonly kind: SectionKind;
+  /** `arrived` has the rooms that the user has joined while the pointer is over the list. */
+  readonly kind: keyof typeof ROW_LIMITS | "arrived";
   /** Set for a section that the user created. */
   readonly name: string | undefined;
   readonly collapsed: boolean;
   readonly rooms: readonly Room[];
-  /** The rooms within the row limit: the unread ones, then the most recently active. */
-  readonly preferred: ReadonlySet<Room>;
+  /** The rooms that are shown until the user expands the section or asks for all. */
+  readonly shown: ReadonlySet<Room>;
 }
+
+export interface SectionOptions {
+  readonly layout: SidebarLayout;
+  /** The collapsed default sections. */
+  readonly collapsed: readonly string[];
+  readonly unreadOnly: boolean;
+  /** Whether a new message moves a direct message to the top, as in a list that shows times. */
+  readonly latestFirst: boolean;
+  readonly language: string;
+  readonly now: number;
+}
+
+type Entry = Placement & { readonly room: Room };
 
 /** Lists each room once, in the sections of the sidebar from top to bottom. */
 export function toSections(
   rooms: readonly Room[],
-  order: RoomOrder,
-  {
-    layout,
-    collapsed,
-    language,
-    now,
-  }: {
-    readonly layout: SidebarLayout;
-    /** The collapsed default sections. */
-    readonly collapsed: readonly string[];
-    readonly language: string;
-    readonly now: number;
-  },
+  { placements, opened, pinned }: RoomOrder,
+  { layout, collapsed, unreadOnly, latestFirst, language, now }: SectionOptions,
 ): readonly Section[] {
   const compare = nameComparator(language);
-  const group = ({ roomId }: Room) => order.unread.get(roomId)?.group ?? 2;
-  const latest = ({ roomId }: Room) =>
-    order.unread.get(roomId)?.activity ?? order.activity.get(roomId) ?? "";
-  const byId = (a: Room, b: Room) => a.roomId.localeCompare(b.roomId);
-  const byName = (a: Room, b: Room) => compare(a.name ?? "", b.name ?? "") || byId(a, b);
-  const isUnread = (room: Room) => order.unread.has(room.roomId);
+  const byId = (a: Entry, b: Entry) => a.room.roomId.localeCompare(b.room.roomId);
+  const byName = (a: Entry, b: Entry) => compare(a.name, b.name) || byId(a, b);
+  const time = latestFirst ? "activity" : "firstActivity";
+  const byTime = (a: Entry, b: Entry) => b[time].localeCompare(a[time]) || byId(a, b);
+  const entries = rooms.flatMap((room) => {
+    const placement = placements.get(room.roomId);
+    const passes = !unreadOnly || placement?.wasUnread || pinned.includes(room.roomId);
+    return placement && passes ? { ...placement, room } : [];
+  });
   const rest = new Set(
-    rooms.toSorted(
-      (a, b) => group(a) - group(b) || latest(b).localeCompare(latest(a)) || byId(a, b),
+    entries.sort(
+      (a, b) => a.priority - b.priority || b.activity.localeCompare(a.activity) || byId(a, b),
     ),
   );
 
   const take = (
-    kind: SectionKind,
-    belongs: (room: Room) => boolean,
-    sort?: typeof byId,
+    kind: keyof typeof ROW_LIMITS,
+    belongs: (entry: Entry) => boolean,
+    sort: typeof byId,
+    { name, isCollapsed = collapsed.includes(kind) }: { name?: string; isCollapsed?: boolean } = {},
   ): Section => {
-    const taken = [...rest].filter((room) => belongs(room) && rest.delete(room));
+    const taken = [...rest].filter((entry) => belongs(entry) && rest.delete(entry));
+    const shown = taken.filter(({ room: { roomId } }, index) =>
+      isCollapsed ? pinned.includes(roomId) : index < ROW_LIMITS[kind] || opened.includes(roomId),
+    );
     return {
       kind,
-      name: undefined,
-      collapsed: collapsed.includes(kind),
-      rooms: sort ? taken.toSorted(sort) : taken,
-      preferred: new Set(taken.slice(0, ROW_LIMITS[kind])),
+      name,
+      collapsed: isCollapsed,
+      rooms: taken.sort(sort).map(({ room }) => room),
+      shown: new Set(shown.map(({ room }) => room)),
     };
   };
-  const takeListed = (kind: SectionKind, ids: readonly string[]) =>
-    take(
-      kind,
-      ({ roomId }) => ids.includes(roomId),
-      (a, b) => ids.indexOf(a.roomId) - ids.indexOf(b.roomId),
-    );
+  const listedIn = (ids: readonly string[]) =>
+    [
+      ({ room }: Entry) => ids.includes(room.roomId),
+      (a: Entry, b: Entry) => ids.indexOf(a.room.roomId) - ids.indexOf(b.room.roomId),
+    ] as const;
 
-  const favorites = takeListed("favorites", layout.favorites);
-  const custom = layout.sections.map(({ name, roomIds, collapsed = false }) => ({
-    ...takeListed("custom", roomIds),
-    name,
-    collapsed,
-  }));
+  const favorites = take("favorites", ...listedIn(layout.favorites));
+  const custom = layout.sections.map(({ name, roomIds, collapsed: isCollapsed = false }) =>
+    take("custom", ...listedIn(roomIds), { name, isCollapsed }),
+  );
   const quiet = take(
     "quiet",
-    (room) =>
-      !isUnread(room) && !room.unreadThreads && Date.parse(activityOf(room)) < now - QUIET_MS,
+    ({ priority, activity }) => priority === PRIORITY.read && Date.parse(activity) < now - QUIET_MS,
+    byTime,
   );
+  const arrived = rooms.filter(({ roomId }) => !placements.has(roomId));
   return [
     favorites,
     ...custom,
-    take("directs", isDirectMessage),
-    take("unreads", isUnread),
+    take("directs", ({ room }) => isDirectMessage(room), byTime),
     take("channels", () => true, byName),
     quiet,
+    { kind: "arrived", name: undefined, collapsed: false, rooms: arrived, shown: new Set(arrived) },
   ];
 }

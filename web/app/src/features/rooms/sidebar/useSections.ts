@@ -1,28 +1,70 @@
-import { useMemo, useRef } from "react";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useToday } from "@kodama/react/internal/i18n/today";
+import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
-import { useChat, useChatState } from "../../../chat/context";
-import { isMuted } from "../../../chat/store/muted";
-import { useLanguage } from "../../../i18n/i18n";
-import { useToday } from "../../../i18n/today";
-import { collapsedOf, useSidebarLayout } from "../sidebarLayout";
+import { collapsedOf, useSidebarLayout, visitedOf } from "../sidebarLayout";
 import { EMPTY_ORDER, orderRooms } from "./roomOrder";
-import { type Section, toSections } from "./sections";
+import { toSections } from "./sections";
 
-/** Returns the user's rooms in sections. They are reordered only when another room is opened. */
-export function useSections(openRoomId: string | undefined): readonly Section[] {
+function onVisibilityChange(listener: () => void): () => void {
+  document.addEventListener("visibilitychange", listener);
+  return () => document.removeEventListener("visibilitychange", listener);
+}
+
+/**
+ * Returns the user's rooms in sections, and a ref for the element that contains the list. No
+ * row moves while the pointer is over that element. A read room leaves the "Unread only" filter
+ * only while the list is out of sight.
+ */
+export function useSections(openRoomId: string | undefined, unreadOnly: boolean) {
+  const chat = useChat();
   const layout = useSidebarLayout();
-  const collapsed = useStore(collapsedOf(useChat()));
+  const collapsed = useStore(collapsedOf(chat));
   const rooms = useChatState((state) => state.rooms);
+  const page = useChatState(({ roomsStatus, roomsCursor }) => `${roomsStatus} ${roomsCursor}`);
   const language = useLanguage((state) => state.language);
   const now = useToday().getTime();
-  const order = useRef(EMPTY_ORDER);
-  return useMemo(() => {
+  const isNarrow = useWidth() === "narrow";
+  const isHidden = useSyncExternalStore(onVisibilityChange, () => document.hidden);
+  const [isHovered, setHovered] = useState(false);
+  const last = useRef({
+    order: { ...EMPTY_ORDER, opened: visitedOf(chat).getState() },
+    page: "",
+    unreadOnly,
+  });
+  const sections = useMemo(() => {
     const joined = [...rooms.values()].filter((room) => room.role !== null);
-    order.current = orderRooms(order.current, joined, {
+    const isOutOfSight = isHidden || (isNarrow && openRoomId !== undefined);
+    const before = last.current;
+    const order = orderRooms(before.order, joined, {
       openRoomId,
-      isMentioned: (roomId) => !!rooms.get(roomId)?.unreadMentions,
-      isMuted: (roomId) => isMuted(rooms.get(roomId)?.notificationSettings),
+      isFrozen: isHovered && !isOutOfSight && before.order.placements.size > 0,
+      isPageLoaded: page !== before.page,
+      dropsRead: isOutOfSight || unreadOnly !== before.unreadOnly,
     });
-    return toSections(joined, order.current, { layout, collapsed, language, now });
-  }, [rooms, openRoomId, layout, collapsed, language, now]);
+    last.current = { order, page, unreadOnly };
+    const options = { layout, collapsed, unreadOnly, latestFirst: isNarrow, language, now };
+    return toSections(joined, order, options);
+  }, [
+    rooms,
+    page,
+    openRoomId,
+    layout,
+    collapsed,
+    unreadOnly,
+    language,
+    now,
+    isNarrow,
+    isHidden,
+    isHovered,
+  ]);
+  // React would also report the pointer in a dialog that the list renders into a portal.
+  const ref = useCallback((element: HTMLElement | null) => {
+    const update = ({ type }: Event) => setHovered(type === "pointerenter");
+    element?.addEventListener("pointerenter", update);
+    element?.addEventListener("pointerleave", update);
+  }, []);
+  return { sections, ref };
 }

@@ -1,8 +1,8 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState } from "react";
 import { SERVER } from "../../../browser/base";
-import { useT } from "../../../i18n/i18n";
-import { ErrorNotice } from "../../../ui/Notice";
 
 const SCAN_INTERVAL_MS = 200;
 const LINK_PREFIX = `${SERVER}/qr#`;

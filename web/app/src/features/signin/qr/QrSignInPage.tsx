@@ -1,12 +1,12 @@
 import { KodamaApi, ProblemError, type Session } from "@kodama/client";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { useEffect, useState } from "react";
 import { navigate, previousRoute } from "../../../browser/router";
-import { useT } from "../../../i18n/i18n";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
 import { AuthLayout } from "../AuthLayout";
 import { InvalidLink } from "../InvalidLink";
 import { describeSignInError } from "../policy";

@@ -1,11 +1,11 @@
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { isolateName, Sentence } from "../../../i18n/Sentence";
-import { LoadStatus } from "../../../requests/LoadStatus";
-import { useAction } from "../../../requests/useAction";
-import { useLoad } from "../../../requests/useLoad";
-import { Button } from "../../../ui/Button";
-import { ErrorNotice } from "../../../ui/Notice";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
+import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { describeSignInError } from "../policy";
 import { redirectToProvider } from "../singleSignOn";
 

@@ -1,9 +1,9 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { Button } from "@kodama/react/internal/ui/Button";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
 import { type FormEvent, type ReactNode, useState } from "react";
-import { useT } from "../../../i18n/i18n";
-import { useAction } from "../../../requests/useAction";
-import { Button } from "../../../ui/Button";
-import { Field } from "../../../ui/Field";
-import { ErrorNotice } from "../../../ui/Notice";
 import { describeSignInError } from "../policy";
 
 /** An inline form with a single field. */

@@ -1,8 +1,8 @@
 import type { TwoFactorSetup, TwoFactorStatus } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { useState } from "react";
-import { useChat } from "../../../chat/context";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
 import { InlinePrompt } from "./InlinePrompt";
 import { AuthenticatorSetup, RecoveryCodes } from "./TwoFactorSteps";
 

@@ -1,6 +1,6 @@
 import type { TwoFactorSetup } from "@kodama/client";
-import { useT } from "../../../i18n/i18n";
-import { Button } from "../../../ui/Button";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { Button } from "@kodama/react/internal/ui/Button";
 import { CopyField } from "../../../ui/CopyField";
 import { QrCode } from "../../../ui/QrCode";
 import { InlinePrompt } from "./InlinePrompt";

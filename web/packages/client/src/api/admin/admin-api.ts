@@ -4,8 +4,6 @@ import type { CallOptions } from "../../http/types.js";
 import type { NewEvent } from "../../live-events/types.js";
 import { ApiBase, applyMixins } from "../api-base.js";
 import { AdminKeysApi } from "../apikeys/admin-keys-api.js";
-import type { StoredFiles } from "../attachments/types.js";
-import type { IceServer } from "../calls/types.js";
 import { AdminComplianceMethods } from "../compliance/admin-methods.js";
 import { AdminConfigApi } from "../config/admin-config-api.js";
 import { AdminGroupsApi } from "../groups/admin-groups-api.js";
@@ -14,21 +12,23 @@ import { AdminBotsApi } from "../integrations/admin-bots-api.js";
 import { AdminInvitationMethods } from "../invitations/admin-methods.js";
 import { AdminLdapApi } from "../ldap/admin-ldap-api.js";
 import { AdminReportsApi } from "../moderation/admin-reports-api.js";
-import type { MessageDelivery } from "../notifications/types.js";
 import { adminUserPath } from "../paths.js";
 import { AdminRoomsApi } from "../rooms/admin-rooms-api.js";
-import type { NewRoom } from "../rooms/types.js";
-import { AdminSignInMethods } from "../signin/admin-methods.js";
-import { AdminUserMethods } from "../users/admin-methods.js";
 import type {
   AuditPage,
-  AuditRange,
   EditableSettings,
   Health,
+  IceServer,
+  MessageDelivery,
   Metrics,
+  NewRoom,
   ServerSettings,
+  StoredFiles,
   UsageStatistics,
-} from "./types.js";
+} from "../schemas.js";
+import { AdminSignInMethods } from "../signin/admin-methods.js";
+import { AdminUserMethods } from "../users/admin-methods.js";
+import type { AuditRange } from "./types.js";
 
 export interface AdminApi
   extends AdminUserMethods,

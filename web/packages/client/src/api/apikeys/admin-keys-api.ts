@@ -1,7 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ApiKeyList, CreatedApiKey, NewApiKey } from "./types.js";
+import type { ApiKeyList, CreatedApiKey, NewApiKey } from "../schemas.js";
 
 /** Manages API keys. */
 export class AdminKeysApi extends ApiBase {

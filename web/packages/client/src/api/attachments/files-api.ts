@@ -4,7 +4,7 @@ import { checkReadable } from "../../http/upload.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
 import type { PreviewOptions } from "../rooms/types.js";
-import type { Attachment, FileLink, FilePage, StoredFiles } from "./types.js";
+import type { Attachment, FileLink, FilePage, StoredFiles } from "../schemas.js";
 
 /** Files of at least this size use a resumable upload. */
 const MIN_RESUMABLE_BYTES = 1 << 20;

@@ -3,6 +3,7 @@ import type { HttpClient } from "../../http/http-client.js";
 import type { UploadOptions } from "../../http/types.js";
 import { checkReadable } from "../../http/upload.js";
 import { Backoff } from "../../runtime/backoff.js";
+import { sleep } from "../../runtime/timing.js";
 
 /** The responses to the creation request from an older server without resumable uploads. */
 const UNSUPPORTED_STATUSES = new Set([404, 405]);
@@ -140,18 +141,4 @@ function isRetryable(error: unknown): boolean {
 
 function retryAfter(error: unknown): number {
   return error instanceof ProblemError ? (error.retryAfterMs ?? 0) : 0;
-}
-
-function sleep(waitMs: number, signal: AbortSignal | undefined): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const abort = () => {
-      clearTimeout(timer);
-      reject(signal?.reason);
-    };
-    const timer = setTimeout(() => {
-      signal?.removeEventListener("abort", abort);
-      resolve();
-    }, waitMs);
-    signal?.addEventListener("abort", abort, { once: true });
-  });
 }

@@ -2,7 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
-import type { Call, JoinCallRequest, JoinedCall } from "./types.js";
+import type { Call, JoinCallRequest, JoinedCall } from "../schemas.js";
 
 /** Starts, joins and leaves voice and video calls. A room has at most one call. */
 export class CallsApi extends ApiBase {

@@ -2,7 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
-import type { LegalHold } from "./types.js";
+import type { LegalHold } from "../schemas.js";
 
 /** The `AdminApi` methods for legal holds and data archives. */
 export abstract class AdminComplianceMethods extends ApiBase {

@@ -2,7 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
-import type { Retention } from "./types.js";
+import type { Retention } from "../schemas.js";
 
 /** The `KodamaApi` methods for retention and data archives. */
 export abstract class ComplianceMethods extends ApiBase {

@@ -1,8 +1,13 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ScannerTestResult } from "../attachments/types.js";
-import type { LdapTestResult } from "../ldap/types.js";
-import type { ConfigValues, ConnectionReport, ServerConfig, SignInPreview } from "./types.js";
+import type {
+  ConfigValues,
+  ConnectionReport,
+  LdapTestResult,
+  ScannerTestResult,
+  ServerConfig,
+  SignInPreview,
+} from "../schemas.js";
 
 /** Runtime settings: policies, email, single sign-on and LDAP. */
 export class AdminConfigApi extends ApiBase {

@@ -1,7 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Draft, DraftList, DraftUpdate } from "./types.js";
+import type { Draft, DraftList, DraftUpdate } from "../schemas.js";
 
 /** Unsent messages that the user's devices share. A `state` event with `drafts` reports a change. */
 export class DraftsApi extends ApiBase {

@@ -1,6 +1,6 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { CustomEmoji, EmojiList } from "./types.js";
+import type { CustomEmoji, EmojiList } from "../schemas.js";
 
 /**
  * Manages custom emoji. The server settings determine whether members can add emoji. Members can

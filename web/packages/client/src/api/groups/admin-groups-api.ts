@@ -2,7 +2,8 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Group, GroupMemberPage, GroupPage, GroupRange, NewGroup } from "./types.js";
+import type { Group, GroupMemberPage, GroupPage, NewGroup } from "../schemas.js";
+import type { GroupRange } from "./types.js";
 
 /** Manages user groups. The server updates the members of a group's rooms within 5 seconds. */
 export class AdminGroupsApi extends ApiBase {

@@ -1,7 +1,8 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Group, GroupMemberPage, GroupPage, GroupRange } from "./types.js";
+import type { Group, GroupMemberPage, GroupPage } from "../schemas.js";
+import type { GroupRange } from "./types.js";
 
 /** Reads user groups. Guests can call only `mine`, which returns no groups for them. */
 export class GroupsApi extends ApiBase {

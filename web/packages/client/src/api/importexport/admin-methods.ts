@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, UploadOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Export, Import } from "./types.js";
+import type { Export, Import } from "../schemas.js";
 
 /** The `AdminApi` methods for imports and exports. */
 export abstract class AdminImportExportMethods extends ApiBase {

@@ -2,7 +2,8 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { InboxMessages, InboxQuery, ReadPositionList, ReadPositions } from "./types.js";
+import type { InboxMessages, ReadPositionList, ReadPositions } from "../schemas.js";
+import type { InboxQuery } from "./types.js";
 
 /** Reads the new messages of many rooms and threads, and marks them as read, in one request each. */
 export class InboxApi extends ApiBase {

@@ -1,15 +1,16 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ManifestPreview, NewManifestBot } from "./manifest-types.js";
 import type {
   AnyBotPermission,
   Bot,
   BotChange,
   BotKeys,
+  ManifestPreview,
   NewBot,
   UnsupportedSlackMethod,
-} from "./types.js";
+} from "../schemas.js";
+import type { NewManifestBot } from "./manifest-types.js";
 
 /** Manages bot accounts. For administrators. */
 export class AdminBotsApi extends ApiBase {

@@ -2,25 +2,24 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { BlockAction } from "../blocks/types.js";
 import type { MessageCallOptions } from "../messages/call-options.js";
-import type { Message } from "../messages/types.js";
 import { actionPath, messagePath, roomPath } from "../paths.js";
 import type {
   AgentThreads,
+  BlockAction,
   BotResponse,
   BotStatus,
-  InteractionOptions,
+  Message,
   NewEphemeralMessage,
   NewStream,
-  PressOptions,
   RoomCommand,
   Shortcut,
   ShortcutRun,
   StreamPiece,
   StreamResult,
   StreamState,
-} from "./types.js";
+} from "../schemas.js";
+import type { InteractionOptions, PressOptions } from "./types.js";
 
 /**
  * Commands, controls, shortcuts, ephemeral messages and streamed answers.

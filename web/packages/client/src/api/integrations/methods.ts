@@ -8,7 +8,7 @@ import type {
   IncomingWebhook,
   Integrations,
   OutgoingWebhook,
-} from "./types.js";
+} from "../schemas.js";
 
 /** The `KodamaApi` methods for incoming and outgoing webhooks. */
 export abstract class WebhookMethods extends ApiBase {

@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { ListEncoding, UserListPreview } from "./types.js";
+import type { ListEncoding, UserListPreview } from "../schemas.js";
 
 /** The `AdminApi` methods for bulk invitations. */
 export abstract class AdminInvitationMethods extends ApiBase {

@@ -1,7 +1,13 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { EmailInviteRequest, Invitation, Invite, InviteRequest, NewInvite } from "./types.js";
+import type {
+  EmailInviteRequest,
+  Invitation,
+  Invite,
+  InviteRequest,
+  NewInvite,
+} from "../schemas.js";
 
 /** The `KodamaApi` methods for invitations. */
 export abstract class InvitationMethods extends ApiBase {

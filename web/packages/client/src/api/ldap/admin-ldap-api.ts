@@ -1,7 +1,7 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { LdapStatus, LdapSyncRequest, LdapTestResult } from "./types.js";
+import type { LdapStatus, LdapSyncRequest, LdapTestResult } from "../schemas.js";
 
 /** LDAP and Active Directory sync. Without LDAP, `test` and `sync` fail with `not_configured`. */
 export class AdminLdapApi extends ApiBase {

@@ -1,6 +1,6 @@
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { CreatedMcpClient, McpClient, McpConsent, McpScope } from "./types.js";
+import type { CreatedMcpClient, McpClient, McpConsent, McpScope } from "../schemas.js";
 
 /** The `KodamaApi` methods for MCP (Model Context Protocol) clients. */
 export abstract class McpMethods extends ApiBase {

@@ -2,17 +2,11 @@ import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { actionPath, messagePath, roomPath } from "../paths.js";
-import type { ResponseOptions, VoterPage } from "../polls/types.js";
+import type { ResponseOptions } from "../polls/types.js";
 import type { PreviewOptions } from "../rooms/types.js";
+import type { ChangePage, Message, ReactorPage, ReaderPage, VoterPage } from "../schemas.js";
 import type { MessageCallOptions } from "./call-options.js";
-import type {
-  ChangePage,
-  ChangeRange,
-  Message,
-  ReactorPage,
-  ReaderPage,
-  ReaderState,
-} from "./types.js";
+import type { ChangeRange, ReaderState } from "./types.js";
 
 /**
  * Edits, deletes, reacts to, pins, votes on and confirms messages. Every call is idempotent and

@@ -4,14 +4,8 @@ import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { roomPath } from "../paths.js";
 import type { PreviewOptions } from "../rooms/types.js";
-import type {
-  Accepted,
-  DeviceCursor,
-  HistoryRange,
-  MessageList,
-  MessagePage,
-  NewMessage,
-} from "./types.js";
+import type { Accepted, DeviceCursor, MessageList, MessagePage, NewMessage } from "../schemas.js";
+import type { HistoryRange } from "./types.js";
 
 /** The `KodamaApi` methods for messages, read markers and device cursors. */
 export abstract class MessageMethods extends ApiBase {

@@ -1,4 +1,4 @@
-import type { Placement } from "./types.js";
+import type { Placement } from "../schemas.js";
 
 /** Returns only the placement fields that are set. */
 export function placementOf({ quoteSeq, threadSeq, inRoom, quiet }: Placement): Placement {

@@ -2,7 +2,8 @@ import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { messagePath } from "../paths.js";
-import type { ThreadPage, ThreadRange } from "./types.js";
+import type { ThreadPage } from "../schemas.js";
+import type { ThreadRange } from "./types.js";
 
 /**
  * The threads that the caller started, replied to or follows. If a call is given the `seq` of a

@@ -1,7 +1,8 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { MessageReport, ReportPage, ReportRange, ReportState } from "./types.js";
+import type { MessageReport, ReportPage, ReportState } from "../schemas.js";
+import type { ReportRange } from "./types.js";
 
 /** The moderation queue of reported messages. */
 export class AdminReportsApi extends ApiBase {

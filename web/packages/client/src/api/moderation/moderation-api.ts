@@ -2,8 +2,7 @@ import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type { MessageCallOptions } from "../messages/call-options.js";
 import { actionPath, roomPath } from "../paths.js";
-import type { User } from "../users/types.js";
-import type { Ban } from "./types.js";
+import type { Ban, User } from "../schemas.js";
 
 /** Blocks users, reports messages and bans users from rooms. */
 export class ModerationApi extends ApiBase {

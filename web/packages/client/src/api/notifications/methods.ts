@@ -5,7 +5,6 @@ import { messagePath, roomPath } from "../paths.js";
 import type {
   Device,
   DeviceDelivery,
-  EmailNotificationChange,
   EmailNotificationSettings,
   LargeChannelLevel,
   MessageDelivery,
@@ -13,7 +12,8 @@ import type {
   PushCapabilities,
   PushRequest,
   RoomNotificationSettings,
-} from "./types.js";
+} from "../schemas.js";
+import type { EmailNotificationChange } from "./types.js";
 
 /** The `KodamaApi` methods for push and email notifications. */
 export abstract class NotificationMethods extends ApiBase {

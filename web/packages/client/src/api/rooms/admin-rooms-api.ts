@@ -2,14 +2,14 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { User } from "../users/types.js";
 import type {
   AdminRoom,
   AdminRoomChange,
   AdminRoomPage,
-  AdminRoomRange,
   DefaultChannel,
-} from "./types.js";
+  User,
+} from "../schemas.js";
+import type { AdminRoomRange } from "./types.js";
 
 /**
  * Manages the ownership and archiving of channels and groups, for server administrators. It gives
@@ -21,7 +21,7 @@ export class AdminRoomsApi extends ApiBase {
     return this.http.get(withQuery("/admin/rooms", { ...range }), options);
   }
 
-  /** Changes the owner of a room, archives it or unarchives it. */
+  /** Changes the owner or the application data of a room, archives it or unarchives it. */
   change(roomId: string, change: AdminRoomChange, options?: CallOptions): Promise<AdminRoom> {
     return this.http.patch(adminRoomPath(roomId), toWire(change), options);
   }

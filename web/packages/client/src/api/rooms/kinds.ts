@@ -1,4 +1,4 @@
-import type { Room } from "./types.js";
+import type { Room } from "../schemas.js";
 
 /** Whether a room is a direct message to several users: a group without a name. */
 export function isGroupMessage(room: Pick<Room, "roomType" | "name">): boolean {

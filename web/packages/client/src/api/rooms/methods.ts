@@ -6,7 +6,6 @@ import { roomPath } from "../paths.js";
 import type {
   Channel,
   EventPage,
-  EventRange,
   EventsFrom,
   MemberPage,
   NewRoom,
@@ -14,9 +13,9 @@ import type {
   Role,
   Room,
   RoomPage,
-  RoomRange,
   SidebarLayout,
-} from "./types.js";
+} from "../schemas.js";
+import type { EventRange, RoomRange } from "./types.js";
 
 /** The `KodamaApi` methods for rooms and their members. */
 export abstract class RoomMethods extends ApiBase {

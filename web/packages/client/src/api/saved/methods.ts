@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { SavedMessageList } from "./types.js";
+import type { SavedMessageList } from "../schemas.js";
 
 /** The `KodamaApi` methods for saved messages. */
 export abstract class SavedMessageMethods extends ApiBase {

@@ -7,7 +7,7 @@ import type {
   ScheduledMessage,
   ScheduledMessagePage,
   ScheduledMessageUpdate,
-} from "./types.js";
+} from "../schemas.js";
 
 /** Messages that the server sends later. `update` and `cancel` reject with `sent` once it has. */
 export class ScheduledApi extends ApiBase {

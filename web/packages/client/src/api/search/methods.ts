@@ -1,6 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import { ApiBase } from "../api-base.js";
-import type { SearchOptions, SearchResultPage } from "./types.js";
+import type { SearchResultPage } from "../schemas.js";
+import type { SearchOptions } from "./types.js";
 
 /** The `KodamaApi` methods for message search. */
 export abstract class SearchMethods extends ApiBase {
@@ -18,6 +19,7 @@ export abstract class SearchMethods extends ApiBase {
       limit,
       cursor,
       preview: options.preview ? "true" : undefined,
+      close: options.close ? "true" : undefined,
     });
     return this.http.get(path, options);
   }

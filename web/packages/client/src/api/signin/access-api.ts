@@ -2,9 +2,10 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { EmailAddress, EmailAddressChange } from "../users/types.js";
 import type {
   ConfirmedIdentity,
+  EmailAddress,
+  EmailAddressChange,
   Grant,
   Identity,
   IdentityProvider,
@@ -14,15 +15,14 @@ import type {
   PasskeyRegistration,
   PasskeyResponse,
   PasskeyUser,
-  Proof,
   ProviderCallback,
-  ProviderProof,
   ProviderRedirect,
   SignInCode,
   SignInCodeAccount,
   TwoFactorSetup,
   TwoFactorStatus,
-} from "./types.js";
+} from "../schemas.js";
+import type { Proof, ProviderProof } from "./types.js";
 
 /**
  * Single sign-on (OpenID Connect), passkeys, QR codes and two-factor authentication.

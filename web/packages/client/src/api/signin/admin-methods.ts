@@ -9,16 +9,16 @@ import type {
   Identity,
   ResetLink,
   UserSession,
-} from "./types.js";
+} from "../schemas.js";
 
 /** The `AdminApi` methods for other users' credentials, sessions and external identities. */
 export abstract class AdminSignInMethods extends ApiBase {
   /**
-   * Issues access tokens for up to 10,000 users. `expiresIn` is in seconds and defaults to the
-   * server's token lifetime.
+   * Issues access tokens for up to 10,000 users, by their user IDs or external IDs. `expiresIn` is
+   * in seconds and defaults to the server's token lifetime.
    */
   async createTokens(
-    userIds: readonly string[],
+    users: readonly string[] | { readonly externalIds: readonly string[] },
     expiresIn?: number,
     options?: CallOptions,
   ): Promise<
@@ -28,7 +28,8 @@ export abstract class AdminSignInMethods extends ApiBase {
       readonly expiresIn?: number;
     }[]
   > {
-    const body = { user_ids: userIds, expires_in: expiresIn };
+    const ids = "externalIds" in users ? { external_ids: users.externalIds } : { user_ids: users };
+    const body = { ...ids, expires_in: expiresIn };
     const response = await this.http.post<{
       tokens: { userId: string; accessToken: string; expiresIn?: number }[];
     }>("/admin/tokens", body, options);

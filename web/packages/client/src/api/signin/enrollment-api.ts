@@ -7,7 +7,7 @@ import type {
   PasskeyOptions,
   PasskeyResponse,
   TwoFactorSetup,
-} from "./types.js";
+} from "../schemas.js";
 
 /**
  * Adds the second factor that the sign-in policy requires. Pass the resulting `Grant` to

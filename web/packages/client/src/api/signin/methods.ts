@@ -1,17 +1,17 @@
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import { proofBody } from "./access-api.js";
 import type {
   Credentials,
   FirstAccount,
   Grant,
   PasswordReset,
-  Proof,
   Registration,
   ServerInfo,
   UserSession,
-} from "./types.js";
+} from "../schemas.js";
+import { proofBody } from "./access-api.js";
+import type { Proof } from "./types.js";
 
 /** The `KodamaApi` methods for sign-in, registration and sessions. */
 export abstract class SignInMethods extends ApiBase {

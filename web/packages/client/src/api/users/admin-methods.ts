@@ -4,14 +4,13 @@ import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import { adminUserPath } from "../paths.js";
 import type {
-  CreatedUser,
   UserAccount,
   UserAccountChange,
   UserAccountPage,
   UserAction,
   UserActionResult,
-  UserSearch,
-} from "./types.js";
+} from "../schemas.js";
+import type { CreatedUser, UserSearch } from "./types.js";
 
 /** The `AdminApi` methods for user management. */
 export abstract class AdminUserMethods extends ApiBase {
@@ -23,12 +22,17 @@ export abstract class AdminUserMethods extends ApiBase {
    */
   async createUsers(
     users: readonly {
-      readonly username: string;
+      /** Required without `externalId`. */
+      readonly username?: string | undefined;
       readonly displayName?: string | undefined;
       readonly externalId?: string | undefined;
       /** A verified address, which can receive password reset links. */
       readonly email?: string | undefined;
       readonly guest?: boolean | undefined;
+      /** Creates a guest who cannot edit their profile or open direct rooms. */
+      readonly managed?: boolean | undefined;
+      /** Replaces the application data. Its keys are not converted. */
+      readonly data?: Readonly<Record<string, unknown>> | undefined;
       /** When to deactivate the account. */
       readonly expiresAt?: string | undefined;
     }[],

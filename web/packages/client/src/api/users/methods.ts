@@ -2,8 +2,16 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { UserState } from "./state-types.js";
-import type { ChangedProfiles, ProfileChange, Self, User, UserPresence } from "./types.js";
+import type {
+  ChangedProfiles,
+  DirectoryPage,
+  ProfileChange,
+  Self,
+  User,
+  UserPresence,
+  UserProfile,
+  UserState,
+} from "../schemas.js";
 
 /** The `KodamaApi` methods for users and profiles. */
 export abstract class UserMethods extends ApiBase {
@@ -55,12 +63,17 @@ export abstract class UserMethods extends ApiBase {
 
   /**
    * Finds users by a substring of their names, best match first. `limit` is 1 to 100, default 20.
+   * With `roomId`, the members of that room come first if the caller is one of them.
    */
   findUsers(
     text: string,
-    options: CallOptions & { readonly limit?: number | undefined } = {},
+    options: CallOptions & {
+      readonly limit?: number | undefined;
+      readonly roomId?: string | undefined;
+    } = {},
   ): Promise<readonly User[]> {
-    const path = withQuery("/users", { query: text, limit: options.limit });
+    const { limit, roomId } = options;
+    const path = withQuery("/users", { query: text, limit, room_id: roomId });
     return this.http.list(path, "users", options);
   }
 
@@ -71,6 +84,26 @@ export abstract class UserMethods extends ApiBase {
 
   user(userId: string, options?: CallOptions): Promise<User> {
     return this.http.get(`/users/${encodeURIComponent(userId)}`, options);
+  }
+
+  /** Like `user`, with the phone number and the local time. Requires server 0.5.0. */
+  userProfile(userId: string, options?: CallOptions): Promise<UserProfile> {
+    return this.http.get(`/users/${encodeURIComponent(userId)}/profile`, options);
+  }
+
+  /**
+   * Lists users by name. Each word of `query` must occur in a name, the job title or the department.
+   * `limit` is 1 to 100, default 50. Requires server 0.5.0.
+   */
+  directory(
+    range: {
+      readonly query?: string | undefined;
+      readonly cursor?: string | undefined;
+      readonly limit?: number | undefined;
+    } = {},
+    options?: CallOptions,
+  ): Promise<DirectoryPage> {
+    return this.http.get(withQuery("/directory", { ...range }), options);
   }
 
   presence(userId: string, options?: CallOptions): Promise<UserPresence> {

@@ -2,15 +2,15 @@ import { withQuery } from "../../http/http-client.js";
 import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { BlockAction } from "../blocks/types.js";
 import type {
+  BlockAction,
   BotHome,
   BotTab,
   BotView,
   ViewClosing,
   ViewSubmission,
   ViewSubmissionResult,
-} from "./types.js";
+} from "../schemas.js";
 
 const viewPath = (viewId: string) => `/views/${encodeURIComponent(viewId)}`;
 const homePath = (botId: string) => `/bots/${encodeURIComponent(botId)}/home`;

@@ -14,6 +14,8 @@ import io.kodama.bench.scenario.HistoryScenario;
 import io.kodama.bench.scenario.IdleScenario;
 import io.kodama.bench.scenario.LatencyScenario;
 import io.kodama.bench.scenario.OverloadScenario;
+import io.kodama.bench.scenario.RelevanceScenario;
+import io.kodama.bench.scenario.RetainedValuesScenario;
 import io.kodama.bench.scenario.Scenario;
 import io.kodama.bench.scenario.ScenarioException;
 import io.kodama.bench.scenario.SearchScenario;
@@ -120,6 +122,21 @@ public final class Main implements Runnable {
         new EventsScenario());
     addScenario(
         line,
+        "small-rooms",
+        "Measure only the live events in rooms of ten, and compare with NATS.",
+        new EventsScenario().smallRoomsOnly());
+    addScenario(
+        line,
+        "game",
+        "Measure rooms of ten players who each publish a retained value 20 times a second.",
+        RetainedValuesScenario.GAME);
+    addScenario(
+        line,
+        "prices",
+        "Measure a price feed that a backend publishes to 10,000 watchers.",
+        RetainedValuesScenario.PRICES);
+    addScenario(
+        line,
         "storm",
         "Kill a server and measure how fast its clients reconnect.",
         new StormScenario());
@@ -135,6 +152,9 @@ public final class Main implements Runnable {
         "search",
         "Measure search latency in a large history, and the indexing delay.",
         new SearchScenario());
+    var relevance = new RelevanceScenario();
+    addScenario(line, "relevance", "Score search results against labeled queries.", relevance);
+    Objects.requireNonNull(line.getSubcommands().get("relevance")).addMixin("sets", relevance);
     addScenario(
         line,
         "changes",

@@ -47,7 +47,8 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(
       names = "--rates",
       split = ",",
-      description = "Message rates per second, in ascending order.")
+      description =
+          "Message rates per second, in ascending order. For game and prices: values per second from each publisher.")
   private final List<Integer> rates = new ArrayList<>();
 
   @Option(names = "--seconds", description = "Duration of each step, in seconds.")
@@ -56,7 +57,8 @@ final class ScenarioCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up",
       description =
-          "Seconds of warm-up load for latency, capacity, burst, overload, history and workday."
+          "Seconds of warm-up load for latency, capacity, burst, overload, history, workday,"
+              + " game and prices."
               + " Default: twice the step duration, at most 60.")
   private @Nullable Integer warmUp;
 
@@ -94,7 +96,7 @@ final class ScenarioCommand implements Callable<Integer> {
       names = "--threads",
       description =
           "Number of event loops in the load generator. Default: half the cores, or all for fanout"
-              + " and events.")
+              + " and the live event scenarios.")
   private @Nullable Integer threads;
 
   @Option(

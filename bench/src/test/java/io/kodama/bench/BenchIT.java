@@ -159,6 +159,17 @@ class BenchIT {
 
   @Test
   @Tag("long")
+  void shouldDeliverLatestRetainedValues() throws Exception {
+    for (String scenario : List.of("game", "prices")) {
+      BenchmarkResult result = run(scenario, "--users", "20", "--seconds", "1", "--warm-up", "0");
+
+      assertThat(metric(result, "offered")).isEqualTo(scenario.equals("game") ? 4_000 : 100);
+      assertThat(metric(result, "received")).isPositive();
+    }
+  }
+
+  @Test
+  @Tag("long")
   void shouldRunSoakScenario() throws Exception {
     BenchmarkResult result = run("soak", "--users", "30", "--seconds", "2");
 

@@ -21,7 +21,6 @@ import io.kodama.core.ingest.rabbit.LogOwner;
 import io.kodama.core.ingest.rabbit.RabbitIngestLog;
 import io.kodama.core.intake.ForwardRecordingLog;
 import io.kodama.core.live.LiveEventBus;
-import io.kodama.core.live.LiveSettings;
 import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.live.redis.RedisLiveEventBus;
 import io.kodama.core.live.redis.RedisStreamBuffers;
@@ -62,6 +61,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * The adapters of a cluster node, which shares PostgreSQL, Redis and RabbitMQ with the other nodes.
@@ -71,6 +71,8 @@ final class ClusterComposition implements ServerPorts {
 
   /** How long to wait for a database that starts at the same time as this process. */
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Duration PUSH_HEARTBEAT = Duration.ofSeconds(1);
 
   private final Config config;
   private final InstantSource clock;
@@ -101,12 +103,7 @@ final class ClusterComposition implements ServerPorts {
     this.readiness = readiness;
     this.lifecycle = lifecycle;
     this.instance = InstanceName.of(config.serverName());
-    redis =
-        ExternalService.connect(
-            "Redis",
-            config.redisUrl(),
-            "redis.url",
-            () -> RedisClients.connect(config::redisUrl, config::redisSentinel));
+    redis = connectRedis(() -> RedisClients.connect(config::redisUrl, config::redisSentinel));
     lifecycle.onStop("Redis", redis::close);
     readiness.add("redis", redis::isReady);
     Preflight.run(config, STARTUP_TIMEOUT)
@@ -142,6 +139,14 @@ final class ClusterComposition implements ServerPorts {
     }
   }
 
+  private boolean hasOldServers() {
+    return !stores.database().versions().isAtLeast(Release.V0_5_0);
+  }
+
+  private <T> T connectRedis(Supplier<T> connect) throws StartupException {
+    return ExternalService.connect("Redis", config.redisUrl(), "redis.url", connect);
+  }
+
   /** Workers generate message ids, and the API generates user and room ids. */
   private static boolean generatesIds(Config config) {
     return config.roles().contains(ServerRole.WORKER) || config.roles().contains(ServerRole.API);
@@ -160,10 +165,7 @@ final class ClusterComposition implements ServerPorts {
 
   private RedisDelivery openDelivery() throws StartupException {
     RedisDelivery opened =
-        ExternalService.connect(
-            "Redis",
-            config.redisUrl(),
-            "redis.url",
+        connectRedis(
             () ->
                 new RedisDelivery(
                     redis, (room, rev) -> ChangedMessage.read(stores.changes(), room, rev)));
@@ -176,11 +178,10 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private RedisDeliveryInbox openInbox() throws StartupException {
-    RedisDeliveryInbox opened =
-        ExternalService.connect(
-            "Redis", config.redisUrl(), "redis.url", () -> new RedisDeliveryInbox(redis, instance));
+    RedisDeliveryInbox opened = connectRedis(() -> new RedisDeliveryInbox(redis, instance));
     delivery.get().setLocalInbox(opened);
     opened.useEpoch(stores.database().epochs()::current);
+    opened.detectOldServers(this::hasOldServers);
     lifecycle.onStop("the delivery inbox", opened::close);
     readiness.add("delivery", opened::isReady);
     return opened;
@@ -188,10 +189,7 @@ final class ClusterComposition implements ServerPorts {
 
   private RedisPresence openPresence() throws StartupException {
     RedisPresence opened =
-        ExternalService.connect(
-            "Redis",
-            config.redisUrl(),
-            "redis.url",
+        connectRedis(
             () ->
                 new RedisPresence(
                     redis, config.presence(), config.gateway().connectionsPerUser(), clock));
@@ -292,19 +290,8 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private RedisLiveEventBus openLive() throws StartupException {
-    RedisLiveEventBus opened =
-        ExternalService.connect(
-            "Redis",
-            config.redisUrl(),
-            "redis.url",
-            () ->
-                new RedisLiveEventBus(
-                    redis,
-                    instance,
-                    config.get(LiveSettings.GROUP).keptNames(),
-                    config.get(LiveSettings.GROUP).keptBytes()));
-    lifecycle.onStop("live events", opened::close);
-    return opened;
+    return new ClusterLiveEvents(config, redis, this::hasOldServers, instance, clock)
+        .open(lifecycle);
   }
 
   @Override
@@ -318,18 +305,14 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private RedisCallBus openCalls() throws StartupException {
-    RedisCallBus opened =
-        ExternalService.connect(
-            "Redis", config.redisUrl(), "redis.url", () -> new RedisCallBus(redis, instance));
+    RedisCallBus opened = connectRedis(() -> new RedisCallBus(redis, instance));
     lifecycle.onStop("the call bus", opened::close);
     return opened;
   }
 
   @Override
   public Optional<GatewayRelay> openRelay() throws StartupException {
-    GatewayRelay opened =
-        ExternalService.connect(
-            "Redis", config.redisUrl(), "redis.url", () -> new RedisGatewayRelay(redis, instance));
+    GatewayRelay opened = connectRedis(() -> new RedisGatewayRelay(redis, instance));
     lifecycle.onStop("the gateway relay", opened::close);
     return Optional.of(opened);
   }
@@ -339,10 +322,19 @@ final class ClusterComposition implements ServerPorts {
     return receipts.get();
   }
 
-  private RedisDeliveryReceipts openReceipts() {
-    RedisDeliveryReceipts opened = new RedisDeliveryReceipts(redis, clock);
+  private RedisDeliveryReceipts openReceipts() throws StartupException {
+    RedisDeliveryReceipts opened =
+        connectRedis(
+            () ->
+                new RedisDeliveryReceipts(
+                    redis, instance, config.roles(), clock, this::hasOldServers));
     lifecycle.onStop("receipts", opened::close);
     return opened;
+  }
+
+  @Override
+  public Optional<WorkerRegistry> pushRoster() {
+    return Optional.of(new RedisWorkerRegistry(redis, "push-processes", instance, PUSH_HEARTBEAT));
   }
 
   @Override
@@ -359,7 +351,8 @@ final class ClusterComposition implements ServerPorts {
 
   @Override
   public WorkerRegistry workerRoster() {
-    return new RedisWorkerRegistry(redis, instance, config.get(WorkerSettings.GROUP).heartbeat());
+    return new RedisWorkerRegistry(
+        redis, "workers", instance, config.get(WorkerSettings.GROUP).heartbeat());
   }
 
   @Override

@@ -8,10 +8,10 @@ import io.kodama.core.store.RemoteMessageStoreProvider;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
+import io.kodama.platform.runtime.ServerCode;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.DirectoryStream;
@@ -105,7 +105,7 @@ final class RemoteStoreConnector {
    * The class loader is never closed, because its classes are needed for the life of the server.
    */
   private static RemoteMessageStoreProvider loadFromLibraryFolder() throws StartupException {
-    Path folder = serverCodePath().resolveSibling(LIBRARY_FOLDER);
+    Path folder = ServerCode.path().resolveSibling(LIBRARY_FOLDER);
     URLClassLoader library =
         new URLClassLoader(
             "cassandra",
@@ -132,15 +132,5 @@ final class RemoteStoreConnector {
       }
     }
     return jars;
-  }
-
-  /** Returns the path of the server's jar or class folder. */
-  private static Path serverCodePath() throws StartupException {
-    try {
-      return Path.of(
-          RemoteStoreConnector.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new StartupException("Cannot determine the location of the server's JAR file.", e);
-    }
   }
 }

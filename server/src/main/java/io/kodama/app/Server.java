@@ -13,6 +13,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.gateway.Gateway;
 import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.rest.Api;
+import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
@@ -26,6 +27,7 @@ import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.ActiveLock;
 import io.kodama.platform.http.HttpFrontend;
+import io.kodama.platform.http.Manual;
 import io.kodama.platform.http.NetworkGate;
 import io.kodama.platform.http.NetworkSettings;
 import io.kodama.platform.http.Readiness;
@@ -33,6 +35,8 @@ import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.SystemSampler;
+import io.kodama.platform.outbound.EgressPolicy;
+import io.kodama.platform.outbound.OutboundSettings;
 import io.kodama.platform.ratelimit.memory.MemoryRateLimiter;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.ClusterClock;
@@ -116,6 +120,13 @@ public final class Server implements AutoCloseable {
       }
       RuntimeSettings settings = new RuntimeSettings(config, ports.stores().database(), clock);
       settings.start(jobs);
+      ports
+          .stores()
+          .sendingRules()
+          .configure(
+              config.get(BackendSettings.GROUP),
+              new EgressPolicy(config.get(OutboundSettings.ALLOWED_NETWORKS)));
+      lifecycle.onStop("the message check", ports.stores().sendingRules()::close);
       if (config.composition() == Composition.CLUSTER) {
         VersionMonitor.start(ports.stores().database(), ports.sampleBoard(), jobs, metrics);
       }
@@ -354,7 +365,8 @@ public final class Server implements AutoCloseable {
             features.get(AttachmentsFeature.class).files());
     WebUi ui = startupTasks.ui();
     new TeamNamePoller(core, ui::setServerName).start();
-    return new SiteRouter(api.router(startupTasks.vertx()), ui);
+    Manual manual = Manual.besideServer(startupTasks.vertx(), config.http().basePath());
+    return new SiteRouter(api.router(startupTasks.vertx()), ui, manual);
   }
 
   /** Starts ACME. Must run before the certificate is first read. */

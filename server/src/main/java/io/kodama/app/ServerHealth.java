@@ -51,7 +51,14 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
       if (core.config().composition() != Composition.EMBEDDED) {
         probes.put(HealthCheck.REQUIREMENTS, new RequirementsProbe(core.config(), ports));
       }
-      probes.put(HealthCheck.SEARCH, (_, _) -> search());
+      probes.put(
+          HealthCheck.SEARCH,
+          (_, _) ->
+              search()
+                  .or(
+                      () ->
+                          HealthProbes.searchIndexSize(
+                              features.get(SearchFeature.class).indexedMessages())));
       probes.put(HealthCheck.DIRECTORY, (_, _) -> directory());
       probes.put(
           HealthCheck.SSO_LOGOUT,

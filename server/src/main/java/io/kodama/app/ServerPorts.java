@@ -8,6 +8,7 @@ import io.kodama.core.feature.Adapters;
 import io.kodama.core.gateway.GatewayPorts;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.relay.GatewayRelay;
+import io.kodama.core.store.MentionStatusStore;
 import io.kodama.feature.health.HealthCheck;
 import io.kodama.feature.health.HealthProbe;
 import io.kodama.platform.http.Readiness;
@@ -73,6 +74,7 @@ interface ServerPorts extends Adapters, AutoCloseable {
         stores().rooms(),
         stores().messages(),
         stores().changes(),
+        new MentionStatusStore(stores().database()),
         stores().profiles(),
         stores().visibility(),
         stores().sendingRules(),

@@ -7,6 +7,7 @@ import io.kodama.core.ingest.IngestSettings;
 import io.kodama.core.ingest.QueuePolicySettings;
 import io.kodama.core.live.LiveSettings;
 import io.kodama.core.permissions.PermissionSettings;
+import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.uploads.UploadSettings;
 import io.kodama.core.worker.WorkerSettings;
@@ -51,6 +52,7 @@ public final class SettingsCatalog {
           SearchSettings.GROUP,
           AttachmentSettings.REMOVED_TTL,
           UploadSettings.GROUP,
+          BackendSettings.GROUP,
           LogSettings.LEVEL,
           LogSettings.AUDIT,
           ProcessSettings.TELEMETRY,

@@ -41,6 +41,16 @@ public record Attachment(
   public record Dimensions(int width, int height) {}
 
   /**
+   * Returns whether this is a voice message: an audio file with a duration and the name of a
+   * recording. The web app's {@code content/voiceMessage.ts} has the same rule.
+   */
+  public boolean isVoiceMessage() {
+    return durationMs != null
+        && name.startsWith("voice-message")
+        && contentType.startsWith("audio/");
+  }
+
+  /**
    * Returns the fallback text of a message that has only files, for clients without file support:
    * one name per line.
    */

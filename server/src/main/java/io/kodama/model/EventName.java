@@ -1,7 +1,5 @@
 package io.kodama.model;
 
-import java.util.regex.Pattern;
-
 /** The naming rules for live events. */
 public final class EventName {
 
@@ -22,7 +20,7 @@ public final class EventName {
   /** The title, status or prompts of a thread have changed. */
   public static final String AGENT = "$agent";
 
-  private static final Pattern PATTERN = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,63}");
+  private static final int MAX_LENGTH = 64;
 
   private EventName() {}
 
@@ -33,6 +31,16 @@ public final class EventName {
 
   /** Returns true if a client or backend may publish events with this name. */
   public static boolean isValid(String name) {
-    return PATTERN.matcher(name).matches() && !name.equals(WATCHERS);
+    if (name.isEmpty() || name.length() > MAX_LENGTH) {
+      return false;
+    }
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      boolean isAlphanumeric = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');
+      if (!isAlphanumeric && (i == 0 || (c != '_' && c != '.' && c != '-'))) {
+        return false;
+      }
+    }
+    return !name.equals(WATCHERS);
   }
 }

@@ -160,6 +160,12 @@ public record Message(
         .with(MessageExtras.NONE);
   }
 
+  /** Returns whether the text has {@code @all}, {@code @here} or the handle of a group. */
+  public boolean mentionsMany() {
+    return !extras.groupMentions().isEmpty()
+        || (!mentions.isEmpty() && mentions.stream().anyMatch(one -> one.userId() == null));
+  }
+
   /**
    * @param at null to unpin
    */

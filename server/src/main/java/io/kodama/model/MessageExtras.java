@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     what it sent. Clients never receive it, and an edit removes it.
  * @param blocks the layout that was converted from the source, as the JSON that clients receive;
  *     null if the content shows the same. An edit removes it.
+ * @param data the JSON object that the sender has attached for its application. An edit keeps it.
  */
 public record MessageExtras(
     List<GroupMention> groupMentions,
@@ -33,9 +34,11 @@ public record MessageExtras(
     @Nullable Call call,
     @Nullable StreamState stream,
     @Nullable String source,
-    @Nullable String blocks) {
+    @Nullable String blocks,
+    @Nullable String data) {
   public static final MessageExtras NONE =
-      new MessageExtras(List.of(), null, null, null, List.of(), false, null, null, null, null);
+      new MessageExtras(
+          List.of(), null, null, null, List.of(), false, null, null, null, null, null);
 
   /** Quotes in a JSON string are escaped, so no text matches. */
   private static final Pattern BLOCK_FILE = Pattern.compile("\"file_id\":\"(\\d+)\"");
@@ -49,7 +52,8 @@ public record MessageExtras(
         && call == null
         && stream == null
         && source == null
-        && blocks == null;
+        && blocks == null
+        && data == null;
   }
 
   /** Returns true for a poll or a confirmation request. */
@@ -120,7 +124,8 @@ public record MessageExtras(
         call,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
@@ -134,12 +139,23 @@ public record MessageExtras(
         call,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
     return new MessageExtras(
-        groupMentions, poll, value, forwarded, links, linksRemoved, call, stream, source, blocks);
+        groupMentions,
+        poll,
+        value,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks,
+        data);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
@@ -153,7 +169,8 @@ public record MessageExtras(
         call,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withLinks(List<Link> value) {
@@ -167,7 +184,8 @@ public record MessageExtras(
         call,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withLinksRemoved() {
@@ -181,7 +199,8 @@ public record MessageExtras(
         call,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withCall(@Nullable Call value) {
@@ -195,7 +214,8 @@ public record MessageExtras(
         value,
         stream,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withStream(@Nullable StreamState value) {
@@ -209,7 +229,8 @@ public record MessageExtras(
         call,
         value,
         source,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withSource(@Nullable String value) {
@@ -223,7 +244,8 @@ public record MessageExtras(
         call,
         stream,
         value,
-        blocks);
+        blocks,
+        data);
   }
 
   public MessageExtras withBlocks(@Nullable String value) {
@@ -237,6 +259,22 @@ public record MessageExtras(
         call,
         stream,
         source,
+        value,
+        data);
+  }
+
+  public MessageExtras withData(@Nullable String value) {
+    return new MessageExtras(
+        groupMentions,
+        poll,
+        confirmations,
+        forwarded,
+        links,
+        linksRemoved,
+        call,
+        stream,
+        source,
+        blocks,
         value);
   }
 

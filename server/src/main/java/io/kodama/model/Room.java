@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param archived whether it is read-only
  * @param slowModeSeconds the minimum time between a member's messages, or 0
  * @param topic empty if it has none
+ * @param managed whether only the backend of an application changes it. It never changes.
  */
 public record Room(
     RoomId roomId,
@@ -24,7 +25,8 @@ public record Room(
     boolean archived,
     int slowModeSeconds,
     String topic,
-    PostsFrom postsFrom) {
+    PostsFrom postsFrom,
+    boolean managed) {
 
   /** In code points. */
   public static final int MAX_TOPIC_LENGTH = 250;
@@ -51,7 +53,8 @@ public record Room(
         archived,
         slowModeSeconds,
         "",
-        PostsFrom.MEMBERS);
+        PostsFrom.MEMBERS,
+        false);
   }
 
   /** Creates a room with the default settings. */
@@ -74,7 +77,8 @@ public record Room(
         false,
         0,
         "",
-        PostsFrom.MEMBERS);
+        PostsFrom.MEMBERS,
+        false);
   }
 
   /**

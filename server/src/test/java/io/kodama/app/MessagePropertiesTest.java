@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.MessageSize;
 import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -79,6 +80,7 @@ class MessagePropertiesTest {
         ".*Type",
         "buttons.id",
         "extras.links.imageUrl",
+        "extras.data",
         "extras.source");
   }
 
@@ -92,8 +94,19 @@ class MessagePropertiesTest {
         "buttons",
         "revision.reactions",
         "extras.links",
+        "extras.data",
         "extras.blocks", // its texts are in the content
         "extras.source");
+  }
+
+  @Test
+  void shouldCountApplicationDataInTheSizeOfAMessage() {
+    Message message = MessageProperties.sample();
+    String data = "{\"note\":\"" + "x".repeat(4_000) + "\"}";
+
+    assertThat(MessageSize.forClient(message.with(message.extras().withData(data))))
+        .isEqualTo(
+            MessageSize.forClient(message.with(message.extras().withData(null))) + data.length());
   }
 
   private static MessageRecord record(Message message) {

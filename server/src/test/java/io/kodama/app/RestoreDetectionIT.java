@@ -104,6 +104,10 @@ class RestoreDetectionIT {
       database.restore(method);
       send(room, "new one", "new two");
       ann.posts().edit(edited, 1, "new edit", null);
+      if (method == Method.DUMP) {
+        // No connection breaks, so a job detects the restore. A message before that counts as lost.
+        await().until(() -> connected.restored.containsKey(room));
+      }
       send(intact, "later");
 
       assertThat(history(room)).containsExactly("first", "new one", "new two");

@@ -22,11 +22,14 @@ import io.kodama.platform.db.ActiveLock;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.TestJobs;
+import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
 import io.kodama.platform.preflight.Requirement;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.runtime.Json;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.GaugeSnapshot;
+import io.kodama.platform.telemetry.MetricsSnapshot;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;
@@ -37,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,6 +211,30 @@ class SharedServicesIT {
 
     services.redis().kill();
     assertThat(run(production, List.of("migrate"))).contains("amq.default", "up to date");
+  }
+
+  @Test
+  void shouldNoteThatThePoolsOfAllProcessesExceedTheConnectionLimit() throws Exception {
+    try (RedisClients redis = RedisClients.connect(services.redis().uri())) {
+      for (int i = 0; i < 100; i++) {
+        Instant now = Instant.now();
+        new RedisProcessSampleRegistry(redis, InstantSource.system())
+            .publish(
+                new ProcessSample(
+                    new ProcessSample.Identity(
+                        "gateway-" + i, "host", List.of("gateway"), "test", now),
+                    now,
+                    now.plus(Duration.ofHours(1)),
+                    new ProcessSample.Condition(List.of(), 0, 0, 0),
+                    GaugeSnapshot.NONE,
+                    MetricsSnapshot.NONE,
+                    null))
+            .toCompletableFuture()
+            .join();
+      }
+    }
+
+    assertThat(doctor(production)).contains("note connections", "with a db.pool-size of 16");
   }
 
   @Test

@@ -25,7 +25,7 @@ final class ParserRule {
               // These set limits.
               "Json BoundedJsonFactory JsonRecords PasskeyParsers"
                   // These only write.
-                  + " NotificationJson WebhookEvent JsonLinesWriter ServerFrames LiveEventFrames"
+                  + " NotificationJson WebhookEvent JsonLinesWriter ServerFrames"
                   // These read only what the server wrote.
                   + " RedisProcessSampleRegistry StringRowsJson DraftJson AttachmentColumns ReactionsJson"),
           new Restriction("com.webauthn4j.*ObjectConverter.<init>", "PasskeyParsers"),
@@ -40,9 +40,12 @@ final class ParserRule {
           new Restriction("io.netty.*(QueryString|HttpPost\\w+)Decoder.<init>", "Forms"),
           new Restriction(
               "org.apache.commons.csv.CSV(Parser|Format).parse", "CsvTable UserMappingFile"),
+          // These run only in the worker process, and limit their input.
+          new Restriction("org.jsoup.parser.StreamParser.parse\\w*", "HtmlText"),
+          new Restriction("javax.xml.stream.XMLInputFactory.create\\w+", "XmlArchive"),
           // These build trees of any size.
           new Restriction(
-              "(org.jsoup.*\\.(parse(?!r)|clean|connect)|io.vertx.core.(json.|buffer.Buffer.toJson)|javax.xml.parsers.DocumentBuilder).*",
+              "(org.jsoup(?!.parser.StreamParser).*\\.(parse(?!r)|clean|connect)|io.vertx.core.(json.|buffer.Buffer.toJson)|javax.xml.parsers.DocumentBuilder).*",
               ""));
 
   private ParserRule() {}

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /** Reads the manual's list of directories. */
 public final class DataGrowthPage {
 
-  private static final Path PAGE = Path.of("../docs/admin/data-growth.md");
+  private static final Path PAGE = Path.of("../docs/admin/data-directory.md");
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
   private DataGrowthPage() {}

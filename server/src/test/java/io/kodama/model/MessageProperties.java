@@ -68,7 +68,9 @@ public final class MessageProperties {
                 }
               }
             });
-    assertThat(wrong).as("%s; see \"Add a message property\" in CONTRIBUTING.md", name).isEmpty();
+    assertThat(wrong)
+        .as("%s; see docs/contribute/recipes.md#add-a-message-property", name)
+        .isEmpty();
   }
 
   public static boolean matches(String path, String... patterns) {

@@ -52,6 +52,7 @@ public final class RandomExtras {
             ? null
             : full ? new StreamState.Ended(id, random.nextBoolean()) : new StreamState.Open(),
         random.nextBoolean() ? null : "{\"text\":\"*a*\"}",
-        random.nextBoolean() ? null : "[{\"type\":\"divider\"}]");
+        random.nextBoolean() ? null : "[{\"type\":\"divider\"}]",
+        full ? "{\"total_Cents\":4200}" : null);
   }
 }

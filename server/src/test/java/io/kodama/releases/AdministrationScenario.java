@@ -84,6 +84,7 @@ record AdministrationScenario(ReleaseScenario scene, ExternalServices services) 
     for (int i = 0; i < 11; i++) {
       scene.calls().get("/rooms/" + room + "/export", token).requireSuccess();
     }
+    scene.view("sakura", "/admin/audit?user_id=" + scene.id("voter"));
   }
 
   /** A password reset gives the account a new scope for anonymous votes. */

@@ -57,12 +57,20 @@ final class ArchiveDeadlines {
       UPDATE notification_options SET paused_until = now() + interval '1 day' WHERE paused_until IS NOT NULL;
       """;
 
+  private static final String RELEASE_5 =
+      """
+      UPDATE outdated_threads SET changed_at = now();
+      UPDATE listeners SET due_at = now(), resumed_at = now() WHERE attempts > 0;
+      """;
+
   private ArchiveDeadlines() {}
 
   /** Runs the statements of a release and of all earlier ones. */
   static void move(Connection connection, Release release) throws SQLException {
     for (String sql :
-        Stream.of(RELEASE_1, RELEASE_2, RELEASE_3, RELEASE_4).limit(release.number()).toList()) {
+        Stream.of(RELEASE_1, RELEASE_2, RELEASE_3, RELEASE_4, RELEASE_5)
+            .limit(release.number())
+            .toList()) {
       new ArchiveDatabase(connection).execute(sql);
     }
   }

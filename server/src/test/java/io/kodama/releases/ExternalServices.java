@@ -130,6 +130,9 @@ public final class ExternalServices implements AutoCloseable {
       settings.putAll(directory.settings());
       settings.put("mail.missed-delay", "1s");
     }
+    if (release.number() >= 5) {
+      settings.putAll(BackendScenario.settings(this));
+    }
     return settings;
   }
 

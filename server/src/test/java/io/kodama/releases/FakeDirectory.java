@@ -37,7 +37,9 @@ final class FakeDirectory extends InMemoryOperationInterceptor implements AutoCl
     addUser("noriko");
     addUser("operator");
     server.modify(
-        dn("noriko"), new Modification(ModificationType.ADD, "mail", "noriko@example.com"));
+        dn("noriko"),
+        new Modification(ModificationType.ADD, "mail", "noriko@example.com"),
+        new Modification(ModificationType.ADD, "title", "Accountant"));
     add("accounting", "groupOfNames", new Attribute("member", dn("noriko")));
     server.startListening();
   }

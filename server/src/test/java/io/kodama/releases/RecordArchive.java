@@ -43,7 +43,8 @@ class RecordArchive {
 
   /** Fields that depend on the day on which an archive is opened. */
   private static final List<String> VOLATILE =
-      List.of("expires_at", "last_seen", "paused_until", "until");
+      List.of(
+          "expires_at", "last_seen", "paused_until", "slow_mode_until", "until", "utc_offset_s");
 
   private static final List<String> ROOM_PARTS =
       List.of(
@@ -91,6 +92,12 @@ class RecordArchive {
               new OAuthScenario(scenario).run();
               new SlackScenario(scenario, services, database).run();
               new SlackViewScenario(scenario, services).run();
+              new SlackRoomScenario(scenario, services, database).run();
+              new ProfileScenario(scenario, database).run();
+              new ConversationScenario(scenario, database).run();
+              new LongThreadScenario(scenario, database).run();
+              new BackendScenario(scenario, services, database).run();
+              new EpochScenario(scenario, database).run();
               scenario.configureDevices();
               new MessagingScenario(scenario, services, database).run();
               new PendingWorkScenario(scenario, services, database).run();
@@ -141,6 +148,7 @@ class RecordArchive {
         ArchiveDatabase database = new ArchiveDatabase(connection);
         String key = command("apikey", "create", "backend");
         String revoked = command("apikey", "create", "former");
+        scenario.store("backend key", key);
         scenario.store("former key", revoked);
         action.run(scenario, services, database);
         command("apikey", "revoke", "former");

@@ -154,6 +154,14 @@ public final class ReleaseArchiveVerifier {
       AdministrationScenario.verify(server);
       SlackViewScenario.verify(server);
     }
+    if (release.number() >= 5) {
+      SlackRoomScenario.verify(server);
+      ProfileScenario.verify(server);
+      ConversationScenario.verify(server);
+      LongThreadScenario.verify(server);
+      BackendScenario.verify(server);
+      EpochScenario.verify(server);
+    }
   }
 
   private void post(String username, String path, String clientId, String content) {

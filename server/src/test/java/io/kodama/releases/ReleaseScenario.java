@@ -328,6 +328,14 @@ final class ReleaseScenario {
     return call("sakura", method, "/admin" + path, body);
   }
 
+  /** Calls a path on behalf of a user, with the key of the backend. */
+  void callFor(String userId, String method, String path, @Nullable Map<String, ?> body) {
+    byte[] json = body == null ? null : PlainApiClient.json(body);
+    calls
+        .send(method, path, token("backend key"), json, Map.of("Kodama-User", userId))
+        .requireSuccess();
+  }
+
   Response upload(String username, String method, String path, byte[] bytes) {
     Map<String, String> type = Map.of("Content-Type", "application/octet-stream");
     return calls.send(method, path, token(username), bytes, type);

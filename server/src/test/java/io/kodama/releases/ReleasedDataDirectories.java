@@ -41,6 +41,7 @@ public final class ReleasedDataDirectories {
       throws IOException, SQLException {
     copyTemplate(target);
     SlackScenario.holdEvents(services);
+    SlackRoomScenario.holdEvents(services);
     Path keys = Files.copy(archive.resolve(ReleaseArchive.KEYS), target.resolve("keys.json"));
     Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
     try (var _ = startWithoutFsync(target);

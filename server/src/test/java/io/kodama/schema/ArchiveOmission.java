@@ -30,7 +30,7 @@ enum ArchiveOmission {
       "Notices that a user joined, left or renamed a room",
       "The server writes them. The archive has memberships and room names."),
   ADMINISTRATION(
-      "The audit log, pending identity links and an application's own IDs",
+      "The audit log and pending identity links",
       "They are records of the administrators, who can read them separately."),
   HELD("Legal holds and the data that only they keep", "Users must not learn of a hold."),
   INTERNAL(

@@ -182,6 +182,7 @@ class ErasureIT {
     scenario.reportFirstMessage();
     scenario.useAccount();
     scenario.rewriteTexts();
+    await().until(() -> search.inTables(marker).contains("file_texts"));
     List<String> accounts =
         catalog.values("SELECT user_id FROM users u WHERE u::text LIKE '%" + marker + "%'");
     List<String> holds =
@@ -206,6 +207,7 @@ class ErasureIT {
     run("user-erasure", "database-cleanup", "data-expiry", "upload-expiry", "file-cleanup");
 
     assertThat(archives.assertHeld(holds, outOfScope)).doesNotContain(drafts);
+    assertThat(search.inTables(marker)).contains("held_files").doesNotContain("file_texts");
     holds.forEach(hold -> admin.call("DELETE " + hold));
     // The audit log keeps the names and topics of rooms.
     catalog.execute("DELETE FROM audit_log WHERE target = '" + scenario.room() + "'");
@@ -245,6 +247,7 @@ class ErasureIT {
    */
   private void assertEveryTableIsUsed(List<String> accounts) {
     run("storage-usage");
+    await().until(() -> !catalog.rows("SELECT FROM file_texts").isEmpty());
     Set<String> used = new HashSet<>(CLUSTER_TABLES);
     used.add("user_erasures");
     used.addAll(
@@ -274,7 +277,7 @@ class ErasureIT {
           for (String marker : markers) {
             assertThat(search.inIndex(marker)).isNotEmpty();
             assertThat(search.inFiles(marker)).anyMatch(file -> file.startsWith("files"));
-            assertThat(search.inTables(marker)).contains("messages", "uploads");
+            assertThat(search.inTables(marker)).contains("messages", "uploads", "file_texts");
           }
         });
   }

@@ -69,6 +69,7 @@ record MarkerScenario(
         poll,
         link,
         user.post(room, "'content':'%s','thread_seq':1,'quote_seq':1,'confirm':true", word()),
+        user.post(room, "'content':'Offer','data':{'item':'%s'}", word()),
         user.post(room, "'content':'FYI','forward':{'room_id':'%s','seq':1}", room));
   }
 
@@ -90,6 +91,8 @@ record MarkerScenario(
     admin.call("PATCH /rooms/" + room, "{'name':'%s','topic':'%s'}", word(), word());
     user.call("PATCH " + firstScheduledMessage(), "{'content':'%s'}", word());
     user.call("PATCH /users/me", "{'status':{'text':'%s'}}", word());
+    admin.call("PATCH /admin/rooms/" + room, "{'data':{'order':'%s'}}", word());
+    admin.call("PATCH /admin/users/" + user.id(), "{'data':{'plan':'%s'}}", word());
     catalog.execute("UPDATE agent_threads SET title = '" + word() + "'");
   }
 
@@ -121,6 +124,18 @@ record MarkerScenario(
         "{'display_name':'Dr. %1$s','email':'%1$s@example.com'}",
         marker);
     user.call("PATCH /users/me", "{'reading':'%s','status':{'text':'%s'}}", marker, word());
+    user.call(
+        "PATCH /users/me",
+        "{'job_title':'%s','department':'%s','phone':'%s'}",
+        word(),
+        word(),
+        word());
+    user.call(
+        "PATCH /users/me",
+        "{'job_title':'%s','department':'%s','phone':'%s'}",
+        word(),
+        word(),
+        word());
     user.call("PATCH /users/me", "{'username':'was-%s'}", marker);
     user.call("PATCH /users/me", "{'username':'%s'}", marker);
     ByteArrayOutputStream png = new ByteArrayOutputStream();
@@ -239,6 +254,12 @@ record MarkerScenario(
     awaitRow("letters WHERE kind = 'reset' AND user_id = " + user.id());
   }
 
+  /** Treats the first thread as long and large, which would take 32 replies and 17 followers. */
+  private void fillLargeThread() {
+    catalog.execute("SELECT pack_replies(%s, 1)".formatted(room));
+    catalog.execute("INSERT INTO large_threads VALUES (%s, 1, '{%s}')".formatted(room, user.id()));
+  }
+
   private void takePart() {
     String other =
         admin.call("POST /rooms", "{'room_type':'channel','name':'Slow'}").text("room_id");
@@ -253,6 +274,7 @@ record MarkerScenario(
             + admin.call("POST /invites", "{'room_ids':['%s']}", other).text("code")
             + "/accept");
     user.post(other, "'content':'%s'", word());
+    fillLargeThread();
     String poll = admin.post(other, "'content':'Picnic?','poll':{'options':['Yes','No']}");
     user.call("PUT " + poll + "/vote", "{'options':[0]}");
     user.call("PUT " + poll + "/reactions/" + word());
@@ -352,6 +374,7 @@ record MarkerScenario(
   }
 
   private void provisionAccounts() throws Exception {
+    admin.call("PATCH /admin/users/" + user.id(), "{'data':{'plan':'%s'}}", word());
     admin.call(
         "POST /admin/users", "{'users':[{'username':'crm-%1$s','external_id':'%1$s'}]}", marker);
     new ScenarioUser(admin.api(), "", ErasureIT.API_KEY)

@@ -74,7 +74,8 @@ class SchemaReferenceIT {
         new ArrayList<>(
             catalog.values(
                 """
-        SELECT prosrc FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE pg_get_triggerdef(t.oid) LIKE '%UPDATE OF former%'"""));
+        SELECT prosrc FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid WHERE pg_get_triggerdef(t.oid) LIKE '%UPDATE OF former%'
+          OR pg_get_triggerdef(t.oid) LIKE '%AFTER DELETE ON %thread_followers %'"""));
     api.features()
         .forEach(
             feature -> feature.userErasureStatements().forEach(sql -> statements.add(sql.text())));

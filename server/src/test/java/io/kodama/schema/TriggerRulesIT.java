@@ -76,7 +76,7 @@ class TriggerRulesIT {
         .filteredOn(trigger -> !isAllowed(trigger.comment(), version.group(1)))
         .extracting(SchemaObject::qualifiedName)
         .as(
-            "triggers that have no allowed purpose or are due for removal. See \"Write a migration\" in CONTRIBUTING.md.")
+            "triggers that have no allowed purpose or are due for removal. See docs/contribute/migrations.md.")
         .isEmpty();
   }
 

@@ -9,6 +9,7 @@ public enum Program {
   CADDY,
   COTURN,
   HAPROXY,
+  VALGRIND,
   SQUID,
   CLAMD,
   JAVA17,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Short end-to-end runs against the packaged server jar. A one-minute run with a few faults is part
@@ -50,6 +50,13 @@ class VerifyIT {
         "cassandra");
   }
 
+  @Test
+  @Tag("long")
+  void shouldHoldAllGuaranteesWithMessageCheck() {
+    assertGuaranteesHold(
+        "35", "100", "kill-gateway,kill-worker,db-cut,redis-flush,client-flap", "--message-check");
+  }
+
   private void assertGuaranteesHold(String seconds, String rate, String faults, String... more) {
     Stream<String> usual =
         Stream.of(
@@ -80,9 +87,9 @@ class VerifyIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.3.0, true", "0.4.0, false"})
+  @ValueSource(strings = {"0.3.0", "0.4.0"})
   @Tag("long")
-  void shouldHoldAllGuaranteesDuringRollingUpgrade(String release, boolean hasGatedFeatures) {
+  void shouldHoldAllGuaranteesDuringRollingUpgrade(String release) {
     List<String> lines =
         VerifyToolRunner.verify(
             folder,
@@ -95,9 +102,7 @@ class VerifyIT {
 
     assertThat(lines.getLast()).contains(" 7 faults, 23 guarantees held, 0 broken");
     assertThat(lines).noneMatch(line -> line.contains(" 0 checked"));
-    assertThat(lines)
-        .filteredOn(line -> line.contains("gated: nothing"))
-        .hasSize(hasGatedFeatures ? 0 : 1);
+    assertThat(lines).noneMatch(line -> line.contains("gated: nothing"));
   }
 
   @Test

@@ -1,8 +1,12 @@
 package io.kodama.bench.cost;
 
+import io.kodama.bench.workday.WorkdayMix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks each count of each action by itself, because a sum would hide growth in one action. */
 record CostCheck(CostTable released, CostTable measured) {
@@ -19,6 +23,28 @@ record CostCheck(CostTable released, CostTable measured) {
                     action
                         + ": not measured. Restore the action, or remove its row from the baseline."));
     return failures;
+  }
+
+  /** Returns a line for each kind of client with the cost of its average workday action. */
+  List<String> weightedSums() {
+    return List.of(
+        weightedSum("web app", WorkdayMix.ofWebApp()),
+        weightedSum("client without a cache", WorkdayMix.withoutCache()));
+  }
+
+  private String weightedSum(String client, Map<String, Double> weights) {
+    Counts before = released.weighted(weights);
+    Counts now = measured.weighted(weights);
+    return Stream.of(Counter.ALLOCATED_BYTES, Counter.BUFFERS)
+        .map(
+            counter ->
+                String.format(
+                    Locale.ROOT,
+                    "%s %s (%.2f of the baseline)",
+                    counter.format(now.get(counter)),
+                    counter.label(),
+                    now.get(counter) / before.get(counter)))
+        .collect(Collectors.joining(", ", "Average action, " + client + ": ", ""));
   }
 
   private List<String> failuresOf(String action, Counts counts) {

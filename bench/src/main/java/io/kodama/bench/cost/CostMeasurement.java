@@ -81,6 +81,9 @@ public final class CostMeasurement {
           new ScriptedAction(
               "job " + name, send.perform(), () -> CompletableFuture.runAsync(job).join()));
     }
+    for (ScriptedAction action : workday.stopCaching()) {
+      meter.measure(action);
+    }
     meter.writeResults(out);
   }
 

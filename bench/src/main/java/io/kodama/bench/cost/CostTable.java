@@ -33,6 +33,16 @@ record CostTable(Map<String, Counts> rows) {
     return new CostTable(rows);
   }
 
+  /** Returns the sum of the rows, each multiplied by its weight. Missing rows count as zero. */
+  Counts weighted(Map<String, Double> weights) {
+    return Counts.of(
+        counter ->
+            rows.entrySet().stream()
+                .mapToDouble(
+                    row -> weights.getOrDefault(row.getKey(), 0.0) * row.getValue().get(counter))
+                .sum());
+  }
+
   String toText() {
     StringBuilder text = new StringBuilder(line("action", Counter::label));
     rows.forEach(

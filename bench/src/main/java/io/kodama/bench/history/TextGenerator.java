@@ -38,11 +38,14 @@ public final class TextGenerator {
   /** Returns random message texts. */
   public List<String> texts(int count, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    return IntStream.range(0, count).mapToObj(i -> text(random)).toList();
+    return IntStream.range(0, count)
+        .mapToObj(i -> text(random.nextInt(MIN_WORDS, MAX_WORDS + 1), random))
+        .toList();
   }
 
-  private String text(SplittableRandom random) {
-    return IntStream.range(0, random.nextInt(MIN_WORDS, MAX_WORDS + 1))
+  /** Returns a random text of a number of words. */
+  public String text(int length, SplittableRandom random) {
+    return IntStream.range(0, length)
         .mapToObj(i -> word(Math.pow(random.nextDouble(), SKEW)))
         .collect(Collectors.joining(" "));
   }

@@ -3,6 +3,7 @@ package io.kodama.bench.live;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The Kodama protocol, with one JSON object per frame. */
 final class KodamaProtocol implements PubSubProtocol {
@@ -13,16 +14,20 @@ final class KodamaProtocol implements PubSubProtocol {
   private final String token;
   private final List<String> watched;
   private final List<String> rooms;
+  private final Consumer<ByteBuf> onEvent;
   private int unconfirmedRooms;
 
   /**
    * @param watched the IDs of the rooms to watch
    * @param rooms the IDs of all rooms, indexed by room number
+   * @param onEvent receives each event frame, and must not consume it
    */
-  KodamaProtocol(String token, List<String> watched, List<String> rooms) {
+  KodamaProtocol(
+      String token, List<String> watched, List<String> rooms, Consumer<ByteBuf> onEvent) {
     this.token = token;
     this.watched = watched;
     this.rooms = rooms;
+    this.onEvent = onEvent;
     this.unconfirmedRooms = watched.size();
   }
 
@@ -53,6 +58,7 @@ final class KodamaProtocol implements PubSubProtocol {
     if (unconfirmedRooms > 0 && isWatchers(in) && --unconfirmedRooms == 0) {
       client.markReady();
     } else if (unconfirmedRooms == 0 && length > LiveClient.DATA_BYTES && isEvent(in)) {
+      onEvent.accept(in);
       client.recordEvents(1);
     }
     in.skipBytes(length);

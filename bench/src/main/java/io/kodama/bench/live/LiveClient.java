@@ -71,6 +71,13 @@ final class LiveClient extends ByteToMessageDecoder {
     open.writeAndFlush(text, open.voidPromise());
   }
 
+  /** Sends one frame of ASCII text. Thread-safe. */
+  void send(String text) {
+    Objects.requireNonNull(channel)
+        .eventLoop()
+        .execute(() -> sendFrame(out -> out.writeCharSequence(text, StandardCharsets.US_ASCII)));
+  }
+
   /** Publishes events to a room, one frame per event. Thread-safe. */
   void publish(int room, int events) {
     Channel open = Objects.requireNonNull(channel);

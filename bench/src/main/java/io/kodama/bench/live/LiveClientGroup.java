@@ -46,12 +46,13 @@ public final class LiveClientGroup implements AutoCloseable {
    * Connects all clients and waits until they are subscribed.
    *
    * @param threads the number of event loops
+   * @param servers the addresses that clients connect to, round-robin
    * @param protocols returns the protocol for a client number
    * @param watchers the number of watchers per room
    */
   LiveClientGroup(
       int threads,
-      URI server,
+      List<URI> servers,
       boolean usesTextFrames,
       int clientCount,
       IntFunction<PubSubProtocol> protocols,
@@ -63,6 +64,7 @@ public final class LiveClientGroup implements AutoCloseable {
     Semaphore slots = new Semaphore(MAX_CONCURRENT_CONNECTS);
     for (int i = 0; i < clientCount; i++) {
       slots.acquireUninterruptibly();
+      URI server = servers.get(i % servers.size());
       EventLoop loop = loops.next();
       EventCounter count = counts.computeIfAbsent(loop, one -> new EventCounter());
       LiveClient client = new LiveClient(server, protocols.apply(i), usesTextFrames, count);
@@ -85,11 +87,16 @@ public final class LiveClientGroup implements AutoCloseable {
       clients.forEach(client -> client.ready().join());
     } catch (CompletionException e) {
       close();
-      throw new IllegalStateException("Some clients failed to connect to " + server, e.getCause());
+      throw new IllegalStateException("Some clients failed to connect to " + servers, e.getCause());
     }
   }
 
-  private long receivedCount() {
+  /** Sends a frame of ASCII text from one client. */
+  void send(int client, String text) {
+    clients.get(client).send(text);
+  }
+
+  long receivedCount() {
     return counts.values().stream().mapToLong(EventCounter::events).sum();
   }
 

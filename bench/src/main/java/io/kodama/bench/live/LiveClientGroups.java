@@ -40,14 +40,15 @@ public final class LiveClientGroups {
       int threads, URI server, Topology topology, List<String> tokens, List<String> rooms) {
     return new LiveClientGroup(
         threads,
-        server,
+        List.of(server),
         true,
         topology.clients(),
         i ->
             new KodamaProtocol(
                 tokens.get(i),
                 IntStream.of(topology.roomsOf(i)).mapToObj(rooms::get).toList(),
-                rooms),
+                rooms,
+                _ -> {}),
         topology.rooms(),
         topology.watchers());
   }
@@ -56,7 +57,7 @@ public final class LiveClientGroups {
       ReferenceServer peer, int threads, URI server, Topology topology) {
     return new LiveClientGroup(
         threads,
-        server,
+        List.of(server),
         peer.usesTextFrames(),
         topology.clients(),
         i ->

@@ -21,8 +21,9 @@ record PublishedPart(
 
   private static final String WORKDAY_METRICS =
       "users open_room_p95 slowest_p95 bounds_missed cpu_per_action memory";
+  private static final String RETAINED_VALUE_METRICS = "offered received p50 p99 redis_commands";
   private static final String CAPACITY_RATES =
-      "4000,6000,8000,10000,12000,15000,18000,22000,27000,33000";
+      "4000,6000,8000,10000,12000,15000,18000,22000,27000,33000,40000,48000,58000,70000";
 
   static final List<PublishedPart> ALL =
       List.of(
@@ -82,6 +83,20 @@ record PublishedPart(
               "fanout --users 10000 --warm-up 15",
               "fanout --users 20 --warm-up 0 --messages 10",
               "members deliveries last_p50 last_p99",
+              List.of()),
+          new PublishedPart(
+              "game",
+              "Game rooms of ten players at 20 Hz, cluster",
+              "game --cluster --users 300 --warm-up 60",
+              "game --cluster --gateways 1 --users 20 --warm-up 0 --seconds 1",
+              "rooms " + RETAINED_VALUE_METRICS,
+              List.of()),
+          new PublishedPart(
+              "prices",
+              "Price feed at 5 Hz, cluster",
+              "prices --cluster --users 10000 --warm-up 40 --seconds 30",
+              "prices --cluster --gateways 1 --users 20 --warm-up 0 --seconds 1",
+              "watchers " + RETAINED_VALUE_METRICS,
               List.of()),
           new PublishedPart(
               "history",

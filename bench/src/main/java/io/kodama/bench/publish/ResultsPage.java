@@ -36,6 +36,7 @@ final class ResultsPage {
       %s
 
       The servers, their services and the load generator shared this machine. Each row is one run, in which no message was lost.
+      Figures have two significant digits, and throughputs are rounded down.
       [Benchmarks](benchmarks.md) and [Scale-out benchmark](scale-out.md) describe the method and its limits.
 
       | Measurement | Result | Arguments of `./kodama bench` |
@@ -61,7 +62,7 @@ final class ResultsPage {
         part,
         part.metricNames().stream()
             .map(name -> result.findMetric(name).orElseThrow())
-            .map(metric -> metric.label() + ": **" + metric.format() + "**")
+            .map(metric -> metric.label() + ": **" + metric.formatForPublication() + "**")
             .collect(Collectors.joining("<br>")));
     if (!part.exhibits().isEmpty()) {
       sections.append("\n## ").append(part.title()).append('\n');

@@ -1,5 +1,8 @@
 package io.kodama.bench.report;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.Locale;
 
 /** Formats numbers with three significant digits and thousands separators. */
@@ -10,6 +13,19 @@ public final class NumberFormats {
   /** Formats a count without rounding. */
   public static String format(long count) {
     return String.format(Locale.ROOT, "%,d", count);
+  }
+
+  /** Formats a calculated value with two significant digits. */
+  public static String estimate(double value) {
+    return twoDigits(value, RoundingMode.HALF_UP);
+  }
+
+  static String twoDigits(double value, RoundingMode mode) {
+    if (!Double.isFinite(value) || value == 0) {
+      return format(value);
+    }
+    BigDecimal rounded = BigDecimal.valueOf(value).round(new MathContext(2, mode));
+    return String.format(Locale.ROOT, "%,." + Math.max(0, rounded.scale()) + "f", rounded);
   }
 
   public static String format(double value) {

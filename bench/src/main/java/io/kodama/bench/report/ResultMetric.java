@@ -1,5 +1,7 @@
 package io.kodama.bench.report;
 
+import java.math.RoundingMode;
+
 /**
  * A headline metric of a run.
  *
@@ -19,6 +21,19 @@ public record ResultMetric(
 
   /** Returns the rounded value with its unit. */
   public String format() {
-    return NumberFormats.format(value) + (unit.isEmpty() ? "" : " " + unit);
+    return withUnit(NumberFormats.format(value));
+  }
+
+  /**
+   * Returns the value with the two significant digits that one run supports. A throughput or
+   * capacity is rounded down, so that it never claims more than was measured.
+   */
+  public String formatForPublication() {
+    return withUnit(
+        NumberFormats.twoDigits(value, higherIsBetter ? RoundingMode.DOWN : RoundingMode.HALF_UP));
+  }
+
+  private String withUnit(String number) {
+    return unit.isEmpty() ? number : number + " " + unit;
   }
 }

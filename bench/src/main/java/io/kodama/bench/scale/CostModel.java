@@ -111,6 +111,11 @@ final class CostModel {
     return unitCosts.getOrDefault(resource, Map.of()).getOrDefault(term, 0.0);
   }
 
+  /** Returns false if noise hid the cost per action, so that no other load can be predicted. */
+  boolean canExtrapolate(Resource resource) {
+    return unitCost(resource, Term.ACTION) > 0;
+  }
+
   /**
    * @param actions per second
    */

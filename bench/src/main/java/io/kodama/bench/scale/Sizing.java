@@ -13,18 +13,16 @@ record Sizing(CostModel model, int users, Layout layout) {
   /** Ends the search if a process's fixed cost alone exceeds its cores. */
   private static final int MAX_PROCESSES = 10_000;
 
-  /** A service that more processes do not relieve, and the cores that it is assumed to have. */
+  /**
+   * A service that more processes do not relieve, and the cores that it is assumed to have. Redis
+   * is omitted, because its cost per action at low rates does not extrapolate.
+   */
   enum SharedService {
     POSTGRES(
         "PostgreSQL",
         Resource.POSTGRES_CPU,
         32,
         "Serve reads from standbys (db.read-url), then give the primary more cores."),
-    REDIS(
-        "Redis",
-        Resource.REDIS_CPU,
-        1,
-        "Use fewer and larger gateways, and give Redis a fast dedicated core and io-threads."),
     RABBIT(
         "RabbitMQ",
         Resource.RABBIT_CPU,

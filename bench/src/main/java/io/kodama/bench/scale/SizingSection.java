@@ -21,14 +21,16 @@ record SizingSection(ScaleReport report, CostModel model) {
   /** The default of {@code db.pool-size}. */
   private static final int POOL_SIZE = 16;
 
+  private static final String UNKNOWN = "unknown";
+
   void add(List<Run> checks) {
     addSizes();
     addBottlenecks();
     report.table(
-        "Understated in the sizing: noise hid the cost per action. Raise --users or --seconds.",
+        "Unknown in the sizing: noise hid the cost per action. Raise --users or --seconds.",
         row("resource"),
         Stream.of(Resource.values())
-            .filter(resource -> model.unitCost(resource, Term.ACTION) == 0)
+            .filter(resource -> !model.canExtrapolate(resource))
             .map(resource -> row(resource.label))
             .toList());
     report.table(
@@ -49,16 +51,16 @@ record SizingSection(ScaleReport report, CostModel model) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(row("actions per s", sizes.stream().map(Sizing::actions)));
     for (Role role : Role.values()) {
-      rows.add(row(role.label, sizes.stream().map(size -> size.layout().count(role))));
+      rows.add(
+          row(
+              role.label,
+              sizes.stream().map(size -> ifKnown(role.cpu, size.layout().count(role)))));
     }
     for (Resource resource : Resource.values()) {
-      rows.add(
-          resource.cost == Cost.CPU
-              ? row(
-                  resource.label.replace("CPU ms", "cores in use"),
-                  sizes.stream().map(size -> size.cores(resource)))
-              : row(
-                  resource.label + " per s", sizes.stream().map(size -> size.perSecond(resource))));
+      if (resource.kind.equals("redis")) {
+        continue; // RedisLoadIT counts it
+      }
+      rows.add(resourceRow(resource, sizes));
     }
     rows.add(
         row(
@@ -68,6 +70,15 @@ record SizingSection(ScaleReport report, CostModel model) {
     report.notes.add(
         "The sizing assumes %d cores per process, %.0f %% utilization, one spare process per role, and at most %,d users per gateway."
             .formatted(Sizing.PROCESS_CORES, 100 * Sizing.UTILIZATION, Sizing.USERS_PER_GATEWAY));
+  }
+
+  private List<String> resourceRow(Resource resource, List<Sizing> sizes) {
+    boolean isCpu = resource.cost == Cost.CPU;
+    return row(
+        isCpu ? resource.label.replace("CPU ms", "cores in use") : resource.label + " per s",
+        sizes.stream()
+            .map(size -> isCpu ? size.cores(resource) : size.perSecond(resource))
+            .map(use -> ifKnown(resource, NumberFormats.estimate(use))));
   }
 
   private void addBottlenecks() {
@@ -85,8 +96,7 @@ record SizingSection(ScaleReport report, CostModel model) {
                     row(
                         limit.getKey().label,
                         limit.getKey().cores,
-                        NumberFormats.format(limit.getValue().longValue())
-                            + (limit.getValue() < Sizing.MAX_USERS ? "" : " or more"),
+                        ifKnown(limit.getKey().cpu, formatLimit(limit.getValue())),
                         limit.getKey().remedy))
             .toList());
     report.metrics.add(
@@ -95,6 +105,14 @@ record SizingSection(ScaleReport report, CostModel model) {
             "first shared bottleneck (%s, calculated)".formatted(limits.getFirst().getKey().label),
             limits.getFirst().getValue(),
             "users"));
+  }
+
+  private static String formatLimit(int users) {
+    return NumberFormats.estimate(users) + (users < Sizing.MAX_USERS ? "" : " or more");
+  }
+
+  private Object ifKnown(Resource resource, Object cell) {
+    return model.canExtrapolate(resource) ? cell : UNKNOWN;
   }
 
   private record Prediction(String label, double predicted, double measured) {

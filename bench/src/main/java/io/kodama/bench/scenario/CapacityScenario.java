@@ -120,7 +120,7 @@ public final class CapacityScenario implements Scenario {
     metrics.add(
         ResultMetric.maximized(
             "capacity",
-            "sustained for %d s".formatted(seconds),
+            "sustained for %d s, at least".formatted(seconds),
             sustained.isEmpty() ? 0 : sustained.getLast().rate(),
             "messages/s"));
     for (LoadStep step : sustained) {

@@ -11,15 +11,18 @@ import io.kodama.bench.load.SimulatedUser;
 import io.kodama.bench.report.NumberFormats;
 import io.kodama.bench.report.ReportTable;
 import io.kodama.bench.report.ResultMetric;
+import io.kodama.bench.target.CpuSnapshot;
 import io.kodama.bench.target.TempWorkspace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
@@ -72,8 +75,10 @@ public final class EventsScenario implements Scenario {
     List<List<String>> rows = new ArrayList<>();
     List<ResultMetric> metrics = new ArrayList<>();
     List<String> problems = new ArrayList<>();
-    Measurement large = measure(run, one, seconds, () -> connectToKodama(run, one));
-    Measurement small = measure(run, many, seconds, () -> connectToKodama(run, many));
+    Measurement large =
+        measure(run, one, seconds, run.target()::cpu, () -> connectToKodama(run, one));
+    Measurement small =
+        measure(run, many, seconds, run.target()::cpu, () -> connectToKodama(run, many));
     metrics.add(ResultMetric.minimized("last_p50", "last delivery, p50", large.p50(), "ms"));
     metrics.add(ResultMetric.minimized("last_p99", "last delivery, p99", large.p99(), "ms"));
     metrics.add(
@@ -98,6 +103,9 @@ public final class EventsScenario implements Scenario {
                   peer.title() + ", one room",
                   measurements.one().throughput().deliveriesPerSecond(),
                   "/s"));
+          if (peer == ReferenceServer.NATS) {
+            metrics.add(small.ratioTo(measurements.many()));
+          }
         } else {
           run.reportProgress(peer.title() + " is not installed");
         }
@@ -119,7 +127,73 @@ public final class EventsScenario implements Scenario {
                 .formatted(BACKGROUND_EVENT_RATE, watchers)));
   }
 
-  private record Measurement(double p50, double p99, Throughput throughput) {}
+  /** Returns a scenario that measures only the small rooms, and compares only with NATS. */
+  public Scenario smallRoomsOnly() {
+    return new Scenario() {
+      @Override
+      public int defaultThreads(int cores) {
+        return EventsScenario.this.defaultThreads(cores);
+      }
+
+      @Override
+      public ScenarioResult run(ScenarioContext run) {
+        return runSmallRooms(run);
+      }
+    };
+  }
+
+  private static ScenarioResult runSmallRooms(ScenarioContext run) {
+    int seconds = run.options().seconds().orElse(DEFAULT_SECONDS);
+    Topology many =
+        Topology.manyRooms(run.options().users().orElse(DEFAULT_USERS), SMALL_ROOM_SIZE);
+    if (!ReferenceServer.NATS.isInstalled()) {
+      throw new ScenarioException("This scenario needs nats-server. Install it first.");
+    }
+    Measurement kodama =
+        measure(run, many, seconds, run.target()::cpu, () -> connectToKodama(run, many));
+    Measurement nats;
+    try (TempWorkspace workspace = TempWorkspace.open()) {
+      nats = measure(run, many, seconds, ReferenceServer.NATS, workspace);
+    } catch (IOException e) {
+      throw new ScenarioException("Failed to start NATS: " + e.getMessage());
+    }
+    List<ResultMetric> metrics = new ArrayList<>();
+    metrics.add(kodama.ratioTo(nats));
+    metrics.addAll(kodama.costs("kodama", "Kodama"));
+    metrics.addAll(nats.costs("nats", "NATS"));
+    long lost = kodama.throughput().lost();
+    return new ScenarioResult(
+        metrics,
+        List.of(),
+        List.of(),
+        run.reconcile(),
+        lost == 0 ? List.of() : List.of(lost + " deliveries were lost"));
+  }
+
+  /**
+   * @param serverCores the cores that the server used during the throughput run; 0 if unknown
+   */
+  private record Measurement(
+      double p50, double p99, Throughput throughput, double serverCores, double generatorCores) {
+
+    ResultMetric ratioTo(Measurement nats) {
+      return ResultMetric.maximized(
+          "many_rooms_to_nats",
+          "small rooms against NATS",
+          throughput.deliveriesPerSecond() / nats.throughput().deliveriesPerSecond(),
+          "times");
+    }
+
+    List<ResultMetric> costs(String name, String title) {
+      double rate = throughput.deliveriesPerSecond();
+      return List.of(
+          ResultMetric.maximized(name + "_deliveries", title, rate, "/s"),
+          ResultMetric.minimized(
+              name + "_cpu", title + " CPU per delivery", 1e9 * serverCores / rate, "ns"),
+          ResultMetric.minimized(
+              name + "_generator_cpu", "generator", 1e9 * generatorCores / rate, "ns"));
+    }
+  }
 
   private record ServerMeasurements(Measurement one, Measurement many) {
 
@@ -151,19 +225,26 @@ public final class EventsScenario implements Scenario {
           run,
           topology,
           seconds,
+          () -> CpuSnapshot.capture(List.of(), Map.of("peer", List.of(running.process().pid()))),
           () -> LiveClientGroups.of(peer, run.options().threads(), running.server(), topology));
     }
   }
 
   private static Measurement measure(
-      ScenarioContext run, Topology topology, int seconds, ClientGroupFactory factory) {
+      ScenarioContext run,
+      Topology topology,
+      int seconds,
+      Supplier<CpuSnapshot> cpu,
+      ClientGroupFactory factory) {
     try (LiveClientGroup group = factory.create()) {
       int window =
           topology.rooms() == 1
               ? SINGLE_ROOM_WINDOW
               : Math.min(MANY_ROOMS_WINDOW, SMALL_ROOM_SIZE * topology.rooms());
       group.measureThroughput(window, Double.POSITIVE_INFINITY, run.warmUpSeconds(seconds) / 2.0);
+      CpuSnapshot before = cpu.get();
       Throughput throughput = group.measureThroughput(window, Double.POSITIVE_INFINITY, seconds);
+      CpuSnapshot after = cpu.get();
       Histogram last =
           topology.rooms() == 1 ? group.measureLatency(LATENCY_SAMPLES) : new Histogram(3);
       run.reportProgress(
@@ -172,7 +253,9 @@ public final class EventsScenario implements Scenario {
       return new Measurement(
           last.getValueAtPercentile(50) / 1000.0,
           last.getValueAtPercentile(99) / 1000.0,
-          throughput);
+          throughput,
+          after.serverCores(before),
+          after.generatorCores(before));
     }
   }
 

@@ -23,11 +23,13 @@ final class QueueSampler implements AutoCloseable {
 
   private final List<Sample> samples = new ArrayList<>();
   private final CountDownLatch stopped = new CountDownLatch(1);
+  private final MetricsSnapshot initial;
   private final Thread thread;
 
   QueueSampler(ServerUnderTest target, MessageLedger ledger) {
     // The first scrape is slow, so it must precede the load.
-    samples.add(toSample(target.scrape(), 0, ledger));
+    initial = target.scrape();
+    samples.add(toSample(initial, 0, ledger));
     long start = System.nanoTime();
     thread = Thread.ofVirtual().start(() -> sample(target, ledger, start));
   }
@@ -45,10 +47,10 @@ final class QueueSampler implements AutoCloseable {
     }
   }
 
-  private static Sample toSample(MetricsSnapshot scrape, double seconds, MessageLedger ledger) {
+  private Sample toSample(MetricsSnapshot scrape, double seconds, MessageLedger ledger) {
     return new Sample(
         seconds,
-        scrape.value("kodama_ingest_queue_drafts"),
+        scrape.unstoredMessagesSince(initial),
         scrape.value("kodama_ingest_window_drafts"),
         undeliveredMessages(ledger));
   }

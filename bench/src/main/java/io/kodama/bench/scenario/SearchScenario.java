@@ -50,6 +50,9 @@ public final class SearchScenario implements Scenario {
   private static final long SEED = 7;
   private static final int PAGE_SIZE = 30;
 
+  /** With fewer samples, the 99th percentile is the maximum. */
+  private static final int MIN_SAMPLES = 100;
+
   /** Upper bound on the time to index one message, even on a slow machine. */
   private static final Duration INDEX_TIMEOUT = Duration.ofMinutes(1);
 
@@ -91,6 +94,15 @@ public final class SearchScenario implements Scenario {
           addRows(
               run, rows, metrics, kind, sort, Map.of("500 rooms", all, FEW_ROOMS + " rooms", few));
         }
+      }
+      for (Map.Entry<String, Supplier<String>> kind : closeQueries().entrySet()) {
+        addRows(
+            run,
+            rows,
+            metrics,
+            kind,
+            "newest&close=true",
+            Map.of("500 rooms", all, FEW_ROOMS + " rooms", few));
       }
       LoadStep step = measureIndexingDelay(run, all, rooms.getFirst(), metrics);
       return new ScenarioResult(
@@ -182,6 +194,20 @@ public final class SearchScenario implements Scenario {
     return queries;
   }
 
+  /**
+   * Returns the generators of queries for close matches. Their words are as common as in messages.
+   */
+  private static Map<String, Supplier<String>> closeQueries() {
+    SplittableRandom random = new SplittableRandom(SEED);
+    TextGenerator words = new TextGenerator();
+    Map<String, Supplier<String>> queries = new LinkedHashMap<>();
+    queries.put("close word", () -> words.text(1, random));
+    queries.put("close typo", () -> words.text(2, random) + "x");
+    queries.put("close question", () -> words.text(8, random));
+    queries.put("close 30 words", () -> words.text(30, random));
+    return queries;
+  }
+
   private static void addRows(
       ScenarioContext run,
       List<List<String>> rows,
@@ -193,9 +219,10 @@ public final class SearchScenario implements Scenario {
     long nanos = Duration.ofSeconds(run.options().seconds().orElse(DEFAULT_SECONDS)).toNanos() / 10;
     for (Map.Entry<String, KeepAliveHttpClient> reader : readers.entrySet()) {
       run.reportProgress("searching for %s in %s".formatted(kind.getKey(), reader.getKey()));
-      measureQueries(
-          reader.getValue(), kind.getValue(), sort, nanos); // warm up the JIT and the page cache
-      Histogram micros = measureQueries(reader.getValue(), kind.getValue(), sort, nanos);
+      // Warm up the JIT and the page cache.
+      measureQueries(reader.getValue(), kind.getValue(), sort, nanos, 1);
+      Histogram micros =
+          measureQueries(reader.getValue(), kind.getValue(), sort, nanos, MIN_SAMPLES);
       rows.add(
           List.of(
               kind.getKey(),
@@ -205,7 +232,7 @@ public final class SearchScenario implements Scenario {
               NumberFormats.format(ms(micros, 50)),
               NumberFormats.format(ms(micros, 99)),
               NumberFormats.format(ms(micros, 100))));
-      if (reader.getKey().startsWith("500") && sort.equals("newest")) {
+      if (reader.getKey().startsWith("500") && sort.startsWith("newest")) {
         String name = kind.getKey().replace(' ', '_') + "_p99";
         metrics.add(ResultMetric.minimized(name, kind.getKey() + " p99", ms(micros, 99), "ms"));
       }
@@ -213,12 +240,12 @@ public final class SearchScenario implements Scenario {
   }
 
   private static Histogram measureQueries(
-      KeepAliveHttpClient http, Supplier<String> query, String sort, long nanos)
+      KeepAliveHttpClient http, Supplier<String> query, String sort, long nanos, int minSamples)
       throws IOException {
     Histogram micros = new Histogram(3);
     long end = System.nanoTime() + nanos;
     for (long now = System.nanoTime();
-        now < end || micros.getTotalCount() == 0;
+        now < end || micros.getTotalCount() < minSamples;
         now = System.nanoTime()) {
       http.get(searchPath(query.get(), "&sort=%s&limit=%d".formatted(sort, PAGE_SIZE)));
       micros.recordValue((System.nanoTime() - now) / 1000);

@@ -25,7 +25,7 @@ public record CpuSnapshot(long nanos, Duration generator, Map<String, Duration> 
    *
    * @param serverPids the server's process IDs by kind
    */
-  static CpuSnapshot capture(List<Long> generatorPids, Map<String, List<Long>> serverPids) {
+  public static CpuSnapshot capture(List<Long> generatorPids, Map<String, List<Long>> serverPids) {
     Stream<ProcessHandle> generators =
         Stream.concat(Stream.of(ProcessHandle.current()), running(generatorPids));
     Map<String, Duration> servers = new TreeMap<>();

@@ -50,6 +50,21 @@ public final class MetricsSnapshot {
   }
 
   /**
+   * Returns the number of messages that were accepted since an earlier snapshot of an idle server,
+   * and are not stored yet. Unlike the workers' queue gauge, it includes the messages in RabbitMQ.
+   */
+  public double unstoredMessagesSince(MetricsSnapshot earlier) {
+    // The processes are scraped one after another, so a worker can appear ahead of a gateway.
+    return Math.max(0, acceptedMinusProcessed() - earlier.acceptedMinusProcessed());
+  }
+
+  private double acceptedMinusProcessed() {
+    return value("kodama_messages_accepted_total")
+        - value("kodama_messages_stored_total")
+        - value("kodama_messages_duplicate_total");
+  }
+
+  /**
    * Returns a quantile of the values recorded since an earlier snapshot, as the upper bound of its
    * bucket in seconds. Returns NaN if nothing was recorded.
    */

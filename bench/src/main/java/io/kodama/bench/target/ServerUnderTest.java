@@ -5,6 +5,7 @@ import io.kodama.local.ClusterComponent;
 import io.kodama.local.KodamaProcess;
 import io.kodama.local.LocalCluster;
 import io.kodama.local.MessageStoreType;
+import io.kodama.local.RedisServer;
 import io.kodama.local.ServerProgram;
 import io.kodama.local.ServiceWiring;
 import java.io.IOException;
@@ -20,8 +21,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,8 @@ public final class ServerUnderTest implements AutoCloseable {
 
   /** After an interrupted start, some components may come up while others are being stopped. */
   private static final int MAX_STOP_ATTEMPTS = 5;
+
+  private static final Pattern REDIS_COMMANDS = Pattern.compile("total_commands_processed:(\\d+)");
 
   private final String name;
   private final URI api;
@@ -253,6 +258,19 @@ public final class ServerUnderTest implements AutoCloseable {
   /** Returns the CPU time and memory of all processes that the tool started. */
   public ResourceUsage resourceUsage() {
     return ResourceUsage.capture(components);
+  }
+
+  /**
+   * Returns the number of commands that Redis has run, including those of scripts. Empty unless the
+   * tool started a cluster.
+   */
+  public OptionalLong redisCommands() {
+    return components.stream()
+        .filter(RedisServer.class::isInstance)
+        .map(redis -> ((RedisServer) redis).execute("INFO stats", 4_096))
+        .flatMap(info -> REDIS_COMMANDS.matcher(info).results())
+        .mapToLong(count -> Long.parseLong(count.group(1)))
+        .reduce(Long::sum);
   }
 
   /** Returns the JVM options of a process that holds client connections, if they are visible. */

@@ -76,7 +76,7 @@ public final class KeepAliveHttpClient implements AutoCloseable {
             + path
             + headers
             + "\r\nContent-Type: application/json\r\nContent-Length: "
-            + json.length()
+            + json.getBytes(StandardCharsets.UTF_8).length
             + "\r\n\r\n"
             + json);
   }
@@ -85,7 +85,7 @@ public final class KeepAliveHttpClient implements AutoCloseable {
     if (socket.isClosed()) {
       connect();
     }
-    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
     int status = Integer.parseInt(readLine().split(" ", 3)[1]);
     int length = 0;
     boolean closes = false;

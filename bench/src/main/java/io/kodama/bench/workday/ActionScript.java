@@ -3,6 +3,7 @@ package io.kodama.bench.workday;
 import io.kodama.bench.history.TextGenerator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -36,25 +37,43 @@ final class ActionScript {
     return Stream.of(Action.values()).flatMap(this::casesOf).toList();
   }
 
+  /** Returns the cases that need a client without a cache. */
+  List<ScriptedAction> actionsWithoutCache() {
+    // Such a client does not align its pages, so each repetition requests a new one.
+    AtomicLong shownSeq = new AtomicLong(Page.SIZE + Page.CONTEXT_SIZE);
+    Runnable showNext =
+        () -> workday.run(step -> app.followPermalink(step, large, shownSeq.incrementAndGet()));
+    return Stream.of(
+            Stream.of(script("scroll back (uncached)", perform(Action.SCROLL_BACK), showNext)),
+            openingCases(WorkdayMix.NO_CACHE + "open"),
+            Stream.of(Action.LIST_THREADS, Action.RECONNECT, Action.LOAD_PAGE)
+                .map(action -> script(WorkdayMix.NO_CACHE + action.label(), perform(action))))
+        .flatMap(cases -> cases)
+        .toList();
+  }
+
+  private Consumer<Operation> perform(Action action) {
+    return operation ->
+        app.perform(
+            action, operation.dueNanos(), operation.phase(), new SplittableRandom(Team.SEED));
+  }
+
   private Stream<ScriptedAction> casesOf(Action action) {
     String name = action.label();
-    Consumer<Operation> perform =
-        operation ->
-            app.perform(
-                action, operation.dueNanos(), operation.phase(), new SplittableRandom(Team.SEED));
+    Consumer<Operation> perform = perform(action);
     return switch (action) {
-      case OPEN_ROOM -> openingCases();
+      case OPEN_ROOM -> openingCases(name);
       case POST -> postingCases();
       case SCROLL_BACK ->
           Stream.of(
               script(name + " (cached)", perform, this::showMiddle),
-              script(name, perform, this::showMiddle, this::invalidatePages));
+              script(name, perform, this::showMiddle, this::changeRoom));
       case OPEN_THREAD ->
           Stream.of(
               script(
                   name,
                   operation -> app.reads().showThread(operation, large, TeamRoom.rootSeq(0)),
-                  this::invalidatePages));
+                  this::changeRoom));
       case FOLLOW_PERMALINK ->
           Stream.of(
               script(
@@ -67,13 +86,13 @@ final class ActionScript {
     };
   }
 
-  private Stream<ScriptedAction> openingCases() {
+  private Stream<ScriptedAction> openingCases(String name) {
     Consumer<Operation> open = operation -> app.openRoom(operation, medium);
     Runnable leave = () -> show(small);
     return Stream.of(
-        script("open room (first time)", open, leave, () -> workday.run(_ -> medium.unload())),
-        script("open room (unchanged)", open, leave),
-        script("open room (unread)", open, leave, () -> receive(medium)));
+        script(name + " (first time)", open, leave, () -> workday.run(_ -> medium.unload())),
+        script(name + " (unchanged)", open, leave),
+        script(name + " (unread)", open, leave, () -> receive(medium)));
   }
 
   private Stream<ScriptedAction> postingCases() {
@@ -124,8 +143,8 @@ final class ActionScript {
     workday.run(post(otherMember(room), room, 0, TEXT));
   }
 
-  /** A reply changes the room's revision, which is part of the key of the server's page cache. */
-  private void invalidatePages() {
+  /** A reply changes the room's revision, and a message that is not on the measured page. */
+  private void changeRoom() {
     workday.run(post(app, large, large.room.newestThread, TEXT));
   }
 

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
  * state} frames.
  */
 final class DraftWrites {
-  private static final double PAUSE_PROBABILITY = 0.25;
+  static final double PAUSE_PROBABILITY = 0.25;
   private static final String TEXT = "The first half of a message that takes some thought";
 
   private final UserApi api;

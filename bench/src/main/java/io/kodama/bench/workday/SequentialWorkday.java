@@ -55,6 +55,21 @@ public final class SequentialWorkday {
     return new ActionScript(this).actions();
   }
 
+  /**
+   * Reconnects the acting user as a client that caches no messages, and returns the actions whose
+   * requests then differ.
+   */
+  public List<ScriptedAction> stopCaching() {
+    WebApp app = simulation.users.getFirst();
+    run(
+        operation -> {
+          simulation.clientsCache = false;
+          app.stopCaching();
+          app.reconnect(operation);
+        });
+    return new ActionScript(this).actionsWithoutCache();
+  }
+
   public Traffic traffic() {
     return workday.onLoop(() -> new Traffic(simulation.responses, frames, bytes));
   }

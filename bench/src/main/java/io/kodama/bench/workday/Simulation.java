@@ -30,7 +30,7 @@ final class Simulation {
   final Set<Operation> running = new HashSet<>();
 
   /** Whether the clients behave like the web app, or cache nothing. */
-  final boolean clientsCache;
+  boolean clientsCache;
 
   /** Whether the clients save drafts, which needs a server that stores them. */
   final boolean hasDrafts;

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 final class WebApp implements UserConnection.Listener {
 
-  private static final double REPLY_SHARE = 0.18;
+  static final double REPLY_SHARE = 0.18;
 
   private static final List<String> REACTIONS = List.of("👍", "🎉", "👀", "🙏");
   private static final TextGenerator WORDS = new TextGenerator();
@@ -27,11 +27,12 @@ final class WebApp implements UserConnection.Listener {
   private final UserApi api;
   private final UserConnection connection;
   private final RoomRequests requests;
-  private final ReadStrategy reads;
+  private final RefreshQueue soon;
   private final ProfileCache profiles;
   private final DraftWrites drafts;
   private final List<Operation> reconnects = new ArrayList<>();
 
+  private ReadStrategy reads;
   private RoomState shown;
   private long firstLoadedSeq;
   private boolean wasOnline;
@@ -48,7 +49,7 @@ final class WebApp implements UserConnection.Listener {
     this.requests = new RoomRequests(api, simulation.team, user);
     this.drafts = new DraftWrites(api);
     this.profiles = new ProfileCache(simulation, api, this.rooms);
-    RefreshQueue soon = new RefreshQueue(simulation, api, random);
+    this.soon = new RefreshQueue(simulation, api, random);
     this.reads =
         simulation.clientsCache
             ? new CachingReads(requests, this.rooms, connection, profiles, soon)
@@ -56,6 +57,11 @@ final class WebApp implements UserConnection.Listener {
     this.shown = anyOf(rooms, random);
     this.firstLoadedSeq = reads.newestPage(shown).firstSeq();
     shown.firstLoadedSeq = firstLoadedSeq;
+  }
+
+  /** Continues as a client that caches no messages. */
+  void stopCaching() {
+    reads = new RefetchingReads(requests, rooms, profiles, soon);
   }
 
   /** Returns the rooms by slot. */
@@ -245,7 +251,9 @@ final class WebApp implements UserConnection.Listener {
     api.send(
         operation,
         Route.SEARCH,
-        "/search?q=" + query + "&sort=newest&time_zone=Asia%2FTokyo&limit=30&preview=true",
+        "/search?q="
+            + query
+            + "&sort=newest&time_zone=Asia%2FTokyo&limit=20&preview=true&close=true",
         "",
         body -> true,
         reply ->

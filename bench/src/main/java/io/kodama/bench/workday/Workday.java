@@ -27,18 +27,17 @@ public final class Workday implements AutoCloseable {
   public static final Duration TYPING_TIME = Duration.ofSeconds(2);
 
   /** The probability that a user has not opened a room since the last page load. */
-  private static final double COLD_SHARE = 0.1;
+  static final double COLD_SHARE = 0.1;
 
   /** The opens of one particular room per action. */
   private static final double OPENS =
       (Action.OPEN_ROOM.share() + Action.FOLLOW_PERMALINK.share()) / RoomLayout.ROOMS_PER_USER;
 
   /** The page loads per action that keep {@link #COLD_SHARE} constant. */
-  private static final double PAGE_LOADS = OPENS * COLD_SHARE / (1 - COLD_SHARE);
+  static final double PAGE_LOADS = OPENS * COLD_SHARE / (1 - COLD_SHARE);
 
   /** The probability that a user has not opened a room since the last connect. */
-  private static final double STALE_SHARE =
-      1 - OPENS / (OPENS + PAGE_LOADS + Action.RECONNECT.share());
+  static final double STALE_SHARE = 1 - OPENS / (OPENS + PAGE_LOADS + Action.RECONNECT.share());
 
   private static final int CONCURRENT_CONNECTS = 128;
 

@@ -3,6 +3,7 @@ package io.kodama.bench.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.bench.workday.WorkdayMix;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -85,6 +86,26 @@ class CostCheckTest {
             "Remove the added work")
         .doesNotContain("search:");
     assertThat(new CostCommand().report(new CostCheck(released, released), writer)).isZero();
+  }
+
+  @Test
+  void shouldPrintTheWeightedSumOfEachClient() {
+    CostTable released = table("list rooms  15435  1  308.7  1  0  1");
+    CostTable measured = table("list rooms  7717.5  1  30.87  1  0  1");
+
+    assertThat(new CostCheck(released, measured).weightedSums())
+        .containsExactly(
+            "Average action, web app: 500 allocated bytes (0.50 of the baseline),"
+                + " 2.0 buffers (0.10 of the baseline)",
+            "Average action, client without a cache: 500 allocated bytes (0.50 of the baseline),"
+                + " 2.0 buffers (0.10 of the baseline)");
+  }
+
+  @Test
+  void shouldHaveABaselineForEachWeightedAction() throws IOException {
+    assertThat(CostTable.parse(Files.readString(Path.of("cost.txt")), "cost.txt").rows().keySet())
+        .containsAll(WorkdayMix.ofWebApp().keySet())
+        .containsAll(WorkdayMix.withoutCache().keySet());
   }
 
   @Test

@@ -32,7 +32,7 @@ class PartResultsTest {
   @BeforeEach
   void completeBurst() throws IOException {
     results = new PartResults(folder, "commit A");
-    store(BURST, true, 7.5);
+    store(BURST, true, 7.46);
     results.accept(BURST);
   }
 
@@ -100,7 +100,7 @@ class PartResultsTest {
     assertThat(Files.readString(page))
         .containsOnlyOnce("commit A")
         .contains(
-            "| Burst | drained in: **7.50 s** | `burst --users 9` |\n| Idle | Not measured |",
+            "| Burst | drained in: **7.5 s** | `burst --users 9` |\n| Idle | Not measured |",
             "![Queue](benchmark-charts/burst-1.svg)",
             "| a | b |\n|---|---|\n| 1 | 2 |")
         .doesNotContain("Unpublished");

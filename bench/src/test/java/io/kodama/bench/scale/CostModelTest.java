@@ -52,7 +52,7 @@ class CostModelTest {
         .isCloseTo(5, within(0.001));
     // 5 cores need three processes with 2.4 usable cores each, and a spare.
     assertThat(Sizing.of(model, 50_000).layout()).isEqualTo(new Layout(4, 4, 4));
-    assertThat(Sizing.SharedService.REDIS.limit(model)).isBetween(6_000, 6_120);
+    assertThat(Sizing.SharedService.RABBIT.limit(model)).isBetween(48_000, 48_960);
   }
 
   @Test
@@ -60,6 +60,23 @@ class CostModelTest {
     results.runs.removeIf(run -> run.part() == Part.USERS);
 
     assertThat(CostModel.fit(results.runs)).isEmpty();
+  }
+
+  @Test
+  void shouldNotSizeResourceWhoseCostPerActionIsHidden() {
+    for (Run run : results.runs) {
+      // RabbitMQ now uses less under a higher load.
+      run.load().add(Resource.RABBIT_CPU.kind, Cost.CPU, 1000 - 3 * run.actions());
+    }
+
+    BenchmarkResult report = ScaleReport.of(results, "", "", MachineInfo.capture());
+
+    assertThat(report.tables())
+        .flatMap(ReportTable::rows)
+        .contains(
+            List.of("RabbitMQ cores in use", "unknown", "unknown", "unknown"),
+            List.of("RabbitMQ", "8", "unknown", Sizing.SharedService.RABBIT.remedy),
+            List.of("API cores in use", "5.0", "25", "100"));
   }
 
   @Test
@@ -77,6 +94,6 @@ class CostModelTest {
     assertThat(report.tables())
         .flatMap(ReportTable::rows)
         .contains(List.of("statements", "2", "2", "2", "2", "1", "1.25"));
-    assertThat(report.summary()).contains("8 against 2 workers", "(Redis, calculated)");
+    assertThat(report.summary()).contains("8 against 2 workers", "(RabbitMQ, calculated)");
   }
 }

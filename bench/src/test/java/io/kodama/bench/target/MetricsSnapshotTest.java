@@ -31,6 +31,26 @@ class MetricsSnapshotTest {
     assertThat(scrape.value("absent")).isZero();
   }
 
+  private static MetricsSnapshot gatewayAndWorker(int accepted, int stored, int duplicates) {
+    return new MetricsSnapshot(
+        List.of(
+            "kodama_messages_accepted_total " + accepted,
+            """
+            kodama_ingest_queue_drafts 5
+            kodama_messages_stored_total %d
+            kodama_messages_duplicate_total %d
+            """
+                .formatted(stored, duplicates)));
+  }
+
+  @Test
+  void shouldCountMessagesThatNoWorkerHasReceived() {
+    MetricsSnapshot idle = gatewayAndWorker(100, 30, 0);
+
+    assertThat(gatewayAndWorker(1100, 230, 50).unstoredMessagesSince(idle)).isEqualTo(750);
+    assertThat(gatewayAndWorker(1100, 1031, 0).unstoredMessagesSince(idle)).isZero();
+  }
+
   @Test
   void shouldComputeQuantilesSinceEarlierSnapshot() {
     MetricsSnapshot before = new MetricsSnapshot(List.of(histogram(100, 100, 100)));

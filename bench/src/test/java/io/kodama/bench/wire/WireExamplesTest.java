@@ -49,6 +49,7 @@ class WireExamplesTest {
                         "changes",
                         "unread",
                         "people",
+                        "mention",
                         "state",
                         "sidebar",
                         "epoch",
@@ -67,7 +68,7 @@ class WireExamplesTest {
         .filter(frame -> frame.path("type").asText().equals("send"))
         .filter(
             frame ->
-                Stream.of("quote_seq", "thread_seq", "file_ids", "poll", "forward")
+                Stream.of("quote_seq", "thread_seq", "file_ids", "poll", "forward", "data")
                     .noneMatch(frame::has));
   }
 

@@ -47,6 +47,11 @@ public final class AccountApi {
     return transport.call("PATCH", "/users/me", Map.of("username", username), User.class);
   }
 
+  /** Changes the caller's job title, department or phone number. Requires server 0.5.0. */
+  public UserProfile changeProfile(ProfileDetails change) {
+    return transport.call("PATCH", "/users/me", change, UserProfile.class);
+  }
+
   public EmailAddress emailAddress() {
     return transport.call("GET", "/users/me/email", null, EmailAddress.class);
   }

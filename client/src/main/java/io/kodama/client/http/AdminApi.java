@@ -147,6 +147,11 @@ public final class AdminApi {
         Person.class);
   }
 
+  /** Changes a user's job title, department or phone number. Requires server 0.5.0. */
+  public void changeProfile(String userId, ProfileDetails change) {
+    transport.call("PATCH", "/admin/users/" + QueryBuilder.encode(userId), change, Person.class);
+  }
+
   /** Creates a password reset link that is valid for a day. */
   public ResetLink resetPassword(String userId) {
     return transport.call(

@@ -28,6 +28,14 @@ public record FoundPost(Post message, List<Match> matches) {
    */
   public record Match(int from, int to) {}
 
+  static List<Match> matchesOf(JsonNode found) {
+    List<Match> matches = new ArrayList<>();
+    for (JsonNode match : found.path("matches")) {
+      matches.add(new Match(match.path(0).asInt(), match.path(1).asInt()));
+    }
+    return matches;
+  }
+
   /** In the wire format, the matches are a field of the message object. */
   static final class Deserializer extends StdDeserializer<FoundPost> {
 
@@ -40,11 +48,7 @@ public record FoundPost(Post message, List<Match> matches) {
     @Override
     public FoundPost deserialize(JsonParser in, DeserializationContext context) throws IOException {
       JsonNode found = context.readTree(in);
-      List<Match> matches = new ArrayList<>();
-      for (JsonNode match : found.path("matches")) {
-        matches.add(new Match(match.path(0).asInt(), match.path(1).asInt()));
-      }
-      return new FoundPost(context.readTreeAsValue(found, Post.class), matches);
+      return new FoundPost(context.readTreeAsValue(found, Post.class), matchesOf(found));
     }
   }
 }

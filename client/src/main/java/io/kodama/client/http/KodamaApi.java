@@ -264,6 +264,22 @@ public final class KodamaApi {
     return transport.call("GET", "/users/" + QueryBuilder.encode(userId), null, User.class);
   }
 
+  /** Returns a user's complete profile. Requires server 0.5.0. */
+  public UserProfile userProfile(String userId) {
+    return transport.call(
+        "GET", "/users/" + QueryBuilder.encode(userId) + "/profile", null, UserProfile.class);
+  }
+
+  /**
+   * Lists users by name. Requires server 0.5.0.
+   *
+   * @param query words that must each occur in a name, the job title or the department
+   */
+  public DirectoryPage directory(@Nullable String query, @Nullable String cursor) {
+    QueryBuilder path = new QueryBuilder("/directory").with("query", query).with("cursor", cursor);
+    return transport.call("GET", path, null, DirectoryPage.class);
+  }
+
   public UserPresence presence(String userId) {
     return transport.call(
         "GET", "/users/" + QueryBuilder.encode(userId) + "/presence", null, UserPresence.class);

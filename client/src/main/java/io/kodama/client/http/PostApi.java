@@ -224,6 +224,14 @@ public final class PostApi {
   }
 
   /**
+   * Like {@link #search}, but also finds word forms, typos, answers to questions and the text of
+   * files. A server before 0.5.0 returns only the exact matches.
+   */
+  public SearchResults searchWithCloseMatches(PostSearch search) {
+    return transport.call("GET", search.toQuery().with("close", true), null, SearchResults.class);
+  }
+
+  /**
    * Lists the positions of the caller's rooms, for clients that store messages. {@code limit} is 1
    * to 500, default 100; {@code cursor} comes from the previous page.
    */

@@ -67,6 +67,7 @@ class WireExamplesTest {
           "links",
           "streaming",
           "interrupted",
+          "data",
           "call",
           "call_id",
           "reason",
@@ -95,6 +96,7 @@ class WireExamplesTest {
           "changes",
           "unread",
           "people",
+          "mention",
           "state",
           "sidebar",
           "epoch",
@@ -108,10 +110,11 @@ class WireExamplesTest {
 
   static Stream<JsonNode> clientFrames() {
     return WireExamples.of("client-frames.json")
-        .filter(example -> !example.has("refused"))
+        .filter(example -> !example.has("refused") && !example.has("only"))
         .filter(
             example ->
-                !Set.of("sync_changes", "signal").contains(type(WireExamples.expected(example))));
+                !Set.of("sync_changes", "signal", "watch_profiles")
+                    .contains(type(WireExamples.expected(example))));
   }
 
   static Stream<JsonNode> serverFrames() {
@@ -261,6 +264,10 @@ class WireExamplesTest {
       assertThat(read.getFirst().path("last_rev").asLong())
           .isEqualTo(first.path("last_rev").asLong());
     } else {
+      if (!type(first).equals("event")) {
+        // This client does not read the data of messages.
+        first = WireExamples.without(Set.of("data"), first);
+      }
       assertThat(JSON.readTree(read.getFirst().toString()))
           .isEqualTo(
               WireExamples.without(

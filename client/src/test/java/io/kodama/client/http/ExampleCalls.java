@@ -75,13 +75,17 @@ final class ExampleCalls {
                   withoutResult(() -> api.account().setLargeChannelLevel(text(b, "level")))),
           entry("listVoters", (api, b) -> api.posts().voters("5", 12, 1, 2, null)),
           entry("getUser", (api, b) -> api.user("1")),
+          entry("getUserProfile", (api, b) -> api.userProfile("1")),
+          entry("listDirectory", (api, b) -> api.directory(null, null)),
           entry("getSelf", (api, b) -> api.me()),
           entry(
               "changeSelf",
               (api, b) ->
                   b.has("username")
                       ? api.account().changeUsername(text(b, "username"))
-                      : api.rename(text(b, "display_name"))),
+                      : b.has("job_title")
+                          ? api.account().changeProfile(WireJson.read(b, ProfileDetails.class))
+                          : api.rename(text(b, "display_name"))),
           entry("getEmailAddress", (api, b) -> api.account().emailAddress()),
           entry(
               "verifyEmailAddress", (api, b) -> api.account().verifyEmailAddress(text(b, "code"))),
@@ -172,7 +176,9 @@ final class ExampleCalls {
           entry("listSaved", (api, b) -> ExampleResponses.saved(api.scheduled().saved(null))),
           entry(
               "searchMessages",
-              (api, b) -> ExampleResponses.searchResults(api.posts().search(PostSearch.of("満開")))),
+              (api, b) ->
+                  ExampleResponses.searchResults(
+                      api.posts().searchWithCloseMatches(PostSearch.of("満開")))),
           entry("listThreads", (api, b) -> api.posts().threads(null, null)),
           entry(
               "markThreadRead",
@@ -210,18 +216,23 @@ final class ExampleCalls {
           entry(
               "changePerson",
               (api, b) ->
-                  b.has("guest")
+                  b.has("job_title")
                       ? withoutResult(
                           () ->
                               api.admin()
-                                  .guests()
-                                  .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
-                      : b.has("user_manager")
-                          ? withoutResult(() -> api.admin().setUserManager("1", true))
-                          : b.has("username")
-                              ? api.admin().changeUsername("1", text(b, "username"))
-                              : api.admin()
-                                  .changePerson("1", WireJson.read(b, PersonChange.class))),
+                                  .changeProfile("1", WireJson.read(b, ProfileDetails.class)))
+                      : b.has("guest")
+                          ? withoutResult(
+                              () ->
+                                  api.admin()
+                                      .guests()
+                                      .setAccess("1", true, Instant.parse(text(b, "expires_at"))))
+                          : b.has("user_manager")
+                              ? withoutResult(() -> api.admin().setUserManager("1", true))
+                              : b.has("username")
+                                  ? api.admin().changeUsername("1", text(b, "username"))
+                                  : api.admin()
+                                      .changePerson("1", WireJson.read(b, PersonChange.class))),
           entry("getSettings", (api, b) -> api.admin().settings()),
           entry("changeSettings", (api, b) -> changeSettings(api.admin(), b)),
           entry("getCall", (api, b) -> api.calls().get("5")),

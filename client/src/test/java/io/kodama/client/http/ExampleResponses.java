@@ -3,6 +3,8 @@ package io.kodama.client.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.client.fake.WireJson;
+import io.kodama.client.frame.Post;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -22,17 +24,35 @@ final class ExampleResponses {
   }
 
   /** Converts to the wire format, in which the matches are pairs in a field of the message. */
-  static ObjectNode searchResults(FoundPage page) {
+  static ObjectNode searchResults(SearchResults page) {
     ObjectNode response = WireJson.write(page);
     ArrayNode messages = response.putArray("messages");
-    for (FoundPost found : page.messages()) {
-      ObjectNode message = messages.addObject().setAll(WireJson.write(found.message()));
-      if (!found.matches().isEmpty()) {
-        ArrayNode matches = message.putArray("matches");
-        found.matches().forEach(match -> matches.addArray().add(match.from()).add(match.to()));
+    page.messages().forEach(found -> addResult(messages, found.message(), found.matches()));
+    ArrayNode threads = response.putArray("threads");
+    page.threads().forEach(found -> addResult(threads, found.message(), found.matches()));
+    ArrayNode closeMatches = response.putArray("close_matches");
+    for (CloseMatch found : page.closeMatches()) {
+      ObjectNode message = addResult(closeMatches, found.message(), found.matches());
+      for (CloseMatch.FileMatch file : found.fileMatches()) {
+        ObjectNode json = WireJson.write(file);
+        putMatches(json, file.matches());
+        message.withArrayProperty("file_matches").add(json);
       }
     }
     return response;
+  }
+
+  private static ObjectNode addResult(ArrayNode list, Post post, List<FoundPost.Match> matches) {
+    ObjectNode message = list.addObject().setAll(WireJson.write(post));
+    putMatches(message, matches);
+    return message;
+  }
+
+  private static void putMatches(ObjectNode parent, List<FoundPost.Match> matches) {
+    if (!matches.isEmpty()) {
+      ArrayNode pairs = parent.putArray("matches");
+      matches.forEach(match -> pairs.addArray().add(match.from()).add(match.to()));
+    }
   }
 
   /** Converts to the wire format, in which the reminder is a field of the message. */

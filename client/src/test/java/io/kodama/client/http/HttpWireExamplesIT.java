@@ -37,6 +37,7 @@ class HttpWireExamplesIT {
       Set.of(
           "created_at",
           "joined",
+          "data",
           "archived",
           "events_from",
           "asked",
@@ -93,7 +94,14 @@ class HttpWireExamplesIT {
 
   static Stream<JsonNode> exchanges() {
     return WireExamples.of("http.json")
+        .filter(example -> !example.has("only"))
         .filter(example -> CALLS.containsKey(example.get("operation").textValue()));
+  }
+
+  @Test
+  void shouldHaveAnExampleOfEachCall() {
+    assertThat(exchanges().map(example -> example.get("operation").textValue()))
+        .containsAll(CALLS.keySet());
   }
 
   @ParameterizedTest
@@ -137,6 +145,10 @@ class HttpWireExamplesIT {
       meaning
           .findParents("unread_mentions")
           .forEach(room -> ((ObjectNode) room).remove("mentions"));
+      if (!(read instanceof UserProfile || read instanceof DirectoryPage)) {
+        // The released records lack these fields.
+        meaning = WireExamples.without(Set.of("job_title", "department", "phone"), meaning);
+      }
       if (meaning.findValue("deactivated_by") != null) {
         if (read instanceof PersonPage) {
           server.respondWith(StubResponse.json(status, response.toString()));

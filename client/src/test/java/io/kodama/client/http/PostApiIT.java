@@ -86,6 +86,11 @@ class PostApiIT {
 
     posts.search(PostSearch.of("a"));
     assertLastRequest("GET /api/v1/search?q=a");
+
+    SearchResults ofOlderServer = posts.searchWithCloseMatches(PostSearch.of("a").limit(2));
+    assertLastRequest("GET /api/v1/search?q=a&limit=2&close=true");
+    assertThat(ofOlderServer.closeMatches()).isEmpty();
+    assertThat(ofOlderServer.threads()).isEmpty();
   }
 
   private void assertLastRequest(String target) {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -84,8 +85,24 @@ class DocumentationLinksTest {
 
     assertThat(pages().filter(page -> page.startsWith(docs)))
         .isNotEmpty()
+        .filteredOn(page -> !page.startsWith(docs.resolve("ja"))) // the website lists translations
         .filteredOn(page -> !indexed.contains(page))
         .isEmpty();
+  }
+
+  @Test
+  void shouldRedirectOnlyRemovedPagesAndSectionsToExistingOnes() {
+    Path docs = ROOT.resolve("docs");
+    Path file = docs.resolve("redirects.json");
+    Map<String, String> redirects = RepositoryFiles.yaml().load(RepositoryFiles.read(file));
+
+    assertThat(redirects)
+        .isNotEmpty()
+        .allSatisfy(
+            (removed, replacement) -> {
+              assertThat(new Link(file, docs, removed)).matches(link -> !link.works(), "is gone");
+              assertThat(new Link(file, docs, replacement)).matches(Link::works, "works");
+            });
   }
 
   private static Stream<Path> pages() {

@@ -97,6 +97,21 @@ class LauncherTest {
     }
   }
 
+  /** The archived classes of a sealed package, such as the LDAP client's, name their JAR's path. */
+  @Test
+  void shouldDiscardClassArchiveOfMovedCheckout(@TempDir Path elsewhere) throws Exception {
+    run(List.of(), "run");
+    Path archive = file("server/target/kodama.jsa", "classes", BUILT);
+    run(List.of(), "run");
+    assertThat(archive).exists();
+
+    folder = Files.move(folder, elsewhere.resolve("moved"));
+    launcher = folder.resolve("kodama");
+    run(List.of(), "run");
+
+    assertThat(folder.resolve("server/target/kodama.jsa")).doesNotExist();
+  }
+
   @Test
   void shouldStartExistingBuildWithoutWritePermission() throws Exception {
     file("server/src/main/Newer.java", "", BUILT.plusSeconds(60));
@@ -162,16 +177,16 @@ class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2, run, KODAMA_JAVA_OPTS=, true",
-    "3, run, KODAMA_JAVA_OPTS=, false",
-    "2, import, KODAMA_JAVA_OPTS=, false",
-    "2, run, KODAMA_JAVA_OPTS=-Xmx1g -XX:+UseZGC, false",
-    "2, run, JAVA_TOOL_OPTIONS=-XX:+UseG1GC, false",
-    "2, run, JDK_JAVA_OPTIONS=-XX:+UseParallelGC, false",
-    "2, run, KODAMA_JAVA_OPTS=-XX:+UseStringDeduplication -XX:+DisableExplicitGC, true",
+    "1, run, KODAMA_JAVA_OPTS=, true",
+    "2, run, KODAMA_JAVA_OPTS=, false",
+    "1, import, KODAMA_JAVA_OPTS=, false",
+    "1, run, KODAMA_JAVA_OPTS=-Xmx1g -XX:+UseZGC, false",
+    "1, run, JAVA_TOOL_OPTIONS=-XX:+UseG1GC, false",
+    "1, run, JDK_JAVA_OPTIONS=-XX:+UseParallelGC, false",
+    "1, run, KODAMA_JAVA_OPTS=-XX:+UseStringDeduplication -XX:+DisableExplicitGC, true",
     "8, run, KODAMA_JAVA_OPTS=-XX:+UseSerialGC, true"
   })
-  void shouldSelectTheSerialCollectorOnTwoCoresUnlessAnotherIsSelected(
+  void shouldSelectTheSerialCollectorOnOneCoreUnlessAnotherIsSelected(
       int cores, String command, String variable, boolean isSerial) throws Exception {
     createScript("path/nproc", "#!/bin/sh\necho " + cores + "\n");
 

@@ -60,7 +60,8 @@ class ReleaseScriptsTest {
     checkout.fakeProgram("gh", "for file; do case $file in *SUMS) cat \"$file\" ;; esac; done");
     String publish = "deploy/package/publish v98.0.0 registry.invalid/Team/kodama";
     String packages =
-        "kodama-98.0.0-linux-x64.tar.gz kodama_98.0.0_amd64.deb kodama-client-98.0.0.tgz";
+        "kodama-98.0.0-linux-x64.tar.gz kodama_98.0.0_amd64.deb kodama-client-98.0.0.tgz"
+            + " kodama-react-98.0.0.tgz";
     checkout.run(
         "mkdir -p dist/maven server/target; cd dist; touch kodama_1.0.0_amd64.deb " + packages);
     assertThat(checkout.run("! " + publish)).contains("sbom.json").doesNotContain("docker");
@@ -111,6 +112,9 @@ class ReleaseScriptsTest {
                 "docs/asyncapi.yaml", PROPERTY,
                 "docs/wire/http.json", PROPERTY,
                 "docs/install/kubernetes.md", "/kodama:(\\d\\S+)"));
+    // The sources of the generated docs/openapi.yaml.
+    patterns.put("docs/openapi/index.yaml", PROPERTY);
+    patterns.put("docs/openapi/monitoring.yaml", PROPERTY);
     find(ROOT.resolve("pom.xml"), "<module>(.*)</module>")
         .forEach(module -> patterns.put(module + "/pom.xml", MAVEN));
     find(ROOT.resolve("web/package-lock.json"), "\"(.*)\": \\{\\s*\"name\": \"@kodama/")

@@ -176,13 +176,13 @@ class ToolchainTest {
 
   @ParameterizedTest
   @CsvSource({
-    "packages/client/test/specification/generated.ts, false",
+    "packages/client/test/fake/server.ts, false",
     "app/a.test.ts, false",
     "app/a.ts, true"
   })
   void shouldRebuildTheWebAppOnlyForItsSources(String file, boolean isSource) throws Exception {
     run("unpack .jdks/25 bin; ./kodama run; find web -exec touch -t 202001010000 {} +");
-    run("mkdir -p web/packages/client/test/specification; touch web/" + file);
+    run("mkdir -p web/packages/client/test/fake; touch web/" + file);
 
     assertThat(run("./kodama run").contains("Building the web app")).isEqualTo(isSource);
   }

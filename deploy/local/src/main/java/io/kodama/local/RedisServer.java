@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public final class RedisServer extends ClusterComponent {
   private final int port;
   private final @Nullable RedisGroup group;
   private String settings = "";
+  private List<String> wrapper = List.of();
 
   public RedisServer(String name, Path folder, int port) {
     this(name, folder, port, null);
@@ -49,6 +51,11 @@ public final class RedisServer extends ClusterComponent {
     settings = lines + "\n";
   }
 
+  /** Sets a program with options, such as a profiler, that runs Redis at its next start. */
+  public void runUnder(List<String> command) {
+    wrapper = List.copyOf(command);
+  }
+
   /** Returns the URI for the admin user. */
   public String uri() {
     return "redis://admin:%s@127.0.0.1:%d".formatted(PASSWORD, port);
@@ -66,7 +73,14 @@ public final class RedisServer extends ClusterComponent {
     // start.sh runs the redis-server that is first on PATH.
     Path link = Files.createDirectories(folder().resolve("bin")).resolve("redis-server");
     Files.deleteIfExists(link);
-    Files.createSymbolicLink(link, program());
+    if (wrapper.isEmpty()) {
+      Files.createSymbolicLink(link, program());
+    } else {
+      Files.writeString(
+          link,
+          "#!/bin/sh\nexec '%s' '%s' \"$@\"\n".formatted(String.join("' '", wrapper), program()));
+      Files.setPosixFilePermissions(link, PosixFilePermissions.fromString("rwx------"));
+    }
     return List.of(
         "/bin/sh",
         SystemPrograms.extractResource("redis/start.sh", folder()).toString(),

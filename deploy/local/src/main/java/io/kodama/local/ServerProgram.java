@@ -39,7 +39,7 @@ public record ServerProgram(List<String> javaArguments) {
       return new ServerProgram(
           List.of(
               "-XX:AOTCache=" + cache,
-              "-Xlog:aot=off",
+              "-Xlog:aot*=off",
               "-Xlog:cds=off",
               "-jar",
               program.toString()));

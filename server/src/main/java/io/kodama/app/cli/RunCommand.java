@@ -122,7 +122,10 @@ final class RunCommand implements Callable<Integer> {
 
   private static List<User> addDemo(Server server) throws StartupException {
     try {
-      return server.demo().orElseThrow().seed(DemoScript.STUDIO);
+      DemoSeeder seeder = server.demo().orElseThrow();
+      List<User> users = seeder.seed(DemoScript.STUDIO);
+      seeder.offerSignIn(users);
+      return users;
     } catch (StartupException | RuntimeException e) {
       server.close();
       throw e;

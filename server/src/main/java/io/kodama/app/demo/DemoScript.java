@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** The content of the demo: a small studio that builds a hiking app. */
 public record DemoScript(List<DemoUser> users, DemoUser bot, List<Conversation> conversations) {
 
-  record DemoUser(String username, String displayName) {}
+  record DemoUser(String username, String displayName, String jobTitle, String department) {}
 
   /**
    * @param name null for a direct room
@@ -32,11 +32,11 @@ public record DemoScript(List<DemoUser> users, DemoUser bot, List<Conversation> 
   public static final DemoScript STUDIO =
       new DemoScript(
           List.of(
-              new DemoUser(AIKO, "Aiko Mori"),
-              new DemoUser(BEN, "Ben Carter"),
-              new DemoUser(HARU, "佐藤 陽"),
-              new DemoUser(MEI, "Mei Lin")),
-          new DemoUser(BUILD_BOT, "Build Bot"),
+              new DemoUser(AIKO, "Aiko Mori", "Product manager", "Product"),
+              new DemoUser(BEN, "Ben Carter", "Developer", "Engineering"),
+              new DemoUser(HARU, "佐藤 陽", "エンジニア", "開発部"),
+              new DemoUser(MEI, "Mei Lin", "Designer", "Design")),
+          new DemoUser(BUILD_BOT, "Build Bot", "", ""),
           List.of(
               GeneralChannel.conversation(),
               PrivateRooms.trip(),

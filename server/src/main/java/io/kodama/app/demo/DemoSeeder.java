@@ -2,9 +2,11 @@ package io.kodama.app.demo;
 
 import io.kodama.app.demo.DemoScript.Conversation;
 import io.kodama.core.feature.CoreServices;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.integrations.bots.BotService;
+import io.kodama.feature.signin.DemoSignIn;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.model.Room;
 import io.kodama.model.UserId;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Seeds an installation with the demo's users, rooms and messages through the normal services. It
@@ -41,6 +44,7 @@ public record DemoSeeder(
             .seed(script.users());
     Map<String, UserId> userIds = new HashMap<>();
     users.forEach(user -> userIds.put(user.username().toLowerCase(Locale.ROOT), user.userId()));
+    fillProfiles(script, userIds);
     RoomSeeder rooms = new RoomSeeder(core, bots, script.bot(), userIds);
     for (Conversation conversation : script.conversations()) {
       Room room = rooms.findOrCreate(conversation);
@@ -50,5 +54,21 @@ public record DemoSeeder(
       }
     }
     return users;
+  }
+
+  private void fillProfiles(DemoScript script, Map<String, UserId> userIds) {
+    Map<UserId, Map<ProfileField, String>> details = new HashMap<>();
+    for (DemoScript.DemoUser user : script.users()) {
+      details.put(
+          Objects.requireNonNull(userIds.get(user.username())),
+          Map.of(
+              ProfileField.JOB_TITLE, user.jobTitle(), ProfileField.DEPARTMENT, user.department()));
+    }
+    core.stores().profiles().fillDetails(details);
+  }
+
+  /** Lists the seeded users on the sign-in page. Call it only on a server in demo mode. */
+  public void offerSignIn(List<User> users) {
+    signIn.offerDemoAccounts(DemoSignIn.of(PASSWORD, users));
   }
 }

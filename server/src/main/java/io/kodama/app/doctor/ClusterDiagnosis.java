@@ -5,6 +5,9 @@ import io.kodama.app.Preflight;
 import io.kodama.core.feature.ExternalService;
 import io.kodama.core.ingest.rabbit.RabbitProbe;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.DatabasePreflight;
+import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.operations.ProcessSample;
 import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
 import io.kodama.platform.preflight.UnmetRequirement;
@@ -47,6 +50,7 @@ record ClusterDiagnosis(Config config, InstantSource clock, Diagnosis diagnosis)
       ownership.readServices(redis);
       processes.forEach(this::checkReadiness);
       checkRoles(processes);
+      checkConnections(processes.size());
       oldProcesses.accept(OldProcess.fromSamples(processes));
       return !processes.isEmpty();
     } catch (StartupException | RuntimeException e) {
@@ -88,6 +92,22 @@ record ClusterDiagnosis(Config config, InstantSource clock, Diagnosis diagnosis)
           "No process has these roles: " + String.join(", ", missing),
           "",
           "Start a process for each of them.");
+    }
+  }
+
+  /** Only a note, because the other processes may have smaller pools. */
+  private void checkConnections(int processes) {
+    DbConfig database = config.db().orElseThrow();
+    try {
+      int limit = DatabasePreflight.run(database).connectionLimit();
+      if (processes > 1 && processes * database.poolSize() > limit) {
+        diagnosis.note(
+            "connections",
+            "PostgreSQL allows %d connections, but %d processes with a db.pool-size of %d can need %d. Lower db.pool-size on gateways and workers, or raise max_connections."
+                .formatted(limit, processes, database.poolSize(), processes * database.poolSize()));
+      }
+    } catch (StoreUnavailableException _) {
+      // The database has its own diagnosis.
     }
   }
 }

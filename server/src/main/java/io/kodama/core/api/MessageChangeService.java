@@ -94,7 +94,8 @@ public final class MessageChangeService {
   /** Changes the message in the request's path, unless it fails the request's precondition. */
   public Message submit(Membership member, ApiRequest request, Change change) {
     return submitAs(
-        ActingAs.of(member.role()),
+        RoomGuard.actorFor(request.caller(), member),
+        request.caller().isBackend(),
         member,
         request.seqInPath(),
         request.expectedMessageId(),
@@ -103,11 +104,16 @@ public final class MessageChangeService {
 
   /** Like {@link #submit}, for an incoming webhook or a bot that manages the room. */
   public Message submitAs(ActingAs actor, Membership member, long seq, Change change) {
-    return submitAs(actor, member, seq, null, change);
+    return submitAs(actor, false, member, seq, null, change);
   }
 
   private Message submitAs(
-      ActingAs actor, Membership member, long seq, @Nullable MessageId expectedId, Change change) {
+      ActingAs actor,
+      boolean isBackend,
+      Membership member,
+      long seq,
+      @Nullable MessageId expectedId,
+      Change change) {
     UserId user = member.userId();
     limits.checkMessageChange(user);
     Room room = member.room();
@@ -116,11 +122,16 @@ public final class MessageChangeService {
     guard.require(room, user, actor, toAction(change, promotes));
     // The check needs a query, so it runs only where its result can matter.
     boolean isModerator =
-        member.role() != Role.MEMBER
+        (actor == ActingAs.BACKEND || member.role() != Role.MEMBER)
             && (change instanceof Change.Delete
                 || change instanceof Change.ClosePoll
                 || change instanceof Change.RemoveLinks)
-            && guard.allows(member, new RoomAction.Moderate());
+            && (actor == ActingAs.BACKEND
+                ? guard.allows(room, user, actor, new RoomAction.Moderate())
+                : guard.allows(member, new RoomAction.Moderate()));
+    if (!isBackend && !isModerator) {
+      new BackendMessageGuard(guard.rules(), messages).require(member, seq, change);
+    }
     // The final text of a stream completes a message that the bot was allowed to send.
     boolean mayAddMentions = mayPost || change instanceof Change.FinishStream;
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);

@@ -2,6 +2,7 @@ package io.kodama.core.api;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.protocol.ClientFrameParser.InvalidFieldException;
@@ -14,6 +15,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestFields.ButtonFields;
+import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.model.Button;
@@ -49,15 +51,36 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
       @Nullable List<@Nullable ButtonFields> buttons,
       @Nullable PollFields poll,
       @Nullable Boolean confirm,
-      @Nullable ForwardFields forward) {
+      @Nullable ForwardFields forward,
+      @Nullable JsonNode data) {
 
-    /** Parses a request's body. A forward copies stored content, so it needs the read right. */
-    public static SendMessageRequest read(ApiRequest request) {
+    /**
+     * Parses a request's body, and drops unusable {@code data} with a warning. A forward copies
+     * stored content, so it needs the read right.
+     */
+    public static SendMessageRequest read(ApiRequest request, RequestWarnings warnings) {
       SendMessageRequest body = request.body(SendMessageRequest.class);
       if (body.forward != null && !request.caller().mayRead()) {
         throw ApiException.notAllowed("Forwarding a message requires the read right.");
       }
-      return body;
+      return body.data == null ? body : body.withData(RequestFields.data(body.data, warnings));
+    }
+
+    private SendMessageRequest withData(@Nullable JsonNode usable) {
+      return new SendMessageRequest(
+          clientId,
+          content,
+          messageType,
+          quoteSeq,
+          threadSeq,
+          inRoom,
+          quiet,
+          fileIds,
+          buttons,
+          poll,
+          confirm,
+          forward,
+          usable);
     }
 
     /** Converts the body, or throws 422 for a missing or malformed field. */
@@ -78,7 +101,7 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
     private SendOptions parseOptions() {
       try {
-        return SendOptionsParser.parse(poll, confirm, forward);
+        return SendOptionsParser.parse(poll, confirm, forward, data);
       } catch (InvalidFieldException e) {
         throw ApiException.invalid(String.valueOf(e.getMessage()));
       }
@@ -105,11 +128,15 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
   private ApiResponse send(ApiRequest request) {
     RoomId room = request.roomInPath();
-    SendMessageRequest body = SendMessageRequest.read(request);
+    RequestWarnings warnings = new RequestWarnings(request);
+    SendMessageRequest body = SendMessageRequest.read(request, warnings);
     String clientText = RequestFields.required(body.clientId(), "client_id");
     MessageSubmission submission = body.toSubmission(room, request.userId(), profiles);
-    return ApiResponse.accepted(
-        new SendMessageResponse(
-            clientText, "accepted", submitter.send(submission, request.userId())));
+    Instant accepted =
+        request.caller().isBackend()
+            ? submitter.sendAsBackend(submission, request.userId())
+            : submitter.send(submission, request.userId());
+    return warnings.addTo(
+        ApiResponse.accepted(new SendMessageResponse(clientText, "accepted", accepted)));
   }
 }

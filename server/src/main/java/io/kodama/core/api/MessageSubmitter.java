@@ -10,6 +10,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.TimedWaits;
+import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.Rule;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
@@ -62,7 +63,7 @@ public final class MessageSubmitter {
    * @throws ApiException if it was not accepted
    */
   public Instant send(MessageSubmission submission, UserId author) {
-    return submit(submission, new HttpAuthor(author, false, false));
+    return submit(submission, new HttpAuthor(author, ActingAs.USER, false));
   }
 
   /**
@@ -70,7 +71,12 @@ public final class MessageSubmitter {
    * posts_from}.
    */
   public Instant sendAsWebhook(MessageSubmission submission, UserId author) {
-    return submit(submission, new HttpAuthor(author, true, false));
+    return submit(submission, new HttpAuthor(author, ActingAs.INCOMING_WEBHOOK, false));
+  }
+
+  /** Like {@link #send}, for an API key with the manage right that acts for the author. */
+  Instant sendAsBackend(MessageSubmission submission, UserId author) {
+    return submit(submission, new HttpAuthor(author, ActingAs.BACKEND, false));
   }
 
   /**
@@ -81,7 +87,7 @@ public final class MessageSubmitter {
    */
   public Optional<Message> sendAndAwaitCommit(MessageSubmission submission, Membership sender) {
     long deadline = System.nanoTime() + receiptDeadline.toNanos();
-    HttpAuthor author = new HttpAuthor(sender.userId(), false, sender.outsider());
+    HttpAuthor author = new HttpAuthor(sender.userId(), ActingAs.USER, sender.outsider());
     try {
       SubmissionOutcome outcome =
           intake
@@ -122,6 +128,9 @@ public final class MessageSubmitter {
           throw ApiException.rateLimited(retryAfter);
       case SubmissionOutcome.SlowMode slow ->
           throw ApiException.rateLimited(slow.text(), slow.retryAfter());
+      case SubmissionOutcome.CheckRejected(String reason) ->
+          throw BackendMessageGuard.rejected(reason);
+      case SubmissionOutcome.CheckUnavailable() -> throw BackendMessageGuard.unavailable();
       case SubmissionOutcome.Forbidden(Rule rule) -> throw RoomGuard.toProblem(rule);
       case SubmissionOutcome.Rejected(Reason reason) -> throw toProblem(reason);
     };
@@ -132,7 +141,7 @@ public final class MessageSubmitter {
     return switch (reason) {
       case NOT_MEMBER -> RoomAccess.notFound();
       case TOO_LONG -> ApiException.of(Code.TOO_LARGE, reason.text());
-      case UPGRADING, NAMES_TOO_MANY ->
+      case UPGRADING, BACKEND_TYPE, NAMES_TOO_MANY ->
           ApiException.notAllowed(reason.text()).withReason(reason.errorReason());
       case EMPTY,
           NOT_TEXT,
@@ -153,22 +162,28 @@ public final class MessageSubmitter {
   private final class HttpAuthor implements MessageAuthor {
 
     private final UserId userId;
-    private final boolean webhook;
+    private final ActingAs actor;
     private final boolean outsider;
     private final SubmissionQueue line = new SubmissionQueue(Runnable::run);
     private long newestSeq;
     private boolean archived;
+    private boolean managed;
     private volatile boolean mayBeStored;
 
-    HttpAuthor(UserId userId, boolean webhook, boolean outsider) {
+    HttpAuthor(UserId userId, ActingAs actor, boolean outsider) {
       this.userId = userId;
-      this.webhook = webhook;
+      this.actor = actor;
       this.outsider = outsider;
     }
 
     @Override
-    public boolean isWebhook() {
-      return webhook;
+    public boolean postsFreely() {
+      return actor == ActingAs.INCOMING_WEBHOOK || (isBackend() && managed);
+    }
+
+    @Override
+    public boolean isBackend() {
+      return actor == ActingAs.BACKEND;
     }
 
     @Override
@@ -194,6 +209,7 @@ public final class MessageSubmitter {
       }
       newestSeq = sender.newestSeq();
       archived = sender.archived();
+      managed = sender.managed();
       return true;
     }
 

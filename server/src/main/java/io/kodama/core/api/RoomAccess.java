@@ -87,10 +87,10 @@ public record RoomAccess(
    * Returns the membership of a room admin, or of any member of a group message with equal rights.
    * The caller must still check each change.
    */
-  public Membership requireEditor(RoomId room, UserId user) {
-    Membership member = requireMember(room, user);
+  public Membership requireEditor(ApiRequest request) {
+    Membership member = requireMember(request.roomInPath(), request.userId());
     if (!rooms.hasEqualRights(member.room())) {
-      guard.require(member, new RoomAction.Administer());
+      guard.require(request.caller(), member, new RoomAction.Administer());
     }
     return member;
   }

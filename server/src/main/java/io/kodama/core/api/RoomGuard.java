@@ -3,6 +3,7 @@ package io.kodama.core.api;
 import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.permissions.TeamPermission;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.RoomFacts;
@@ -28,6 +29,18 @@ import org.jspecify.annotations.Nullable;
  * @param permissions those of the actor; empty unless the guard is from {@link RoomAccess#guardFor}
  */
 public record RoomGuard(SendingRules rules, Set<TeamPermission> permissions) {
+
+  /** Returns the capacity in which a caller acts for a member. */
+  public static ActingAs actorFor(Caller caller, Membership member) {
+    return member.room().managed() && caller.isBackend()
+        ? ActingAs.BACKEND
+        : ActingAs.of(member.role());
+  }
+
+  /** Like {@link #require(Membership, RoomAction)}, but admits the backend in a managed room. */
+  public void require(Caller caller, Membership member, RoomAction action) {
+    require(member.room(), member.userId(), actorFor(caller, member), action);
+  }
 
   public void require(Membership member, RoomAction action) {
     require(member.room(), member.userId(), ActingAs.of(member.role()), action);

@@ -81,6 +81,8 @@ public final class RoomViews {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UserView peer,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<UserView> peers,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean equalRights,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
+      @JsonUnwrapped @Nullable ApplicationFieldsView application,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant slowModeUntil,
       @JsonUnwrapped @Nullable MemberStateView state) {
 
@@ -106,6 +108,8 @@ public final class RoomViews {
           peer,
           null,
           equalRights,
+          managed,
+          null,
           slowModeUntil,
           null);
     }
@@ -220,6 +224,8 @@ public final class RoomViews {
             ? null
             : own.peers().stream().map(UserView::of).toList(),
         own != null && own.equalRights(),
+        room.managed(),
+        own == null ? null : ApplicationFieldsView.of(own.application()),
         slowModeUntil,
         own == null ? null : MemberStateView.of(own.state()));
   }

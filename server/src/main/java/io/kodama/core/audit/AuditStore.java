@@ -18,6 +18,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,9 @@ public record AuditStore(ChatDatabase database) {
                   .set("before", before)
                   .set("since", since == null ? MIN_TIME : since)
                   .set("until", until == null ? MAX_TIME : until)
+                  .set("has_range", since != null || until != null)
+                  .set("subject", Objects.toString(user == null ? room : user, null))
+                  .set("by_room", user == null && room != null)
                   .set("action", filter.action())
                   .setTexts("excluded", filter.excluded(), action -> action)
                   .setOrNull("room_id", room == null ? null : room.value())

@@ -1,15 +1,45 @@
 -- name: list_audit_entries
 -- Newest first. :before is the last number of the previous page, or the maximum value. :person matches the actor or the
--- target. A null :action matches all actions.
+-- target. A null :action matches all actions. :subject is :person or else :room_id.
+-- Plans are generic, so each index has its own branch, whose order only that index provides, and
+-- CASE hides the other filters from the planner. Numbers need not follow the clock. So the index of times finds the entries of a range that has
+-- few left, and the last number of a range that ends before the next entry.
+WITH in_range AS NOT MATERIALIZED (SELECT number FROM audit_log WHERE at >= :since AND at < :until AND number + 0 < :before ORDER BY at),
+few AS MATERIALIZED (
+  SELECT array_agg(number) AS numbers FROM (SELECT number FROM in_range WHERE :has_range LIMIT 4 * :limit) r HAVING :has_range AND count(*) < 4 * :limit),
+start AS MATERIALIZED (
+  SELECT CASE WHEN EXISTS (SELECT FROM few) THEN NULL
+    WHEN :has_range AND (SELECT at >= :until FROM audit_log WHERE number < :before ORDER BY number DESC LIMIT 1) THEN (SELECT max(number + 1) FROM in_range)
+    ELSE :before END AS before),
+matching AS NOT MATERIALIZED (
+  SELECT * FROM audit_log
+  WHERE CASE WHEN number < :before AND at >= :since AND at < :until AND (:action::text IS NULL OR action = :action) AND action <> ALL (:excluded::text[])
+    AND (:person::bigint IS NULL OR :person IN (user_id, issuer_id) OR target = :person::bigint::text)
+    AND (:room_id::bigint IS NULL OR :room_id = ANY (room_ids) OR :room_id::bigint::text IN (target, detail)) THEN true END),
+page AS (
+  SELECT * FROM matching WHERE number = ANY ((SELECT numbers FROM few)::bigint[])
+  UNION ALL
+  SELECT e.* FROM start CROSS JOIN LATERAL (
+    (SELECT * FROM matching WHERE :subject::text IS NULL AND :action::text IS NULL AND number < before ORDER BY number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :subject::text IS NULL AND :action::text IS NOT NULL AND action >= :action AND (action, number) < (:action, before)
+               ORDER BY action DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :person::bigint IS NOT NULL AND user_id >= :person AND (user_id, number) < (:person, before)
+               ORDER BY user_id DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :person::bigint IS NOT NULL AND issuer_id >= :person AND (issuer_id, number) < (:person, before)
+               ORDER BY issuer_id DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :subject::text IS NOT NULL AND length(target) < 20 AND target >= :subject AND (target, number) < (:subject, before)
+               ORDER BY target DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :by_room AND length(detail) < 20 AND detail >= :subject AND (detail, number) < (:subject, before)
+               ORDER BY detail DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :by_room AND room_ids[1] >= :room_id AND (room_ids[1], number) < (:room_id, before)
+               ORDER BY room_ids[1] DESC, number DESC LIMIT :limit)
+    UNION ALL (SELECT * FROM matching WHERE :by_room AND room_ids[2] IS NOT NULL AND room_ids[2:] @> ARRAY[:room_id::bigint]
+               ORDER BY number + 0 DESC LIMIT :limit)) e
+  WHERE before IS NOT NULL)
 SELECT number, at, user_id, application, action, target, address, detail, operation, issuer_id,
        (SELECT json_agg(json_build_object('roomId', id::text, 'name', (SELECT name FROM rooms WHERE room_id = id))) FROM unnest(room_ids) AS id) AS rooms,
        changes, repeats, last_repeated_at
-FROM audit_log
-WHERE number < :before AND at >= :since AND at < :until AND (:action::text IS NULL OR action = :action)
-  AND (:person::bigint IS NULL OR :person IN (user_id, issuer_id) OR target = :person::bigint::text)
-  AND (:room_id::bigint IS NULL OR :room_id = ANY (room_ids) OR :room_id::bigint::text IN (target, detail))
-  AND action <> ALL (:excluded::text[])
-ORDER BY number DESC LIMIT :limit
+FROM (SELECT DISTINCT ON (number) * FROM page ORDER BY number DESC LIMIT :limit) entries ORDER BY number DESC
 
 -- name: take_queued_entries
 -- Has the columns of list_audit_entries.

@@ -21,9 +21,16 @@ CREATE TABLE audit_log (
   last_repeated_at timestamptz,
   CONSTRAINT audit_log_pkey PRIMARY KEY (number)
 );
+CREATE INDEX audit_log_by_action ON audit_log (action, number);
 CREATE INDEX audit_log_by_actor ON audit_log (user_id, action, at) WHERE user_id IS NOT NULL AND operation IS NOT NULL;
-CREATE INDEX audit_log_by_time ON audit_log USING brin (at) WITH (autosummarize='on');
+CREATE INDEX audit_log_by_detail ON audit_log (detail, number) WHERE length(detail) < 20;
+CREATE INDEX audit_log_by_first_room ON audit_log ((room_ids[1]), number) WHERE room_ids[1] IS NOT NULL;
+CREATE INDEX audit_log_by_issuer ON audit_log (issuer_id, number) WHERE issuer_id IS NOT NULL;
+CREATE INDEX audit_log_by_other_rooms ON audit_log USING gin ((room_ids[2:])) WITH (fastupdate=off) WHERE room_ids[2] IS NOT NULL;
+CREATE INDEX audit_log_by_target ON audit_log (target, number) WHERE length(target) < 20;
+CREATE INDEX audit_log_by_user ON audit_log (user_id, number) WHERE user_id IS NOT NULL;
 CREATE INDEX audit_log_refusals ON audit_log (at) WHERE action = 'sign_in_refused'::text;
+CREATE INDEX audit_log_times ON audit_log (at) INCLUDE (number);
 -- Trigger queue_audit_entries: core.audit
 -- Trigger queue_audit_entry: core.audit
 

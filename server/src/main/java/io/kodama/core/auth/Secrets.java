@@ -9,6 +9,8 @@ import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
 import java.util.Locale;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +30,11 @@ public final class Secrets {
   private static final int CODE_BITS = 160;
   private static final String RECOVERY_ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";
   private static final int RECOVERY_CODE_LENGTH = 24;
+
+  private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
+
+  /** Every request hashes its token, and a new digest allocates about a kilobyte. */
+  private static final Queue<MessageDigest> IDLE_DIGESTS = new ArrayBlockingQueue<>(4);
 
   private final SecureRandom random = new SecureRandom();
 
@@ -72,10 +79,16 @@ public final class Secrets {
   }
 
   public static TokenHash hash(String secret) {
+    MessageDigest pooled = IDLE_DIGESTS.poll();
+    MessageDigest sha256 = pooled == null ? newDigest() : pooled;
+    byte[] digest = sha256.digest(secret.getBytes(StandardCharsets.UTF_8));
+    IDLE_DIGESTS.offer(sha256);
+    return new TokenHash(BASE64.encodeToString(digest));
+  }
+
+  private static MessageDigest newDigest() {
     try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
-      return new TokenHash(Base64.getUrlEncoder().withoutPadding().encodeToString(digest));
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
     }
@@ -85,6 +98,6 @@ public final class Secrets {
   public String randomToken() {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    return BASE64.encodeToString(bytes);
   }
 }

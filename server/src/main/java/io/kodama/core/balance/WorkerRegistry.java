@@ -3,7 +3,7 @@ package io.kodama.core.balance;
 import java.util.List;
 import java.util.Optional;
 
-/** Tracks the live workers. Thread-safe; only {@link #close} blocks. */
+/** Tracks the live processes of a role that share work. Thread-safe; only {@link #close} blocks. */
 public interface WorkerRegistry extends AutoCloseable {
 
   /** Returns this worker's id, which is unique per start. */
@@ -17,6 +17,9 @@ public interface WorkerRegistry extends AutoCloseable {
    * list was never loaded. The last known list is kept while the backend is unavailable.
    */
   Optional<List<String>> liveWorkers();
+
+  /** Sets a non-blocking action that runs when the list of workers or {@link #isReady} changes. */
+  default void onChange(Runnable action) {}
 
   boolean isReady();
 

@@ -11,7 +11,10 @@ import java.util.concurrent.CompletionStage;
 /** Records which messages users' devices have received. Thread-safe and non-blocking. */
 public interface DeliveryReceipts {
 
-  /** The minimum retention of a receipt, which exceeds any delay before a notification. */
+  /**
+   * How long a receipt is kept, as far as capacity allows. It exceeds any delay before a
+   * notification.
+   */
   Duration RETENTION = Duration.ofMinutes(15);
 
   /**
@@ -28,6 +31,9 @@ public interface DeliveryReceipts {
 
   /** Records a receipt, and also the device that sent it. */
   void delivered(RoomId room, UserId user, DeviceId device, long seq);
+
+  /** Signals that one of the user's connections has closed, so its receipts can be stored. */
+  default void onDisconnected(UserId user) {}
 
   /**
    * Returns each device's delivered sequence number, in request order, or 0 if unknown. It can be a

@@ -1,5 +1,6 @@
 package io.kodama.core.feature;
 
+import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.call.CallBus;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
@@ -9,6 +10,7 @@ import io.kodama.core.live.StreamBuffers;
 import io.kodama.core.presence.Presence;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.runtime.StartupException;
+import java.util.Optional;
 
 /**
  * The core's adapters: in memory for an embedded server, Redis and RabbitMQ in a cluster. Each
@@ -29,6 +31,11 @@ public interface Adapters {
   CallBus calls() throws StartupException;
 
   DeliveryReceipts receipts() throws StartupException;
+
+  /** Returns a new registry of the processes with the push role; empty outside a cluster. */
+  default Optional<WorkerRegistry> pushRoster() {
+    return Optional.empty();
+  }
 
   RateLimiter limiter() throws StartupException;
 }

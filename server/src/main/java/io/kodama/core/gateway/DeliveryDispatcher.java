@@ -29,6 +29,7 @@ public final class DeliveryDispatcher implements Receiver {
   private final ConnectionRegistry connections;
   private final RoomFeeds feeds;
   private final MessageChangeDispatcher revisions;
+  private final TypingDispatcher typing;
   private final ChangeLogConsumers consumers;
   private final GatewayReconciler reconciler;
   private final QueueDelayAdmissionControl delay;
@@ -38,6 +39,7 @@ public final class DeliveryDispatcher implements Receiver {
       ConnectionRegistry connections,
       RoomFeeds feeds,
       MessageChangeDispatcher revisions,
+      TypingDispatcher typing,
       ChangeLogConsumers consumers,
       GatewayReconciler reconciler,
       QueueDelayAdmissionControl delay,
@@ -45,6 +47,7 @@ public final class DeliveryDispatcher implements Receiver {
     this.connections = connections;
     this.feeds = feeds;
     this.revisions = revisions;
+    this.typing = typing;
     this.consumers = consumers;
     this.reconciler = reconciler;
     this.delay = delay;
@@ -72,8 +75,7 @@ public final class DeliveryDispatcher implements Receiver {
           consumers.markers().sendRead(room, user, seq);
       case RoomSignal.MarkedUnread(var room, var user, long readSeq, long unread) ->
           consumers.markers().sendUnread(room, user, readSeq, unread);
-      case RoomSignal.Typing(var room, var user, boolean isTyping) ->
-          feeds.broadcast(room, true, () -> ActivityFrame.typing(room, user, isTyping));
+      case RoomSignal.Typing indicator -> typing.dispatch(indicator);
       case RoomSignal.Ephemeral(var room, var user, String frame) ->
           connections.sendToMember(
               room,
@@ -90,6 +92,7 @@ public final class DeliveryDispatcher implements Receiver {
     if (change instanceof RoomChange.MembersRemoved(RoomId room, List<UserId> users)) {
       feeds.findMarkers(room).ifPresent(markers -> markers.onMembersRemoved(users));
     }
+    typing.onRoomChange(change.roomId());
     return consumers.rooms().apply(change);
   }
 

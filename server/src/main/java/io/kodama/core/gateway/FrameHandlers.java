@@ -24,6 +24,7 @@ record FrameHandlers(
     TypingHandler typingIndicators,
     HistoryReader history,
     PresenceSubscriptions watches,
+    ProfileSender profiles,
     LiveEventService live,
     CallRouter calls) {
 
@@ -55,6 +56,7 @@ record FrameHandlers(
               "A connection can watch at most " + config.maxWatched() + " users.",
               null);
       case ClientFrame.WatchPresence watched -> connection.watchPresence(watched);
+      case ClientFrame.WatchProfiles watched -> connection.watchProfiles(watched);
       case ClientFrame.Watch watched -> connection.live().watch(watched);
       case ClientFrame.Event _ when !handshake.mayWrite(identity) ->
           connection.reject(frame, ErrorCode.NOT_ALLOWED, "This bot has read-only access.", null);

@@ -117,6 +117,7 @@ public final class Gateway implements AutoCloseable {
             ports.messages(),
             ports.changes(),
             ports.profiles(),
+            new MentionSender(ports.mentions()),
             periods.feedRetention(),
             virtualThreads,
             metrics);
@@ -143,6 +144,9 @@ public final class Gateway implements AutoCloseable {
     Intake intake =
         new Intake(ports.ingest(), delay, ports.messages(), ports.rules(), clock, metrics.traces());
     GuestFilter guests = new GuestFilter(ports.visibility(), tokens, virtualThreads);
+    ProfileSender profiles =
+        new ProfileSender(
+            connections, guests, new RecentProfileChanges(RecentProfileChanges.DEFAULT_CAPACITY));
     epochs = new EpochHandler(connections, feeds, revisions);
     handlers =
         new FrameHandlers(
@@ -159,17 +163,25 @@ public final class Gateway implements AutoCloseable {
             new TypingHandler(ports.delivery(), ports.rules(), archivedRooms),
             new HistoryReader(ports, changes, virtualThreads),
             new PresenceSubscriptions(ports.presence(), guests),
+            profiles,
             live,
             calls);
     reconciler = new GatewayReconciler(feeds, revisions, ports.roomChanges());
     consumers = ChangeLogConsumers.of(connections, feeds, changes, ports);
-    profilePoller = new ProfileChangePoller(connections, ports, guests);
+    profilePoller = new ProfileChangePoller(ports, profiles);
     tokens.onBecameGuest(
         user -> connections.ofUser(user).forEach(GatewayConnection::recheckWatchedChannels));
     tokens.onDeactivated(connections::disconnectUser);
     deliveryDispatcher =
         new DeliveryDispatcher(
-            connections, feeds, revisions, consumers, reconciler, delay, ports.rules());
+            connections,
+            feeds,
+            revisions,
+            new TypingDispatcher(feeds, ports.rooms(), virtualThreads),
+            consumers,
+            reconciler,
+            delay,
+            ports.rules());
     metrics.registerConnections(
         connections,
         ConnectionRegistry::count,

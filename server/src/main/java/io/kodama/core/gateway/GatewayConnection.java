@@ -52,6 +52,7 @@ public final class GatewayConnection extends ProtocolConnection
   private long epoch;
   private @Nullable HistoryQueue history;
   private @Nullable PresenceSubscription watch;
+  private @Nullable ProfileSubscription profiles;
   private @Nullable LiveSession live;
 
   GatewayConnection(long id, Channel channel, LoopShard shard, FrameHandlers handlers) {
@@ -156,7 +157,29 @@ public final class GatewayConnection extends ProtocolConnection
   }
 
   void watchPresence(ClientFrame.WatchPresence frame) {
-    watch = handlers.watches().replace(this, watch, frame.userIds());
+    if (profiles != null) {
+      profiles.sendMissedChanges(frame.userIds());
+    }
+    if (isOpen()) { // sending may have closed a slow connection
+      watch = handlers.watches().replace(this, watch, frame.userIds());
+    }
+  }
+
+  boolean watchesPresenceOf(UserId user) {
+    return watch != null && watch.contains(user);
+  }
+
+  void watchProfiles(ClientFrame.WatchProfiles frame) {
+    if (profiles == null) {
+      reject(frame, ErrorCode.BAD_REQUEST, "List profiles in the features of hello first.", null);
+    } else {
+      profiles.watch(frame);
+    }
+  }
+
+  /** Returns null without the {@code profiles} feature. */
+  @Nullable ProfileSubscription profiles() {
+    return profiles;
   }
 
   @Override
@@ -212,6 +235,9 @@ public final class GatewayConnection extends ProtocolConnection
   private void join(ClientFrame.Hello hello) {
     acceptOptions(hello);
     usesEpochs = hello.epoch() != null;
+    if (features().contains(ProtocolFeature.PROFILES)) {
+      profiles = new ProfileSubscription(this, handlers.profiles());
+    }
     state = new Joining(System.nanoTime() + Joining.TIMEOUT.toNanos());
     handlers.handshake().start(this, hello);
   }
@@ -398,6 +424,7 @@ public final class GatewayConnection extends ProtocolConnection
       handlers.watches().cancel(watch);
       watch = null;
     }
+    profiles = null;
     history = null;
     if (live != null) {
       live.close();

@@ -9,6 +9,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.MentionStatusStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
@@ -27,6 +28,7 @@ public record GatewayPorts(
     RoomStore rooms,
     MessageStore messages,
     MessageChangeStore changes,
+    MentionStatusStore mentions,
     ProfileStore profiles,
     UserVisibility visibility,
     SendingRules rules,

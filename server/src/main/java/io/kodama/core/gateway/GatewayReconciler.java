@@ -53,7 +53,8 @@ public final class GatewayReconciler {
   /** Returns whether another run is needed. */
   private boolean run() {
     int pending = losses.get();
-    ChangedRooms changed = roomChanges.read(RoomChangeFeed.ROOMS, cursor, feeds::rooms);
+    ChangedRooms changed =
+        roomChanges.readKnown(cursor, feeds::rooms, room -> feeds.find(room) != null);
     compareRooms(changed, pending > 0);
     losses.addAndGet(-pending);
     return !undelivered.isEmpty();

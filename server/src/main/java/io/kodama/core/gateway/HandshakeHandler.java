@@ -165,6 +165,7 @@ public final class HandshakeHandler {
   void unregister(GatewayConnection connection, Session session) {
     connections.unregister(session.userId(), connection);
     ports.presence().disconnect(session);
+    ports.receipts().onDisconnected(session.userId());
   }
 
   /** Builds the welcome. Call on the connection's event loop. */

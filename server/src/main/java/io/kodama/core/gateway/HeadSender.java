@@ -68,7 +68,9 @@ record HeadSender(RoomStore rooms, InstantSource clock) {
           LargeRoomMarkers known = feed.markers();
           if (!state.isLarge()) {
             feed.setMarkers(null);
-          } else if (known == null || !known.isCurrent(state, now)) {
+          } else if (known == null
+              || !known.refresh(
+                  state, now, users -> rooms.findCurrentReadMarkers(feed.roomId(), users))) {
             LargeRoomMarkers markers = new LargeRoomMarkers(state, now);
             feed.setMarkers(markers);
             unloaded.put(markers, feed.roomId());

@@ -41,7 +41,8 @@ record JoinBacklog(MessageStore messages, MessageChangeStore changes) {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom());
+        room.postsFrom(),
+        room.managed());
   }
 
   /**

@@ -159,6 +159,9 @@ public final class LoopShard implements CallConnection.Shard {
     if (subscription.wantsAuthors()) {
       feed.countProfileSubscribers(1);
     }
+    if (subscription.wantsMentions()) {
+      feed.countMentionSubscribers(1);
+    }
     return subscription;
   }
 
@@ -179,6 +182,9 @@ public final class LoopShard implements CallConnection.Shard {
     subscribers.remove(subscription);
     if (subscription.wantsAuthors()) {
       subscription.feed().countProfileSubscribers(-1);
+    }
+    if (subscription.wantsMentions()) {
+      subscription.feed().countMentionSubscribers(-1);
     }
     if (subscription.connection().wantsChanges()) {
       subscription.feed().revs().removeSubscriber();
@@ -236,13 +242,11 @@ public final class LoopShard implements CallConnection.Shard {
     }
   }
 
-  /** Queues a {@code people} frame, which is written together with the authors' messages. */
-  void queueAuthors(RoomId room, byte[] frame) {
+  /** Runs an action for each subscription to a room. The action may close its connection. */
+  void forEachSubscription(RoomId room, Consumer<RoomSubscription> action) {
     List<RoomSubscription> subscriptions = subscriptionsOf(room);
     for (int i = subscriptions.size() - 1; i >= 0; i--) {
-      if (subscriptions.get(i).wantsAuthors()) {
-        subscriptions.get(i).connection().enqueue(frame);
-      }
+      action.accept(subscriptions.get(i));
     }
   }
 

@@ -83,7 +83,8 @@ final class MessageChangeDispatcher {
   /** Delivers a change if everything before it was delivered. Returns true if nothing is left. */
   private boolean deliverFromHint(RoomFeed feed, long rev, ChangedMessage change) {
     if (feed.revs().completeUpTo() != rev - 1
-        || !feeds.isDispatched(feed, change.message().seq())) {
+        || !feeds.isDispatched(feed, change.message().seq())
+        || MentionSender.precedesChange(feed, change.message())) {
       return false;
     }
     dispatchToShards(
@@ -128,6 +129,7 @@ final class MessageChangeDispatcher {
           fitting.size() < page.messages().size() ? fitting.getLast().revision().rev() : page.rev();
       List<OwnReaction> own = store.listReactionChanges(feed.roomId(), known, rev);
       feeds.awaitDispatched(feed, fitting.stream().mapToLong(Message::seq).max().orElse(0));
+      feeds.announceMentions(feed, fitting);
       dispatchToShards(feed, frame(feed.roomId(), after, rev, fitting, own));
       backoff.reset();
       return feed.revs().markDelivered(rev, rev >= page.lastRev());

@@ -26,7 +26,7 @@ final class PresenceSubscription {
   /** Null once cancelled, because a cancelled subscription may stay referenced for a while. */
   private volatile @Nullable GatewayConnection connection;
 
-  /** Unboxed, because a large team has millions of these entries. */
+  /** Sorted. Unboxed, because a large team has millions of these entries. */
   private long[] users;
 
   /** The users whose status changed before the initial statuses were sent, and null afterwards. */
@@ -39,6 +39,11 @@ final class PresenceSubscription {
     this.guests = guests;
     this.connection = connection;
     this.users = users.stream().mapToLong(UserId::value).toArray();
+    Arrays.sort(this.users);
+  }
+
+  boolean contains(UserId user) {
+    return Arrays.binarySearch(users, user.value()) >= 0;
   }
 
   /** Sends the initial statuses. A hidden user has the status of a user who does not exist. */

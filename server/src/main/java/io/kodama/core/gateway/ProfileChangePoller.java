@@ -1,8 +1,6 @@
 package io.kodama.core.gateway;
 
-import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ChangeLogReader;
 import io.kodama.platform.jobs.Job;
@@ -12,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Notifies subscribed connections when a user's name, avatar or status changes on any server. Each
@@ -23,22 +20,18 @@ final class ProfileChangePoller {
   /** Keeps a bulk change from filling the write queues. */
   private static final int BATCHES_PER_RUN = 3;
 
-  private static final int BATCH_SIZE = 200;
-
   static final Job JOB =
       Job.delayed("profile-changes", Duration.ofMillis(500)).formerly("appearances");
 
-  private final ConnectionRegistry connections;
   private final ProfileStore profiles;
-  private final GuestFilter guests;
+  private final ProfileSender sender;
   private final ChangeLogReader log;
   private final Set<UserId> pending = new LinkedHashSet<>();
 
-  ProfileChangePoller(ConnectionRegistry connections, GatewayPorts ports, GuestFilter guests) {
-    this.connections = connections;
+  ProfileChangePoller(GatewayPorts ports, ProfileSender sender) {
     this.profiles = ports.profiles();
     this.log = ports.roomChanges().members().follow(List.of("user_profiles"));
-    this.guests = guests;
+    this.sender = sender;
   }
 
   void start(JobRunner jobs, Duration interval) {
@@ -56,39 +49,10 @@ final class ProfileChangePoller {
           }
         });
     for (int i = 0; i < BATCHES_PER_RUN && !pending.isEmpty(); i++) {
-      List<UserId> batch = pending.stream().limit(BATCH_SIZE).toList();
-      publish(batch);
+      List<UserId> batch = pending.stream().limit(ProfileSender.MAX_PROFILES_PER_FRAME).toList();
+      sender.publish(profiles.findUserProfiles(batch));
       batch.forEach(pending::remove);
     }
     return !pending.isEmpty();
-  }
-
-  private void publish(List<UserId> users) {
-    List<UserProfile> changed = profiles.findUserProfiles(users);
-    byte[] frame = ServerFrames.people(changed);
-    Consumer<GatewayConnection> send =
-        connection -> {
-          if (!connection.wantsProfileChanges()) {
-            return;
-          }
-          if (guests.appliesTo(connection)) {
-            guests.filter(
-                connection, users, visible -> sendOnly(connection, changed, visible), () -> {});
-          } else {
-            connection.send(frame);
-          }
-        };
-    for (LoopShard shard : connections.shards()) {
-      shard.execute(() -> shard.forEach(send));
-    }
-  }
-
-  private static void sendOnly(
-      GatewayConnection connection, List<UserProfile> changed, Set<UserId> visible) {
-    List<UserProfile> shown =
-        changed.stream().filter(one -> visible.contains(one.user().userId())).toList();
-    if (!shown.isEmpty()) {
-      connection.send(ServerFrames.people(shown));
-    }
   }
 }

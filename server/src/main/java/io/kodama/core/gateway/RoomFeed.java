@@ -4,6 +4,7 @@ import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.RoomId;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +48,11 @@ final class RoomFeed {
   private boolean fillingGap;
   private volatile LoopShard[] shards = NONE;
   private volatile int profileSubscribers;
+  private volatile int mentionSubscribers;
   private final RevisionCursor revs = new RevisionCursor();
   private volatile @Nullable LargeRoomMarkers markers;
+  private volatile @Nullable TypingLimiter typing;
+  private @Nullable AnnouncedMentions mentions;
 
   RoomFeed(RoomId roomId) {
     this.roomId = roomId;
@@ -153,6 +157,9 @@ final class RoomFeed {
     newestAtLastCheck = stored.seq();
     revs.reset(stored.rev());
     markers = null;
+    synchronized (this) {
+      mentions = null;
+    }
   }
 
   private boolean beginGapFill() {
@@ -195,6 +202,33 @@ final class RoomFeed {
 
   synchronized void countProfileSubscribers(int change) {
     profileSubscribers += change;
+  }
+
+  boolean hasMentionSubscribers() {
+    return mentionSubscribers > 0;
+  }
+
+  synchronized void countMentionSubscribers(int change) {
+    mentionSubscribers += change;
+  }
+
+  synchronized AnnouncedMentions mentions() {
+    if (mentions == null) {
+      mentions = new AnnouncedMentions();
+    }
+    return mentions;
+  }
+
+  /** Returns null until a member has typed. */
+  @Nullable TypingLimiter typing() {
+    return typing;
+  }
+
+  /** Sets the limiter unless there is one, and returns the room's limiter. */
+  synchronized TypingLimiter initTyping(TypingLimiter created) {
+    TypingLimiter limiter = Objects.requireNonNullElse(typing, created);
+    typing = limiter;
+    return limiter;
   }
 
   /** Returns the event loops that have a member of the room. */

@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,7 @@ public final class RoomFeeds {
   private final MessageStore store;
   private final MessageChangeStore changes;
   private final ProfileStore profiles;
+  private final MentionSender mentions;
   private final Duration retention;
   private final Executor virtualThreads;
   private final Metrics metrics;
@@ -73,6 +75,7 @@ public final class RoomFeeds {
       MessageStore store,
       MessageChangeStore changes,
       ProfileStore profiles,
+      MentionSender mentions,
       Duration retention,
       Executor virtualThreads,
       Metrics metrics) {
@@ -80,6 +83,7 @@ public final class RoomFeeds {
     this.store = store;
     this.changes = changes;
     this.profiles = profiles;
+    this.mentions = mentions;
     this.retention = retention;
     this.virtualThreads = virtualThreads;
     this.metrics = metrics;
@@ -211,8 +215,8 @@ public final class RoomFeeds {
           if (feed.detectGap(message.seq())) {
             startGapFill(feed, ReconciliationReason.GAP);
           }
-        } else if (feed.isCrowded()) {
-          // Loading the author's profile blocks, so use a gap fill, which preserves the order.
+        } else if (feed.isCrowded() || MentionSender.precedesMessage(feed, message)) {
+          // Loading the author and the mentions blocks. A gap fill preserves the order.
           if (feed.detectGap(message.seq())) {
             virtualThreads.execute(() -> fillGap(feed));
           }
@@ -355,9 +359,10 @@ public final class RoomFeeds {
       try {
         long from = feed.position() + 1;
         List<Message> run = store.readRange(feed.roomId(), from, from + PAGE_SIZE - 1, PAGE_SIZE);
-        if (feed.isCrowded()) {
-          queueAuthors(feed, run);
-        }
+        boolean mentionsMany =
+            run.stream().anyMatch(one -> MentionSender.precedesMessage(feed, one));
+        queueAuthors(feed, run, feed.isCrowded(), mentionsMany);
+        mentions.sendBeforeMessages(feed, run);
         if (dispatchRange(feed, run, changes.listReactions(feed.roomId(), run))) {
           return;
         }
@@ -377,14 +382,43 @@ public final class RoomFeeds {
     }
   }
 
-  /** Guests need no filter, because they may see the authors in their rooms. */
-  private void queueAuthors(RoomFeed feed, List<Message> run) {
+  /** Sends the authors and {@code mention} frames that precede changes. Blocks. */
+  void announceMentions(RoomFeed feed, List<Message> changed) {
+    if (!feed.hasMentionSubscribers()) {
+      return;
+    }
+    List<Message> edited =
+        changed.stream().filter(one -> MentionSender.precedesChange(feed, one)).toList();
+    queueAuthors(feed, edited, false, !edited.isEmpty());
+    mentions.sendBeforeChanges(feed, edited);
+  }
+
+  /**
+   * Queues the profiles of authors whom many clients would look up at once. They are written
+   * together with the messages. Guests need no filter, because they may see the authors in their
+   * rooms.
+   */
+  private void queueAuthors(
+      RoomFeed feed, List<Message> run, boolean isCrowded, boolean mentionsMany) {
+    if (!isCrowded && !mentionsMany) {
+      return;
+    }
     List<UserProfile> authors =
         profiles.findUserProfiles(run.stream().map(Message::userId).distinct().toList());
     if (!authors.isEmpty()) {
       byte[] frame = ServerFrames.people(authors);
+      Consumer<RoomSubscription> queue =
+          subscription -> {
+            GatewayConnection connection = subscription.connection();
+            if ((isCrowded && subscription.wantsAuthors())
+                || (mentionsMany
+                    && subscription.wantsMentions()
+                    && connection.wantsProfileChanges())) {
+              connection.enqueue(frame);
+            }
+          };
       for (LoopShard shard : feed.shards()) {
-        shard.execute(() -> shard.queueAuthors(feed.roomId(), frame));
+        shard.execute(() -> shard.forEachSubscription(feed.roomId(), queue));
       }
     }
   }

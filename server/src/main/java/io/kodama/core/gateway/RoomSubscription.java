@@ -1,5 +1,6 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.store.RoomHead;
 
 /** A connection's subscription to a room. Confined to the connection's event loop. */
@@ -11,6 +12,7 @@ public final class RoomSubscription {
   private final RoomFeed feed;
   private final long after;
   private final boolean wantsAuthors;
+  private final boolean wantsMentions;
   private long rev;
   private int index;
   private int observerIndex = NOT_OBSERVING;
@@ -24,6 +26,7 @@ public final class RoomSubscription {
     this.rev = initialHead.rev();
     this.after = initialHead.seq();
     this.wantsAuthors = connection.usesHead() && connection.wantsProfileChanges();
+    this.wantsMentions = connection.features().contains(ProtocolFeature.MENTIONS);
   }
 
   GatewayConnection connection() {
@@ -59,6 +62,11 @@ public final class RoomSubscription {
   /** Returns whether the client accepts the profiles of authors ahead of their messages. */
   boolean wantsAuthors() {
     return wantsAuthors;
+  }
+
+  /** Returns whether the client requested {@code mention} frames. */
+  boolean wantsMentions() {
+    return wantsMentions;
   }
 
   /** Returns the index in the room's subscription list. */

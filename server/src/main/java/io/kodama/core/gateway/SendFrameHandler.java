@@ -11,6 +11,7 @@ import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.rules.MessageCheck.Unavailable;
 import io.kodama.core.rules.Rule;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
@@ -125,6 +126,15 @@ public final class SendFrameHandler {
       // Released clients pause all rooms on RATE_LIMITED.
       case SubmissionOutcome.SlowMode slow ->
           connection.reject(send, ErrorCode.NOT_ALLOWED, slow.text(), slow.retryAfter());
+      case SubmissionOutcome.CheckRejected(String reason) ->
+          connection.reject(send, ErrorCode.NOT_ALLOWED, ErrorReason.CHECK_REJECTED, reason, null);
+      case SubmissionOutcome.CheckUnavailable() ->
+          connection.reject(
+              send,
+              ErrorCode.BUSY,
+              ErrorReason.CHECK_UNAVAILABLE,
+              Unavailable.TEXT,
+              Unavailable.RETRY_AFTER);
       case SubmissionOutcome.Forbidden(Rule rule) ->
           connection.reject(send, GatewayErrors.code(rule), rule.errorReason(), rule.text(), null);
       case SubmissionOutcome.Rejected(Reason reason) ->

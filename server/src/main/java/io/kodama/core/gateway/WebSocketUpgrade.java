@@ -1,11 +1,11 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.socket.FastUtf8Validator;
 import io.kodama.platform.config.AllowedOrigins;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
@@ -135,7 +135,7 @@ public final class WebSocketUpgrade {
                 .closeOnProtocolViolation(false)
                 .withUTF8Validator(false)
                 .build()),
-        new Utf8FrameValidator(false),
+        new FastUtf8Validator(),
         new WebSocketFrameAggregator(maxFrameBytes),
         connection.apply(channel));
     channel.read();

@@ -19,7 +19,8 @@ enum DraftField {
   FORWARD(GatedFeature.FORWARDS),
   STREAM(GatedFeature.STREAMS),
   SLACK_SOURCE(GatedFeature.SLACK_BOTS),
-  BLOCKS(GatedFeature.SLACK_APPS);
+  BLOCKS(GatedFeature.SLACK_APPS),
+  DATA(GatedFeature.MESSAGE_DATA);
 
   final GatedFeature feature;
 
@@ -39,6 +40,7 @@ enum DraftField {
       case STREAM -> options.preset().stream() != null;
       case SLACK_SOURCE -> options.preset().source() != null;
       case BLOCKS -> options.preset().blocks() != null;
+      case DATA -> options.preset().data() != null;
     };
   }
 

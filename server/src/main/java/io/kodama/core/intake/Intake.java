@@ -4,9 +4,15 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.intake.SubmissionOutcome.Accepted;
 import io.kodama.core.intake.SubmissionOutcome.Busy;
+import io.kodama.core.intake.SubmissionOutcome.CheckUnavailable;
 import io.kodama.core.intake.SubmissionOutcome.RateLimited;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.intake.SubmissionValidator.Proceed;
+import io.kodama.core.intake.SubmissionValidator.Resolution;
+import io.kodama.core.intake.SubmissionValidator.Respond;
+import io.kodama.core.intake.SubmissionValidator.Unapproved;
+import io.kodama.core.rules.MessageCheck;
 import io.kodama.core.rules.RecentMessages;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.RoomFacts;
@@ -70,7 +76,7 @@ public final class Intake {
   /**
    * Accepts or rejects a message. Messages that one thread submits for one room keep their order.
    * The stage always completes normally: immediately if the message did not reach the log,
-   * otherwise on any thread, within the timeouts of the store and the log.
+   * otherwise on any thread, within the timeouts of the store, the backend's check and the log.
    */
   public CompletionStage<SubmissionOutcome> submit(
       MessageSubmission submission, MessageAuthor author) {
@@ -89,7 +95,7 @@ public final class Intake {
     MessageKey message = new MessageKey(room, author.userId(), submission.clientId());
     RoomAction post = submission.toAction(submission.options().toExtras());
     RoomFacts facts =
-        rules.factsForSending(room, author.userId(), author.isArchived(room), author.isWebhook());
+        rules.factsForSending(room, author.userId(), author.isArchived(room), author.postsFreely());
     Rule broken = RoomPolicy.decide(post, facts);
     if (broken != null) {
       SubmissionOutcome forbidden = new SubmissionOutcome.Forbidden(broken);
@@ -97,6 +103,9 @@ public final class Intake {
       return broken == Rule.ARCHIVED
           ? validator.rejectUnlessRetry(message, forbidden)
           : rejectByRule(message, forbidden);
+    }
+    if (rules.isBackendType(submission.messageType()) && !author.isBackend()) {
+      return rejectByRule(message, new Rejected(Reason.BACKEND_TYPE));
     }
     Reason outdated = checkRetiredForms(submission);
     if (outdated != null) {
@@ -119,13 +128,24 @@ public final class Intake {
    */
   private CompletionStage<SubmissionOutcome> rejectByRule(
       MessageKey message, SubmissionOutcome rejection) {
+    return reject(message, rejection, rejection);
+  }
+
+  /** Like {@link #rejectByRule}, but the outcome is busy until the store can rule out a retry. */
+  private CompletionStage<SubmissionOutcome> rejectUnapproved(
+      MessageKey message, SubmissionOutcome rejection) {
+    return reject(message, rejection, new Busy(RETRY_AFTER));
+  }
+
+  private CompletionStage<SubmissionOutcome> reject(
+      MessageKey message, SubmissionOutcome rejection, SubmissionOutcome duringOutage) {
     return switch (rules.recentMessages().find(message)) {
       case ACCEPTED -> CompletableFuture.completedStage(new Accepted(now()));
       case PENDING -> CompletableFuture.completedStage(new Busy(RETRY_AFTER));
       case UNKNOWN ->
           rules.isStoreAvailable()
               ? validator.rejectUnlessRetry(message, rejection)
-              : CompletableFuture.completedStage(rejection);
+              : CompletableFuture.completedStage(duringOutage);
     };
   }
 
@@ -139,35 +159,61 @@ public final class Intake {
   }
 
   /**
-   * Appends a message. One that needs a store query, and those behind it, go through the author's
-   * queue.
+   * Appends a message. One that needs a store query or the backend's check, and those behind it, go
+   * through the author's queue.
    */
   private CompletionStage<SubmissionOutcome> append(
       MessageKey message, MessageSubmission submission, MessageAuthor author, Duration slowMode) {
     SubmissionQueue queue = author.submissionQueue();
     long newest = submission.placement().isPlain() ? 0 : author.newestSeq(message.roomId());
     boolean needsCheck = validator.needsCheck(submission, newest);
-    if (queue.isIdle() && !needsCheck && submission.options().forward() == null) {
+    MessageCheck check = author.isApproved() ? null : rules.checkFor(message.roomId());
+    if (check == null
+        && queue.isIdle(message.roomId())
+        && !needsCheck
+        && submission.options().forward() == null) {
       return appendUnlessTooSoon(
           message, submission, submission.options().toExtras(), author, slowMode);
     }
     CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
+    // The check starts now, so that its time limit does not add to those of the messages ahead.
+    CompletionStage<Resolution> checked =
+        check == null ? null : validator.resolveAndCheck(message, submission, newest, check);
     queue.add(
-        () ->
-            validator
-                .resolve(message, submission, newest)
-                .thenAcceptAsync(
-                    resolution -> {
-                      CompletionStage<SubmissionOutcome> next =
-                          switch (resolution) {
-                            case SubmissionValidator.Proceed(MessageExtras extras) ->
-                                appendUnlessTooSoon(message, submission, extras, author, slowMode);
-                            case SubmissionValidator.Respond(SubmissionOutcome response) ->
-                                CompletableFuture.completedStage(response);
-                          };
-                      next.thenAccept(outcome::complete);
-                    },
-                    queue.executor()));
+        message.roomId(),
+        isStalled -> {
+          if (isStalled) { // so that it does not overtake the message that is sent again
+            rejectUnapproved(message, new CheckUnavailable()).thenAccept(outcome::complete);
+            return CompletableFuture.completedStage(false);
+          }
+          return (checked == null ? validator.resolve(message, submission, newest) : checked)
+              .thenApplyAsync(
+                  resolution -> {
+                    CompletionStage<SubmissionOutcome> next =
+                        switch (resolution) {
+                          // The worker would drop the message of a member who left during the
+                          // check.
+                          case Proceed _
+                              when checked != null && !author.isMemberOf(message.roomId()) ->
+                              rejectUnapproved(message, new Rejected(Reason.NOT_MEMBER));
+                          case Proceed(MessageExtras extras) ->
+                              appendUnlessTooSoon(message, submission, extras, author, slowMode);
+                          case Respond(SubmissionOutcome response) ->
+                              CompletableFuture.completedStage(response);
+                          case Unapproved(SubmissionOutcome response) ->
+                              rejectUnapproved(message, response);
+                        };
+                    next.thenAccept(outcome::complete);
+                    return resolution instanceof Unapproved(CheckUnavailable _);
+                  },
+                  queue.executor())
+              .exceptionally(
+                  failure -> {
+                    LOG.atWarn().log("Cannot append a message: {}", failure.toString());
+                    outcome.complete(new Busy(RETRY_AFTER));
+                    return true;
+                  });
+        });
     return outcome;
   }
 

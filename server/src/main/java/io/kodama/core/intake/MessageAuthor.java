@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sender of a message, as known to the entry point (WebSocket or HTTP). Methods are called on
- * the thread that calls {@link Intake#submit} and may block only if that thread may.
+ * the thread that calls {@link Intake#submit} and may block only if that thread may. After a check
+ * by the backend, {@link #isMemberOf} is called again by the executor of the {@link
+ * #submissionQueue}.
  */
 public interface MessageAuthor {
 
@@ -27,10 +29,21 @@ public interface MessageAuthor {
   boolean isMemberOf(RoomId room);
 
   /**
-   * Returns true for an incoming webhook, which is exempt from slow mode and {@code posts_from}.
+   * Returns true if the author is exempt from slow mode and {@code posts_from}: an incoming
+   * webhook, or the backend of a managed room. Called only for a member.
    */
-  default boolean isWebhook() {
+  default boolean postsFreely() {
     return false;
+  }
+
+  /** Returns true if an API key with the manage right sends the message for the user. */
+  default boolean isBackend() {
+    return false;
+  }
+
+  /** Returns true if the message needs no {@code MessageCheck}, or has passed it earlier. */
+  default boolean isApproved() {
+    return isBackend();
   }
 
   /** Returns true if the message is only checked now, so that slow mode does not apply. */

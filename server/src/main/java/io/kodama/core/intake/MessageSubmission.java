@@ -1,5 +1,6 @@
 package io.kodama.core.intake;
 
+import io.kodama.core.rules.CheckedContent;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.model.Attachment;
 import io.kodama.model.Button;
@@ -9,7 +10,9 @@ import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
+import io.kodama.model.UserId;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +118,25 @@ public record MessageSubmission(
       return extras.forwarded().content();
     }
     return isFilesOnly() ? "" : content;
+  }
+
+  /**
+   * @param extras lacks the copy of a forward whose source was not read yet
+   */
+  public CheckedContent toCheckedContent(UserId author, MessageExtras extras) {
+    boolean isComplete =
+        !extras.streaming() && (options.forward() == null || extras.forwarded() != null);
+    return new CheckedContent(
+        Objects.requireNonNull(roomId),
+        author,
+        clientId,
+        null,
+        Objects.requireNonNullElse(messageType, MessageText.DEFAULT_TYPE),
+        storedContent(extras),
+        fileIds,
+        buttons,
+        extras,
+        isComplete);
   }
 
   RoomAction toAction(MessageExtras extras) {

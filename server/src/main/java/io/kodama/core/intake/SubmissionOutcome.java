@@ -43,6 +43,12 @@ public sealed interface SubmissionOutcome {
   /** A rule of the room forbids the message. */
   record Forbidden(Rule rule) implements SubmissionOutcome {}
 
+  /** The application's backend has rejected the message, with a reason for the author. */
+  record CheckRejected(String reason) implements SubmissionOutcome {}
+
+  /** The application's backend could not check the message. The author may retry. */
+  record CheckUnavailable() implements SubmissionOutcome {}
+
   /** The message is rejected, and a retry would be too. */
   record Rejected(Reason reason) implements SubmissionOutcome {}
 
@@ -63,6 +69,7 @@ public sealed interface SubmissionOutcome {
     NOT_TEXT("content must not contain a NUL character or a lone surrogate"),
     BAD_TYPE("message_type must have 1 to 32 characters from a-z 0-9 _ . -"),
     RESERVED_TYPE("message_type must not be deleted or file, which are reserved for the server"),
+    BACKEND_TYPE("Only the application's backend can send or change a message of this type."),
     NO_SUCH_MESSAGE("quote_seq and thread_seq must refer to messages in this room"),
     NO_SUCH_FILE(
         "file_ids must refer to files that you uploaded to this room and have not attached to"
@@ -94,6 +101,7 @@ public sealed interface SubmissionOutcome {
     public @Nullable ErrorReason errorReason() {
       return switch (this) {
         case UPGRADING -> ErrorReason.UPGRADING;
+        case BACKEND_TYPE -> ErrorReason.MANAGED;
         case NAMES_TOO_MANY -> ErrorReason.MENTION_LIMIT;
         default -> null;
       };

@@ -4,6 +4,7 @@ import io.kodama.core.intake.SubmissionOutcome.Accepted;
 import io.kodama.core.intake.SubmissionOutcome.Busy;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
+import io.kodama.core.rules.MessageCheck;
 import io.kodama.core.rules.RecentMessages;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.RoomPolicy;
@@ -78,6 +79,31 @@ final class SubmissionValidator {
   record Proceed(MessageExtras extras) implements Resolution {}
 
   record Respond(SubmissionOutcome outcome) implements Resolution {}
+
+  /** The backend has not approved the message. The outcome applies unless it is a retry. */
+  record Unapproved(SubmissionOutcome outcome) implements Resolution {}
+
+  /** Like {@link #resolve}, and then runs the backend's check. */
+  CompletionStage<Resolution> resolveAndCheck(
+      MessageKey message, MessageSubmission submission, long newestSeq, MessageCheck check) {
+    return resolve(message, submission, newestSeq)
+        .thenCompose(
+            resolution ->
+                resolution instanceof Proceed proceed
+                    ? check
+                        .check(submission.toCheckedContent(message.userId(), proceed.extras()))
+                        .thenApply(verdict -> toResolution(verdict, proceed))
+                    : CompletableFuture.completedStage(resolution));
+  }
+
+  private static Resolution toResolution(MessageCheck.Verdict verdict, Proceed proceed) {
+    return switch (verdict) {
+      case MessageCheck.Allowed() -> proceed;
+      case MessageCheck.Denied(String reason) ->
+          new Unapproved(new SubmissionOutcome.CheckRejected(reason));
+      case MessageCheck.Unavailable() -> new Unapproved(new SubmissionOutcome.CheckUnavailable());
+    };
+  }
 
   /** Runs {@link #check} if it is needed, and reads the source of a forward. */
   CompletionStage<Resolution> resolve(

@@ -16,7 +16,12 @@ public final class RetainedValues {
   /** The lifetime of a value that is not tied to a connection. */
   public static final Duration TTL = Duration.ofDays(1);
 
-  private record Retained(LiveEvent event, long sinceNanos) {}
+  /** A value and the time at which it was set. */
+  public record Retained(LiveEvent event, long sinceNanos) {
+    public boolean isExpired(long now) {
+      return event.keep() == RetainMode.LAST && now - sinceNanos > TTL.toNanos();
+    }
+  }
 
   private final int maxNames;
   private final int maxBytes;
@@ -34,7 +39,7 @@ public final class RetainedValues {
   /**
    * Stores an event's value, or removes the value if the event is a removal.
    *
-   * @param now {@link System#nanoTime}
+   * @param now in nanoseconds, on the same clock for all calls
    */
   public void apply(LiveEvent event, long now) {
     if (event.keep() == RetainMode.NO) {
@@ -62,6 +67,11 @@ public final class RetainedValues {
     return current != null && Arrays.equals(current.event().frame(), event.frame());
   }
 
+  /** Returns all values, oldest first. */
+  public List<Retained> entries() {
+    return List.copyOf(values.values());
+  }
+
   public boolean isEmpty() {
     return values.isEmpty();
   }
@@ -79,9 +89,7 @@ public final class RetainedValues {
         .values()
         .removeIf(
             retained -> {
-              boolean isExpired =
-                  retained.event().keep() == RetainMode.LAST
-                      && now - retained.sinceNanos() > TTL.toNanos();
+              boolean isExpired = retained.isExpired(now);
               bytes -= isExpired ? retained.event().dataBytes() : 0;
               return isExpired;
             });

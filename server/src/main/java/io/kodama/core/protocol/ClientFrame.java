@@ -92,6 +92,12 @@ public sealed interface ClientFrame {
 
   record WatchPresence(List<UserId> userIds) implements ClientFrame {}
 
+  /**
+   * @param userIds without invalid ids
+   * @param replace whether they replace the watched users instead of being added
+   */
+  record WatchProfiles(List<UserId> userIds, boolean replace) implements ClientFrame {}
+
   record Ping() implements ClientFrame {}
 
   /**

@@ -66,6 +66,11 @@ public final class ClientFrameParser {
 
   /** Parses the payload of one text frame. */
   public static ClientFrame parse(byte[] frame) {
+    ClientFrame.Event event = EventFrameParser.parse(frame);
+    return event == null ? parseAnyType(frame) : event;
+  }
+
+  static ClientFrame parseAnyType(byte[] frame) {
     Map<String, Object> fields;
     try {
       fields = fields(frame);
@@ -100,6 +105,9 @@ public final class ClientFrameParser {
       case "typing" -> new ClientFrame.Typing(room(fields), flag(fields, "is_typing"));
       case "focus" -> focus(fields);
       case "watch_presence" -> new ClientFrame.WatchPresence(users(fields));
+      case "watch_profiles" ->
+          new ClientFrame.WatchProfiles(
+              users(fields), fields.get("replace") != null && flag(fields, "replace"));
       case "ping" -> new ClientFrame.Ping();
       case "watch" -> watch(fields);
       case "event" -> event(fields);

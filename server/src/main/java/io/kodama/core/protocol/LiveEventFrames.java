@@ -1,24 +1,25 @@
 package io.kodama.core.protocol;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
 import io.kodama.model.EventName;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes live event frames, which all subscribers share. */
+/**
+ * Encodes live event frames, which all subscribers share. Names and session IDs are copied without
+ * escaping: both are limited to ASCII letters, digits and a few safe punctuation characters.
+ */
 public final class LiveEventFrames {
 
-  private static final JsonFactory JSON = new JsonFactory();
+  private static final byte[] DATA = ascii("\",\"data\":");
+  private static final byte[] KEEP_NO = {};
+  private static final byte[] KEEP_LAST = ascii(",\"keep\":\"last\"");
+  private static final byte[] KEEP_HERE = ascii(",\"keep\":\"here\"");
   private static final byte[] NULL = {'n', 'u', 'l', 'l'};
 
   private LiveEventFrames() {}
@@ -38,22 +39,70 @@ public final class LiveEventFrames {
       @Nullable UserId userId,
       @Nullable String from,
       Instant now) {
-    byte[] frame =
-        frame(
-            json -> {
-              begin(json, room, name, data);
-              if (keep != RetainMode.NO) {
-                json.writeStringField("keep", keep.wire());
-              }
-              if (userId != null) {
-                json.writeStringField("user_id", userId.toString());
-              }
-              if (from != null) {
-                json.writeStringField("from", from);
-              }
-              json.writeStringField("timestamp", Timestamps.format(now));
-            });
-    return new LiveEvent(room, name, keep, from, isNull(data) ? 0 : data.length, frame);
+    return new Encoder(userId, from).encode(room, name, data, keep, now);
+  }
+
+  /**
+   * Encodes the events of one publisher. It reuses the encoded publisher and the last room. Not
+   * thread-safe.
+   */
+  public static final class Encoder {
+    private final @Nullable String from;
+    private final byte[] publisher;
+    private @Nullable RoomId lastRoom;
+    private byte[] prefix = {};
+
+    /**
+     * @param userId null for the backend
+     * @param from the session ID of the publishing connection; null for the backend
+     */
+    public Encoder(@Nullable UserId userId, @Nullable String from) {
+      this.from = from;
+      this.publisher =
+          ascii(
+              (userId == null ? "" : ",\"user_id\":\"" + userId + '"')
+                  + (from == null ? "" : ",\"from\":\"" + from + '"')
+                  + ",\"timestamp\":\"");
+    }
+
+    /** See {@link LiveEventFrames#event}. */
+    public LiveEvent encode(RoomId room, String name, byte[] data, RetainMode keep, Instant now) {
+      if (!room.equals(lastRoom)) {
+        lastRoom = room;
+        prefix = ascii(prefix(room));
+      }
+      byte[] keepField =
+          switch (keep) {
+            case NO -> KEEP_NO;
+            case LAST -> KEEP_LAST;
+            case HERE -> KEEP_HERE;
+          };
+      int end =
+          prefix.length
+              + name.length()
+              + DATA.length
+              + data.length
+              + keepField.length
+              + publisher.length
+              + Timestamps.LENGTH;
+      byte[] frame = new byte[end + 2];
+      int at = put(prefix, frame, 0);
+      for (int i = 0; i < name.length(); i++) {
+        frame[at++] = (byte) name.charAt(i);
+      }
+      at = put(DATA, frame, at);
+      at = put(data, frame, at);
+      at = put(keepField, frame, at);
+      Timestamps.write(now, frame, put(publisher, frame, at));
+      frame[end] = '"';
+      frame[end + 1] = '}';
+      return new LiveEvent(room, name, keep, from, isNull(data) ? 0 : data.length, frame);
+    }
+
+    private static int put(byte[] part, byte[] frame, int at) {
+      System.arraycopy(part, 0, frame, at, part.length);
+      return at + part.length;
+    }
   }
 
   /**
@@ -67,10 +116,10 @@ public final class LiveEventFrames {
 
   /** Encodes the number of connections that subscribe to a room. */
   public static LiveEvent watchers(RoomId room, int count) {
-    byte[] data = Integer.toString(count).getBytes(StandardCharsets.US_ASCII);
-    byte[] frame = frame(json -> begin(json, room, EventName.WATCHERS, data));
+    String data = Integer.toString(count);
+    byte[] frame = ascii(prefix(room) + EventName.WATCHERS + "\",\"data\":" + data + "}");
     // Marked as retained so that a slow client receives only the newest count.
-    return new LiveEvent(room, EventName.WATCHERS, RetainMode.LAST, null, data.length, frame);
+    return new LiveEvent(room, EventName.WATCHERS, RetainMode.LAST, null, data.length(), frame);
   }
 
   /** Returns a copy of the frame that also reports how many earlier events were dropped. */
@@ -94,7 +143,7 @@ public final class LiveEventFrames {
   }
 
   private static byte[] missedField(long count) {
-    return (",\"missed\":" + count + "}").getBytes(StandardCharsets.US_ASCII);
+    return ascii(",\"missed\":" + count + "}");
   }
 
   /** Returns true if the value is JSON {@code null}. */
@@ -102,29 +151,12 @@ public final class LiveEventFrames {
     return Arrays.equals(data, NULL);
   }
 
-  private interface Body {
-    void write(JsonGenerator json) throws IOException;
+  /** Returns a frame up to the first character of its name. */
+  private static String prefix(RoomId room) {
+    return "{\"type\":\"event\",\"room_id\":\"" + room.value() + "\",\"name\":\"";
   }
 
-  private static void begin(JsonGenerator json, RoomId room, String name, byte[] data)
-      throws IOException {
-    json.writeStringField("type", "event");
-    json.writeStringField("room_id", room.toString());
-    json.writeStringField("name", name);
-    json.writeFieldName("data");
-    json.writeRawValue(new String(data, StandardCharsets.UTF_8));
-  }
-
-  private static byte[] frame(Body body) {
-    try (ByteArrayBuilder bytes = new ByteArrayBuilder(256)) {
-      try (JsonGenerator json = JSON.createGenerator(bytes)) {
-        json.writeStartObject();
-        body.write(json);
-        json.writeEndObject();
-      }
-      return bytes.toByteArray();
-    } catch (IOException e) {
-      throw new UncheckedIOException("failed to encode a frame", e);
-    }
+  private static byte[] ascii(String text) {
+    return text.getBytes(StandardCharsets.US_ASCII);
   }
 }

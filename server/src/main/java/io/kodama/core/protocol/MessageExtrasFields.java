@@ -40,6 +40,10 @@ final class MessageExtrasFields {
       json.writeFieldName("blocks");
       json.writeRawValue(extras.blocks());
     }
+    if (extras.data() != null) {
+      json.writeFieldName("data");
+      json.writeRawValue(extras.data());
+    }
     writeFlag(json, "streaming", extras.streaming());
     writeFlag(json, "interrupted", extras.interrupted());
   }

@@ -33,13 +33,13 @@ public final class MessageJson {
   /** Writes the fields of a message into the current object. */
   public static void writeFields(JsonGenerator json, Message message) throws IOException {
     json.writeFieldName(ROOM_ID);
-    json.writeString(message.roomId().toString());
+    IdJson.write(json, message.roomId().value());
     json.writeFieldName(SEQ);
     json.writeNumber(message.seq());
     json.writeFieldName(MESSAGE_ID);
-    json.writeString(message.messageId().toString());
+    IdJson.write(json, message.messageId().value());
     json.writeFieldName(USER_ID);
-    json.writeString(message.userId().toString());
+    IdJson.write(json, message.userId().value());
     json.writeFieldName(CLIENT_ID);
     json.writeString(message.clientId().toString());
     json.writeFieldName(CONTENT);
@@ -47,7 +47,7 @@ public final class MessageJson {
     json.writeFieldName(MESSAGE_TYPE);
     json.writeString(message.messageType());
     json.writeFieldName(TIMESTAMP);
-    json.writeString(Timestamps.format(message.timestamp()));
+    Timestamps.write(json, message.timestamp());
     if (!message.placement().isPlain()) {
       writePlacement(json, message.placement());
     }
@@ -175,7 +175,7 @@ public final class MessageJson {
   static void writeUsers(JsonGenerator json, List<UserId> users) throws IOException {
     json.writeArrayFieldStart("user_ids");
     for (UserId user : users) {
-      json.writeString(user.toString());
+      IdJson.write(json, user.value());
     }
     json.writeEndArray();
   }

@@ -4,14 +4,20 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.ProfileField;
 import java.io.IOException;
 import java.time.DayOfWeek;
+import java.util.List;
 
 /** The single JSON representation of a user profile, for frames and REST responses. */
 public final class ProfileJson {
 
   /** The URL prefix of avatars, followed by the avatar id. */
   private static final String AVATAR_URL_PREFIX = "/api/v1/pictures/";
+
+  /** The phone number is not among them, because guests receive the same JSON. */
+  private static final List<ProfileField> PUBLIC_FIELDS =
+      List.of(ProfileField.JOB_TITLE, ProfileField.DEPARTMENT);
 
   private ProfileJson() {}
 
@@ -28,6 +34,12 @@ public final class ProfileJson {
     }
     if (profile.reading() != null) {
       json.writeStringField("reading", profile.reading());
+    }
+    for (ProfileField field : PUBLIC_FIELDS) {
+      String text = profile.details().text(field);
+      if (text != null) {
+        json.writeStringField(field.key(), text);
+      }
     }
     if (profile.pictureId() != null) {
       json.writeStringField("picture_url", AVATAR_URL_PREFIX + profile.pictureId());

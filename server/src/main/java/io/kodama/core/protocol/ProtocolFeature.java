@@ -23,7 +23,13 @@ public enum ProtocolFeature {
   /**
    * {@code head} frames, fewer {@code read} frames and deferred changes. Requires {@link #FOCUS}.
    */
-  HEAD;
+  HEAD,
+
+  /** {@code people} frames only for the connection's own user and the users that it watches. */
+  PROFILES,
+
+  /** {@code mention} frames. */
+  MENTIONS;
 
   public String wireName() {
     return name().toLowerCase(Locale.ROOT);

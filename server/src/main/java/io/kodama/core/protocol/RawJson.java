@@ -19,6 +19,9 @@ public record RawJson(byte[] bytes) {
    * @param to the exclusive end
    */
   static RawJson of(byte[] text, int from, int to) {
+    if (text[from] == '"' && text[to - 1] == '"') {
+      return new RawJson(Arrays.copyOfRange(text, from, to));
+    }
     byte[] value = new byte[to - from];
     int length = 0;
     boolean inString = false;

@@ -1,7 +1,9 @@
 package io.kodama.core.protocol;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.kodama.core.protocol.ClientFrameParser.InvalidFieldException;
+import io.kodama.model.MessageExtras;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
@@ -13,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Parses {@code poll}, {@code confirm} and {@code forward} of a frame or an HTTP request. */
+/**
+ * Parses {@code poll}, {@code confirm}, {@code forward} and {@code data} of a frame or an HTTP
+ * request.
+ */
 public final class SendOptionsParser {
 
   private static final JsonMapper MAPPER = Json.wireMapper().build();
@@ -56,24 +61,42 @@ public final class SendOptionsParser {
     }
   }
 
-  /** Allocates nothing for a message without options. The intake checks the limits. */
+  /**
+   * Allocates nothing for a message without options. The intake checks the limits. Unusable {@code
+   * data} is ignored, because a program written for 0.4.0 may use that name for anything.
+   */
   public static SendOptions parse(
-      @Nullable PollFields poll, @Nullable Boolean confirm, @Nullable ForwardFields forward)
+      @Nullable PollFields poll,
+      @Nullable Boolean confirm,
+      @Nullable ForwardFields forward,
+      @Nullable JsonNode data)
       throws InvalidFieldException {
-    if (poll == null && confirm == null && forward == null) {
+    if (poll == null && confirm == null && forward == null && data == null) {
       return SendOptions.NONE;
     }
     return new SendOptions(
         poll == null ? null : poll.toPoll(),
         Boolean.TRUE.equals(confirm),
-        forward == null ? null : forward.toSource());
+        forward == null ? null : forward.toSource(),
+        data == null || !ApplicationData.isValid(data)
+            ? MessageExtras.NONE
+            : MessageExtras.NONE.withData(ApplicationData.toStored(data)));
   }
 
   static SendOptions parse(Map<String, Object> frame) throws InvalidFieldException {
     return parse(
         read(frame, "poll", PollFields.class),
         read(frame, "confirm", Boolean.class),
-        read(frame, "forward", ForwardFields.class));
+        read(frame, "forward", ForwardFields.class),
+        readData(frame));
+  }
+
+  private static @Nullable JsonNode readData(Map<String, Object> frame) {
+    try {
+      return read(frame, "data", JsonNode.class);
+    } catch (InvalidFieldException unusable) {
+      return null;
+    }
   }
 
   private static <T> @Nullable T read(Map<String, Object> frame, String name, Class<T> type)

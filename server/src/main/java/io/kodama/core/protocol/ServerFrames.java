@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.kodama.core.store.EpochChange;
+import io.kodama.core.store.MentionStatus;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.ReadMarker;
@@ -258,6 +259,22 @@ public final class ServerFrames {
           if (room != null) {
             json.writeStringField("room_id", room.toString());
           }
+        });
+  }
+
+  /** Encodes whether a message mentions the recipient. */
+  public static byte[] mention(
+      RoomId room, long seq, UserId author, @Nullable Long threadSeq, MentionStatus status) {
+    return frame(
+        "mention",
+        json -> {
+          json.writeStringField("room_id", room.toString());
+          json.writeNumberField("seq", seq);
+          json.writeStringField("user_id", author.toString());
+          if (threadSeq != null) {
+            json.writeNumberField("thread_seq", threadSeq);
+          }
+          json.writeStringField("status", status.name().toLowerCase(Locale.ROOT));
         });
   }
 

@@ -3,7 +3,6 @@ package io.kodama.core.rest;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationContext;
@@ -17,6 +16,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.NameTransformer;
+import io.kodama.core.protocol.IdJson;
 import io.kodama.core.protocol.MessageJson;
 import io.kodama.core.protocol.ProfileJson;
 import io.kodama.core.protocol.Timestamps;
@@ -32,11 +32,15 @@ import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.BodyBuffer;
 import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -49,6 +53,8 @@ public final class ApiJson {
 
   private static final ObjectWriter WITHOUT_MESSAGES = MAPPER.writer();
   private static final ObjectWriter UNRESTRICTED = WITHOUT_MESSAGES.withAttribute(Right.READ, true);
+
+  private static final Map<Enum<?>, String> WIRE_NAMES = new ConcurrentHashMap<>();
 
   private ApiJson() {}
 
@@ -93,15 +99,38 @@ public final class ApiJson {
     return serialize(writerFor(caller), body);
   }
 
+  /**
+   * Serializes a body that callers with the read right share.
+   *
+   * @param tailBytes the number of last bytes that {@link EncodedJson#withTail} can replace
+   */
+  public static EncodedJson encode(Object body, int tailBytes, boolean acceptsGzip) {
+    return encode(UNRESTRICTED, body, tailBytes, acceptsGzip);
+  }
+
+  /** Like {@link #writeResponse}, but compresses a large body if the client accepts that. */
+  static EncodedJson encodeResponse(Object body, Caller caller, boolean acceptsGzip) {
+    return encode(writerFor(caller), body, 0, acceptsGzip);
+  }
+
   private static ObjectWriter writerFor(Caller caller) {
     return caller.mayRead() ? UNRESTRICTED : WITHOUT_MESSAGES;
   }
 
   private static byte[] serialize(ObjectWriter writer, Object value) {
+    return encode(writer, value, 0, false).bytes();
+  }
+
+  private static EncodedJson encode(
+      ObjectWriter writer, Object value, int tailBytes, boolean acceptsGzip) {
+    BodyBuffer json = new BodyBuffer();
     try {
-      return writer.writeValueAsBytes(value);
-    } catch (JsonProcessingException e) {
+      writer.writeValue(json, value);
+      return EncodedJson.of(json, tailBytes, acceptsGzip);
+    } catch (IOException e) {
       throw new IllegalStateException("failed to serialize a response as JSON", e);
+    } finally {
+      json.release();
     }
   }
 
@@ -137,8 +166,8 @@ public final class ApiJson {
   private static SimpleModule valueTypeModule() {
     return new SimpleModule()
         .addDeserializer(String.class, new TextDeserializer())
-        .addSerializer(UserId.class, ToStringSerializer.instance)
-        .addSerializer(RoomId.class, ToStringSerializer.instance)
+        .addSerializer(UserId.class, new IdSerializer<>(UserId::value))
+        .addSerializer(RoomId.class, new IdSerializer<>(RoomId::value))
         .addSerializer(DeviceId.class, ToStringSerializer.instance)
         .addSerializer(Role.class, new LowercaseEnumSerializer())
         .addSerializer(RoomType.class, new LowercaseEnumSerializer())
@@ -206,7 +235,21 @@ public final class ApiJson {
     @Override
     public void serialize(Enum<?> value, JsonGenerator json, SerializerProvider provider)
         throws IOException {
-      json.writeString(value.name().toLowerCase(Locale.ROOT));
+      json.writeString(wireName(value));
+    }
+  }
+
+  private static final class IdSerializer<T> extends JsonSerializer<T> {
+    private final ToLongFunction<T> id;
+
+    IdSerializer(ToLongFunction<T> id) {
+      this.id = id;
+    }
+
+    @Override
+    public void serialize(T value, JsonGenerator json, SerializerProvider provider)
+        throws IOException {
+      IdJson.write(json, id.applyAsLong(value));
     }
   }
 
@@ -220,7 +263,7 @@ public final class ApiJson {
     @Override
     public void serialize(Instant value, JsonGenerator json, SerializerProvider provider)
         throws IOException {
-      json.writeString(Timestamps.format(value));
+      Timestamps.write(json, value);
     }
   }
 
@@ -340,6 +383,6 @@ public final class ApiJson {
 
   /** Returns the JSON name of an enum constant. */
   public static String wireName(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT);
+    return WIRE_NAMES.computeIfAbsent(value, key -> key.name().toLowerCase(Locale.ROOT));
   }
 }

@@ -24,8 +24,16 @@ public sealed interface Caller {
   /** Whether the caller is an administrator, or an API key that acts for no user. */
   boolean isAdministrator();
 
+  /** Whether the caller is an API key with the manage right that acts for a user. */
+  boolean isBackend();
+
   /** A caller without a token. */
   record Anonymous() implements Caller {
+    @Override
+    public boolean isBackend() {
+      return false;
+    }
+
     @Override
     public boolean isAdministrator() {
       return false;
@@ -71,6 +79,11 @@ public sealed interface Caller {
       return admin;
     }
 
+    @Override
+    public boolean isBackend() {
+      return application != null && application.rights().contains(Right.MANAGE);
+    }
+
     public Grantee grantee() {
       return new Grantee(userId, admin, userManager);
     }
@@ -87,6 +100,11 @@ public sealed interface Caller {
 
   /** The backend of an application, authenticated by an API key. */
   record Application(String keyName, Set<Right> rights, Credential credential) implements Caller {
+    @Override
+    public boolean isBackend() {
+      return false;
+    }
+
     @Override
     public boolean isAdministrator() {
       return true;

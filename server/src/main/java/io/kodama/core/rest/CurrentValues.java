@@ -3,7 +3,6 @@ package io.kodama.core.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.platform.runtime.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
@@ -64,7 +63,7 @@ public final class CurrentValues {
     Object resource = Objects.requireNonNull(reader.handle(request.withQuery(Map.of())).body());
     return ApiJson.read(
         resource instanceof EncodedJson json
-            ? json.text().getBytes(StandardCharsets.UTF_8)
+            ? json.bytes()
             : ApiJson.writeResponse(resource, request.caller()),
         JsonNode.class);
   }

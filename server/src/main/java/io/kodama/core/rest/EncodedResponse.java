@@ -3,6 +3,7 @@ package io.kodama.core.rest;
 import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.ApiResponse.FileRange;
 import io.kodama.platform.blob.Blob;
+import io.kodama.platform.http.BodyBuffer;
 import io.kodama.platform.http.Compression;
 import io.kodama.platform.http.SendBufferLimit;
 import io.vertx.core.Vertx;
@@ -41,10 +42,11 @@ public record EncodedResponse(ApiResponse answer, @Nullable Buffer body, boolean
     EncodedJson json =
         apiResponse.body() instanceof EncodedJson encoded
             ? encoded
-            : EncodedJson.of(
-                ApiJson.writeResponse(apiResponse.body(), caller),
+            : ApiJson.encodeResponse(
+                apiResponse.body(),
+                caller,
                 Compression.GZIP.isAccepted(request.getHeader("Accept-Encoding")));
-    return new EncodedResponse(apiResponse, Buffer.buffer(json.bytes()), json.gzipped());
+    return new EncodedResponse(apiResponse, BodyBuffer.wrap(json.bytes()), json.gzipped());
   }
 
   /** Encodes and writes a short response. Call on the event loop. */

@@ -68,29 +68,22 @@ public final class IncludedParts {
         read(name, Map.of());
       }
     }
-    String object = encode(body).text();
-    Body all = new Body(object.substring(1, object.length() - 1), fields);
+    Body all = new Body(encode(body), fields);
     return ApiResponse.ok(isStreamed ? new ApiResponse.StreamedJson("application/json", all) : all);
   }
 
   private EncodedJson encode(Object body) {
     return body instanceof EncodedJson encoded
         ? encoded
-        : new EncodedJson(ApiJson.writeResponse(body, request.caller()), false);
+        : ApiJson.encodeResponse(body, request.caller(), false);
   }
 
-  /**
-   * @param hostFields the host's JSON without its braces
-   */
-  private record Body(String hostFields, Map<String, Object> included) implements JsonSerializable {
+  private record Body(EncodedJson host, Map<String, Object> included) implements JsonSerializable {
 
     @Override
     public void serialize(JsonGenerator json, SerializerProvider provider) throws IOException {
       json.writeStartObject();
-      if (!hostFields.isEmpty()) {
-        json.writeRaw(hostFields);
-        json.writeRaw(',');
-      }
+      host.writeFields(json);
       provider.defaultSerializeField("included", included, json);
       json.writeEndObject();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class ReadOnlyFields {
   private static final String MESSAGE_OPTIONS =
-      "room_id client_id message_type quote_seq thread_seq in_room quiet buttons confirm forward file_ids";
+      "room_id client_id message_type quote_seq thread_seq in_room quiet buttons confirm forward file_ids data";
   private static final String ROOM_SETTINGS =
       "archived events_from slow_mode_s topic posts_from make_private retention_days";
 
@@ -22,13 +22,13 @@ final class ReadOnlyFields {
       Map.ofEntries(
           rule(
               "PATCH /users/me",
-              "user_id email picture_url bot admin user_manager guest deactivated expires_at created_at password | offline_storage server_retention_days permissions"),
+              "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password | offline_storage server_retention_days permissions"),
           rule("PUT /users/me/email", "managed available | pending_email"),
           rule("PUT /users/me/notifications", "keywords large_channel_level | paused_until"),
           rule("PATCH /users/me/notifications/email", "available delay_s email | language_tag"),
           rule(
               "PATCH /rooms/:room_id",
-              "room_id room_type created_at role retention_days member_ids owner_id | equal_rights peers slow_mode_until included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads notification_settings"),
+              "room_id room_type created_at role retention_days member_ids owner_id managed external_id | data equal_rights peers slow_mode_until included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads notification_settings"),
           rule("PUT /rooms/:room_id/retention", "server_retention_days may_change | own"),
           rule(
               "PATCH /rooms/:room_id/messages/:seq",
@@ -40,10 +40,10 @@ final class ReadOnlyFields {
               "scheduled_id poll " + MESSAGE_OPTIONS + " | state reason"),
           rule(
               "PATCH /admin/users/:user_id",
-              "user_id created_at bot password external_id source | two_factor last_seen deactivated_by"),
+              "user_id created_at bot password external_id managed source | two_factor last_seen deactivated_by"),
           rule(
               "PATCH /admin/rooms/:room_id",
-              "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private | owner archived_at members_count last_message_at files_count files_bytes"),
+              "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private managed external_id | owner archived_at members_count last_message_at files_count files_bytes"),
           rule("PATCH /admin/settings", "fixed"),
           rule("PATCH /admin/bots/:user_id", "user_id username created_at | used_at secret token"),
           rule("PATCH /admin/groups/:group_id", "group_id source | members_count"),
@@ -57,7 +57,9 @@ final class ReadOnlyFields {
           "POST /rooms", new Creation("", words(ROOM_SETTINGS)),
           "POST /admin/rooms", new Creation("/rooms", words(ROOM_SETTINGS + " owner_id")),
           "POST /admin/users",
-              new Creation("/users", words("admin user_manager deactivated password")));
+              new Creation(
+                  "/users",
+                  words("admin user_manager deactivated password job_title department phone")));
 
   private static final Map<String, String> ADVICE =
       Map.of(

@@ -33,17 +33,17 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
    * @throws ApiException 401 without a valid credential, 403 without the permission
    */
   public Caller authenticate(ApiRequest.Headers headers, Permission permission) {
-    String authorization = headers.get("Authorization");
-    Optional<Caller.Application> key = findApplication(authorization);
+    String token = bearerToken(headers.get("Authorization"));
+    Optional<Caller.Application> key = findApplication(token);
     key.ifPresent(found -> require(permission, found.rights(), "The API key " + found.keyName()));
     return switch (permission.callers()) {
       case ANYONE -> key.isPresent() ? key.get() : Caller.ANONYMOUS;
       case USERS, USERS_AND_BOTS ->
           key.isPresent()
               ? onBehalfOf(key.get(), headers.get(ON_BEHALF_OF_HEADER), permission)
-              : authenticateUser(authorization, permission);
+              : authenticateUser(token, permission);
       case ADMINISTRATORS ->
-          key.isPresent() ? key.get() : authenticateAdministrator(authorization, permission);
+          key.isPresent() ? key.get() : authenticateAdministrator(token, permission);
     };
   }
 
@@ -137,16 +137,15 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
         key);
   }
 
-  private Caller authenticateAdministrator(@Nullable String authorization, Permission permission) {
-    Caller.Person person = authenticateUser(authorization, permission);
+  private Caller authenticateAdministrator(@Nullable String token, Permission permission) {
+    Caller.Person person = authenticateUser(token, permission);
     if (!(permission.acceptsUserManagers() ? person.managesUsers() : person.admin())) {
       throw ApiException.notAllowed("This operation requires an administrator.");
     }
     return person;
   }
 
-  private Caller.Person authenticateUser(@Nullable String authorization, Permission permission) {
-    String token = bearerToken(authorization);
+  private Caller.Person authenticateUser(@Nullable String token, Permission permission) {
     if (token == null) {
       throw unauthenticated();
     }
@@ -179,8 +178,7 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
    * Looks the token up as an API key. An operator-defined key can have any format, even that of an
    * access token.
    */
-  private Optional<Caller.Application> findApplication(@Nullable String authorization) {
-    String token = bearerToken(authorization);
+  private Optional<Caller.Application> findApplication(@Nullable String token) {
     return token == null
         ? Optional.empty()
         : apiKeys

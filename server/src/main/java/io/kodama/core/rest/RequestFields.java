@@ -1,6 +1,8 @@
 package io.kodama.core.rest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.model.Button;
 import io.kodama.model.DeviceId;
 import io.kodama.model.EventPublishers;
@@ -314,5 +316,26 @@ public final class RequestFields {
       throw ApiException.invalid(name + " must be between the years 1970 and 9999").withField(name);
     }
     return time.truncatedTo(ChronoUnit.MILLIS);
+  }
+
+  /** Returns the {@code data} field, or null if it was not sent. */
+  public static @Nullable JsonNode data(@Nullable JsonNode sent) {
+    if (sent == null || sent.isNull()) {
+      return null;
+    }
+    if (!ApplicationData.isValid(sent)) {
+      throw ApiException.invalid(ApplicationData.REQUIREMENT).withField("data");
+    }
+    return sent;
+  }
+
+  /** Like {@link #data(JsonNode)}, but ignores an unusable value. */
+  public static @Nullable JsonNode data(@Nullable JsonNode sent, RequestWarnings warnings) {
+    try {
+      return data(sent);
+    } catch (ApiException problem) {
+      warnings.ignore("data", problem);
+      return null;
+    }
   }
 }

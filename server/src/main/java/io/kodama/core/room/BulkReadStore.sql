@@ -27,9 +27,8 @@ WITH requested AS (
   SELECT room_id, thread_seq, max(seq) AS seq FROM (
     SELECT * FROM unnest(:thread_rooms::bigint[], :thread_seqs::bigint[], :seqs::bigint[]) AS d (room_id, thread_seq, seq)
     UNION ALL
-    SELECT room_id, f.thread_seq, d.seq
-    FROM unnest(:room_ids::bigint[], :all_seqs::bigint[]) AS d (room_id, seq) JOIN thread_followers f USING (room_id)
-    WHERE f.user_id = :user_id AND f.unread_replies > 0 AND d.seq IS NOT NULL) given
+    SELECT room_id, unnest(unread_threads(room_id, :user_id)), seq
+    FROM unnest(:room_ids::bigint[], :all_seqs::bigint[]) AS d (room_id, seq) WHERE seq IS NOT NULL) given
   GROUP BY room_id, thread_seq LIMIT :limit
 )
 UPDATE thread_followers f SET read_seq = least(d.seq, r.last_seq)

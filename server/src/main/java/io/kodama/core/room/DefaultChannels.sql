@@ -1,5 +1,6 @@
 -- name: list_default_channels
-SELECT room_id, name, archived_at IS NOT NULL FROM default_channels JOIN rooms USING (room_id) ORDER BY name_key, room_id
+SELECT room_id, name, archived_at IS NOT NULL FROM rooms WHERE room_id = ANY (ARRAY(SELECT room_id FROM default_channels))
+ORDER BY name_key, room_id
 
 -- name: lock_choice
 SELECT pg_advisory_xact_lock(hashtext('default channels'), 0)

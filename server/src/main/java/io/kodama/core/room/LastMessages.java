@@ -1,5 +1,6 @@
 package io.kodama.core.room;
 
+import io.kodama.core.room.UnreadCounts.Gap;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.MessageSize;
@@ -16,14 +17,18 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the newest message of each room's main timeline. It is the same for all members, so it is
- * cached by the room's version. Thread-safe.
+ * cached by the room's version. The same statement reads what {@link UnreadCounts} lacks.
+ * Thread-safe.
  */
 final class LastMessages {
 
@@ -57,7 +62,7 @@ final class LastMessages {
    *
    * @param rooms versions that were read during this request
    */
-  Map<RoomId, Message> find(Map<RoomId, RoomVersion> rooms) {
+  Map<RoomId, Message> find(Map<RoomId, RoomVersion> rooms, UnreadCounts.Batch unread) {
     Map<RoomId, Message> found = new HashMap<>();
     Map<RoomId, RoomVersion> missing = new LinkedHashMap<>();
     rooms.forEach(
@@ -69,7 +74,7 @@ final class LastMessages {
                     entry -> found.put(room, entry.message()), () -> missing.put(room, version)));
     assert found.isEmpty() || matchStore(found, rooms)
         : "stale last message in one of " + found.keySet();
-    for (Message message : load(missing)) {
+    for (Message message : load(missing, unread)) {
       found.put(message.roomId(), message);
       RoomVersion version = versionOf(message, rooms);
       // A failover can undo a newer change, and a promoted standby keeps its start time.
@@ -81,19 +86,29 @@ final class LastMessages {
     return found;
   }
 
-  private List<Message> load(Map<RoomId, RoomVersion> rooms) {
-    List<Map.Entry<RoomId, RoomVersion>> used =
-        rooms.entrySet().stream().filter(room -> room.getValue().lastSeq() > 0).toList();
+  private List<Message> load(Map<RoomId, RoomVersion> rooms, UnreadCounts.@Nullable Batch unread) {
+    Map<RoomId, Gap> gaps = unread == null ? Map.of() : unread.gaps();
+    Set<RoomId> used = new LinkedHashSet<>(gaps.keySet());
+    rooms.forEach(
+        (room, version) -> {
+          if (version.lastSeq() > 0) {
+            used.add(room);
+          }
+        });
     if (used.isEmpty()) {
       return List.of();
     }
     List<Row> rows =
         database
             .read(FIND_LAST_MESSAGES)
-            .setLongs("room_ids", used, room -> room.getKey().value())
-            .setLongs("seqs", used, room -> room.getValue().lastSeq())
+            .setLongs("room_ids", used, RoomId::value)
+            .setLongs("seqs", used, column(rooms, RoomVersion::lastSeq))
+            .setLongs("authors_after", used, column(gaps, Gap::authorsAfter))
+            .setLongs("skipped_after", used, column(gaps, Gap::skippedAfter))
+            .setLongs("last_seqs", used, column(gaps, gap -> gap.version().lastSeq()))
+            .setTimes("own_until", used, column(gaps, Gap::ownUnreadUntil))
             .set("limit", used.size())
-            .all(LastMessages::readRow);
+            .all(row -> readRow(row, unread));
     List<Message> messages = new ArrayList<>();
     List<MessagePosition> remote = new ArrayList<>();
     for (Row row : rows) {
@@ -109,9 +124,22 @@ final class LastMessages {
     return messages;
   }
 
-  private static Row readRow(ResultSet row) throws SQLException {
+  private static <V, T> Function<RoomId, @Nullable T> column(
+      Map<RoomId, V> values, Function<V, @Nullable T> field) {
+    return room -> {
+      V value = values.get(room);
+      return value == null ? null : field.apply(value);
+    };
+  }
+
+  private static Row readRow(ResultSet row, UnreadCounts.@Nullable Batch unread)
+      throws SQLException {
+    RoomId room = new RoomId(row.getLong("room_id"));
+    if (unread != null && unread.gaps().containsKey(room)) {
+      unread.fill(room, row);
+    }
     return new Row(
-        new MessagePosition(new RoomId(row.getLong("room_id")), row.getLong("message_seq")),
+        new MessagePosition(room, row.getLong("message_seq")),
         SqlValues.longOrNull(row, "message_id") == null ? null : Rows.messageWithDetails(row));
   }
 
@@ -121,7 +149,7 @@ final class LastMessages {
     hits.keySet().retainAll(cached.keySet());
     return ReadCache.shadowRead(
         () ->
-            load(hits).stream()
+            load(hits, null).stream()
                 .filter(stored -> !stored.equals(cached.get(stored.roomId())))
                 .noneMatch(stored -> hasVersion(stored.roomId(), versionOf(stored, rooms))));
   }

@@ -18,8 +18,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Reads pages of a room's members. Looking up the profiles is most of the cost, so a page is
@@ -106,7 +106,8 @@ final class MemberPages {
   private static Instant firstStatusExpiry(List<Row> rows) {
     return rows.stream()
         .map(row -> row.member().profile().status())
-        .flatMap(status -> Stream.ofNullable(status == null ? null : status.until()))
+        .map(status -> status == null ? null : status.until())
+        .filter(Objects::nonNull)
         .min(Comparator.naturalOrder())
         .orElse(Instant.MAX);
   }

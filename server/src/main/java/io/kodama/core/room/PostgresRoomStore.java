@@ -18,6 +18,7 @@ import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.version.GatedFeature;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -73,6 +74,9 @@ public final class PostgresRoomStore implements RoomStore {
 
   @Override
   public List<CreateResult> createAll(List<NewRoom> rooms) {
+    if (rooms.stream().anyMatch(NewRoom::managed)) {
+      database.versions().require(GatedFeature.MANAGED_ROOMS);
+    }
     return database.transact(
         "create " + rooms.size() + " rooms",
         connection -> new RoomCreationBatch(connection).run(rooms));
@@ -333,6 +337,11 @@ public final class PostgresRoomStore implements RoomStore {
   @Override
   public Map<RoomId, List<ReadMarker>> findHighestReadMarkers(Collection<RoomId> rooms) {
     return positions.findHighestReadMarkers(rooms);
+  }
+
+  @Override
+  public List<ReadMarker> findCurrentReadMarkers(RoomId room, Collection<UserId> users) {
+    return positions.findCurrentReadMarkers(room, users);
   }
 
   @Override

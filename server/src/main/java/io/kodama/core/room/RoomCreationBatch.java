@@ -6,6 +6,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.Rows;
+import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -84,6 +85,10 @@ final class RoomCreationBatch {
     }
 
     boolean hasOwner() {
+      return isAudited() && !requested.managed();
+    }
+
+    boolean isAudited() {
       return pair == null && !requested.equalRights();
     }
 
@@ -101,14 +106,28 @@ final class RoomCreationBatch {
           .in(id())
           .with("name", requested.name())
           .with("room_type", requested.type())
-          .with("owner_id", requested.owner())
+          .with("managed", requested.managed() ? true : null)
+          .with("owner_id", hasOwner() ? requested.owner() : null)
           .with("member_ids", members);
     }
 
     CreateResult created() {
       Instant now = Instant.ofEpochMilli(requested.now().toEpochMilli());
       return new CreateResult.New(
-          new Room(id(), requested.type(), requested.name(), members.size(), 0, 0, now), members);
+          new Room(
+              id(),
+              requested.type(),
+              requested.name(),
+              members.size(),
+              0,
+              0,
+              now,
+              false,
+              0,
+              "",
+              PostsFrom.MEMBERS,
+              requested.managed()),
+          members);
     }
   }
 
@@ -203,6 +222,8 @@ final class RoomCreationBatch {
                 "equal_ids",
                 plans.stream().filter(plan -> plan.requested().equalRights()).toList(),
                 plan -> plan.id().value())
+            .setFlags("managed", plans, plan -> plan.requested().managed())
+            .setTexts("data", plans, plan -> plan.requested().data())
             .setLongs("lower_ids", plans, Plan::low)
             .setLongs("higher_ids", plans, Plan::high)
             .setLongs("members_counts", plans, plan -> (long) plan.members().size())
@@ -232,7 +253,7 @@ final class RoomCreationBatch {
    * Direct messages without an owner are not audited, because the log would show who talks to whom.
    */
   private void audit(List<Plan> created) throws SQLException {
-    List<AuditEvent> events = created.stream().filter(Plan::hasOwner).map(Plan::toEvent).toList();
+    List<AuditEvent> events = created.stream().filter(Plan::isAudited).map(Plan::toEvent).toList();
     if (!events.isEmpty()) {
       new AuditLogWriter(connection, created.getFirst().requested().now()).addAll(events);
     }

@@ -13,7 +13,9 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.ReadBudget;
+import io.kodama.platform.db.ReadCache;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -26,18 +28,20 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one room of a user, or a page of them: in one statement if the last messages are cached and
- * no room is a group message.
+ * Reads one room of a user, or a page of them: in one statement if their newest messages are cached
+ * and no room is a group message.
  */
 public final class RoomListReader {
 
   private static final Sql LIST_USER_ROOMS = Sql.of("list_user_rooms");
   private static final Sql FIND_USER_ROOM = Sql.of("find_user_room");
+  private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_PEERS = Sql.of("list_peers");
 
   /** The maximum number of unread mentions that are returned for one room. */
@@ -45,8 +49,17 @@ public final class RoomListReader {
 
   private static final int MAX_PEERS = 20;
 
-  /** A row of the room list, without its last message. */
-  private record ActiveRoom(RoomSummary summary, Instant activity, RoomStore.RoomVersion version) {
+  /**
+   * A row of the room list, without its last message.
+   *
+   * @param isCounted whether the summary has its unread count
+   */
+  private record ActiveRoom(
+      RoomSummary summary,
+      Instant activity,
+      RoomStore.RoomVersion version,
+      boolean isCounted,
+      @Nullable Instant ownUnreadUntil) {
     RoomId id() {
       return summary.room().roomId();
     }
@@ -54,6 +67,7 @@ public final class RoomListReader {
 
   private final ChatDatabase database;
   private final LastMessages lastMessages;
+  private final UnreadCounts unreadCounts = new UnreadCounts();
 
   public RoomListReader(ChatDatabase database) {
     this.database = database;
@@ -62,15 +76,49 @@ public final class RoomListReader {
 
   private List<RoomSummary> complete(List<ActiveRoom> rooms, UserId user) {
     Map<RoomId, RoomStore.RoomVersion> versions = new LinkedHashMap<>();
-    rooms.forEach(room -> versions.put(room.id(), room.version()));
-    Map<RoomId, Message> messages = lastMessages.find(versions);
+    UnreadCounts.Batch unread = unreadCounts.of(user);
+    for (ActiveRoom room : rooms) {
+      versions.put(room.id(), room.version());
+      if (!room.isCounted()) {
+        unread.add(room.id(), room.version(), room.summary().readSeq(), room.ownUnreadUntil());
+      }
+    }
+    Map<RoomId, Message> messages = lastMessages.find(versions, unread);
+    Map<RoomId, Long> counts = unread.counts();
+    assert counts.isEmpty() || ReadCache.shadowRead(() -> matchStore(counts, rooms, user))
+        : "stale unread count in " + counts;
     Map<RoomId, List<UserProfile>> peers = findPeers(rooms, user);
     return rooms.stream()
         .map(
             room ->
                 room.summary()
-                    .with(messages.get(room.id()), peers.getOrDefault(room.id(), List.of())))
+                    .with(
+                        counts.getOrDefault(room.id(), room.summary().unread()),
+                        messages.get(room.id()),
+                        peers.getOrDefault(room.id(), List.of())))
         .toList();
+  }
+
+  /** The shadow read, which compares the counts of rooms that have not changed since. */
+  private boolean matchStore(Map<RoomId, Long> counts, List<ActiveRoom> rooms, UserId user) {
+    record Counted(RoomId roomId, long lastSeq, long lastRev, long expiredSeq, long readSeq) {}
+    Map<Counted, Long> skipped =
+        database
+            .query(COUNT_UNREAD)
+            .set("user_id", user)
+            .setLongs("room_ids", counts.keySet(), RoomId::value)
+            .toMap(Query.mapTo(Counted.class), row -> row.getLong("skipped"));
+    for (ActiveRoom room : rooms) {
+      RoomStore.RoomVersion at = room.version();
+      long readSeq = room.summary().readSeq();
+      Long stored =
+          skipped.get(new Counted(room.id(), at.lastSeq(), at.lastRev(), at.expiredSeq(), readSeq));
+      if (stored != null
+          && !Objects.equals(counts.get(room.id()), at.lastSeq() - readSeq - stored)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private Map<RoomId, List<UserProfile>> findPeers(List<ActiveRoom> rooms, UserId user) {
@@ -130,6 +178,7 @@ public final class RoomListReader {
             .set("before_activity", from.activity())
             .set("before_room", from.roomId())
             .set("limit", limit + 1)
+            .set("max_cached", UnreadCounts.MAX_MESSAGES)
             .set("max_mentions", MAX_MENTIONS)
             .all(RoomListReader::readActiveRoom);
     boolean hasMore = rows.size() > limit;
@@ -146,7 +195,7 @@ public final class RoomListReader {
     Room room = Rows.room(row);
     long readSeq = row.getLong("read_seq");
     long skipped = row.getLong("skipped");
-
+    boolean isCounted = !row.wasNull();
     boolean hasPeer = SqlValues.longOrNull(row, "user_id") != null;
     RoomSummary summary =
         new RoomSummary(
@@ -160,11 +209,17 @@ public final class RoomListReader {
             hasPeer ? readPeer(row) : null,
             List.of(),
             row.getBoolean("equal_rights"),
+            Rows.applicationFields(row),
             new MemberState(
                 readMentions(row.getArray("unread_mentions")),
                 row.getLong("unread_threads"),
                 RoomNotificationSettings.read(row)));
-    return new ActiveRoom(summary, SqlValues.instant(row, "activity"), Rows.version(row, room));
+    return new ActiveRoom(
+        summary,
+        SqlValues.instant(row, "activity"),
+        Rows.version(row, room),
+        isCounted,
+        isCounted ? null : SqlValues.instantOrNull(row, "own_unread_until"));
   }
 
   private static List<UnreadMention> readMentions(@Nullable Array mentions) throws SQLException {

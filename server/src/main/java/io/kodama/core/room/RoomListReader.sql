@@ -2,7 +2,10 @@
 -- A page of a user's rooms, most recently active first. :before_activity and :before_room come from the last row of the previous page,
 -- or are infinity and the maximum ID. :part is a folded text to find in the room's name or in a name of another member of a
 -- direct message; null for all rooms.
-SELECT {room_summary}
+-- skipped is null where UnreadCounts can count.
+SELECT {room_summary},
+  CASE WHEN r.last_seq - r.read_seq NOT BETWEEN 1 AND :max_cached OR r.read_seq < r.expired_seq OR EXISTS (SELECT FROM remote_authors)
+    THEN {skipped} END AS skipped
 FROM (
   {member_rooms}
     AND (:part::text IS NULL OR strpos(coalesce(
@@ -17,7 +20,10 @@ FROM (
 ORDER BY r.activity DESC, r.room_id DESC
 
 -- name: find_user_room
-SELECT {room_summary} FROM ({member_rooms} AND m.room_id = :room_id) r {room_summary_joins}
+SELECT {room_summary}, {skipped} AS skipped FROM ({member_rooms} AND m.room_id = :room_id) r {room_summary_joins}
+
+-- name: count_unread
+SELECT r.room_id, r.last_seq, r.last_rev, r.expired_seq, r.read_seq, {skipped} AS skipped FROM ({member_rooms} AND m.room_id = ANY (:room_ids)) r
 
 -- name: list_peers
 -- The first other members of each room. OFFSET keeps each user an index lookup.

@@ -33,6 +33,7 @@ record RoomPositionStore(ChatDatabase database) {
   private static final Sql ADVANCE_AND_FIND_STATES =
       Sql.combine(ADVANCE_READ_MARKERS, FIND_OPENED_ROOMS);
   private static final Sql FIND_HIGHEST_READ_MARKERS = Sql.of("find_highest_read_markers");
+  private static final Sql FIND_CURRENT_READ_MARKERS = Sql.of("find_current_read_markers");
   private static final Sql MARK_UNREAD = Sql.of("mark_unread");
 
   private static final Comparator<ReadMarker> KEY_ORDER =
@@ -147,6 +148,14 @@ record RoomPositionStore(ChatDatabase database) {
             row ->
                 new ReadMarker(
                     new RoomId(row.getLong(1)), new UserId(row.getLong(2)), row.getLong(3)));
+  }
+
+  List<ReadMarker> findCurrentReadMarkers(RoomId room, Collection<UserId> users) {
+    return database
+        .query(FIND_CURRENT_READ_MARKERS)
+        .set("room_id", room)
+        .setLongs("user_ids", users, UserId::value)
+        .all(row -> new ReadMarker(room, new UserId(row.getLong(1)), row.getLong(2)));
   }
 
   boolean markUnread(ReadMarker mark) {

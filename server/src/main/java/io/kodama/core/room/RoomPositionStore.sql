@@ -36,6 +36,17 @@ CROSS JOIN LATERAL (
   SELECT user_id, greatest(read_seq, furthest_seq) AS seq FROM room_members
   WHERE room_id = d.room_id AND left_at IS NULL ORDER BY seq DESC, user_id LIMIT 2) m
 
+-- name: find_current_read_markers
+-- The markers of those of :user_ids who are still members, and of the newest members, who start at the newest message without a read signal.
+SELECT user_id, greatest(read_seq, furthest_seq) FROM unnest(:user_ids::bigint[]) AS d (id)
+CROSS JOIN LATERAL (SELECT * FROM room_members WHERE room_id = :room_id AND user_id = d.id AND left_at IS NULL LIMIT 1) m
+UNION
+SELECT user_id, greatest(read_seq, furthest_seq) FROM unnest(ARRAY['admin', 'member']) AS d (name)
+CROSS JOIN LATERAL (
+  SELECT * FROM room_members WHERE room_id = :room_id AND left_at IS NULL AND role <> 'owner' AND role = d.name
+  ORDER BY joined_at DESC, user_id DESC LIMIT 10) m
+ORDER BY 2 DESC, 1
+
 -- name: mark_unread
 UPDATE room_members SET furthest_seq = greatest(furthest_seq, read_seq), read_seq = :seq::bigint - 1
 WHERE room_id = :room_id AND user_id = :user_id AND left_at IS NULL AND read_seq >= :seq

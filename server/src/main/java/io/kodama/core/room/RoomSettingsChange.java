@@ -11,6 +11,7 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
 
   private static final Sql LOCK_SETTINGS = Sql.of("lock_settings");
   private static final Sql MAKE_PRIVATE = Sql.of("make_private");
+  private static final Sql SET_DATA = Sql.of("set_data");
 
   private record Settings(
       @Nullable String name,
@@ -27,7 +29,8 @@ public record RoomSettingsChange(Database database, RoomId room) {
       String eventsFrom,
       int slowMode,
       Instant readAt,
-      String roomType) {}
+      String roomType,
+      @Nullable String data) {}
 
   /**
    * Runs the update, which returns whether it changed anything. Returns false for an unknown room.
@@ -54,11 +57,19 @@ public record RoomSettingsChange(Database database, RoomId room) {
     return apply(connection -> MAKE_PRIVATE.on(connection).set("room_id", room).updateAny());
   }
 
+  /** Replaces the application data of a group or a channel. Null removes it. */
+  public void setData(@Nullable String data) {
+    apply(connection -> SET_DATA.on(connection).set("room_id", room).set("data", data).updateAny());
+  }
+
   private AuditEvent toEvent(Settings before, Settings after) {
     AuditEvent event =
         before.slowMode() == after.slowMode()
             ? Action.ROOM_CHANGED.on(room)
             : Action.SLOW_MODE_CHANGED.on(room).withDetail(Integer.toString(after.slowMode()));
+    if (!Objects.equals(before.data(), after.data())) {
+      event = event.changed("data");
+    }
     // Like a message, a topic is only for the room's members.
     return (before.topic().equals(after.topic()) ? event : event.changed("topic"))
         .in(room)
@@ -82,6 +93,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
                     row.getString("events_from"),
                     row.getInt("slow_mode_s"),
                     SqlValues.instant(row, "read_at"),
-                    row.getString("room_type")));
+                    row.getString("room_type"),
+                    row.getString("data")));
   }
 }

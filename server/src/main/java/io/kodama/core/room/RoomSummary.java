@@ -2,6 +2,7 @@ package io.kodama.core.room;
 
 import io.kodama.core.room.MemberStateStore.MemberState;
 import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.model.ApplicationFields;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer the other member of a direct room
  * @param peers the first other members of a group message
  * @param equalRights whether the room is a group message without an owner
+ * @param application has the external ID only if the room is managed
  */
 public record RoomSummary(
     Room room,
@@ -29,20 +31,22 @@ public record RoomSummary(
     @Nullable UserProfile peer,
     List<UserProfile> peers,
     boolean equalRights,
+    ApplicationFields application,
     MemberState state) {
 
-  RoomSummary with(@Nullable Message message, List<UserProfile> others) {
+  RoomSummary with(long unreadCount, @Nullable Message message, List<UserProfile> others) {
     return new RoomSummary(
         room,
         eventsFrom,
         retentionDays,
         role,
         readSeq,
-        unread,
+        unreadCount,
         message,
         peer,
         others,
         equalRights,
+        application,
         state);
   }
 }

@@ -71,8 +71,9 @@ CREATE TABLE room_members (
   CONSTRAINT room_members_notify_check CHECK (notify = ANY (ARRAY['all'::text, 'mentions'::text, 'none'::text])),
   CONSTRAINT room_members_role_check CHECK (role = ANY (ARRAY['member'::text, 'admin'::text, 'owner'::text]))
 ) WITH (fillfactor=90);
+CREATE INDEX room_members_by_seniority ON room_members (room_id, role, joined_at, user_id) WHERE left_at IS NULL AND role <> 'owner'::text;
 CREATE INDEX room_members_left ON room_members (left_at) WHERE left_at IS NOT NULL;
-CREATE INDEX room_members_owner ON room_members (room_id) WHERE role = 'owner'::text;
+CREATE INDEX room_members_owners ON room_members (room_id) INCLUDE (user_id) WHERE role = 'owner'::text;
 CREATE INDEX room_members_user ON room_members (user_id, room_id) WHERE left_at IS NULL;
 -- Trigger bot_member_left: feature.slack
 -- Trigger bot_members_added: feature.slack
@@ -131,11 +132,18 @@ CREATE TABLE rooms (
   written_instance bigint DEFAULT database_instance(),
   -- True for a group message that was created without an owner. Has no effect once the room has a name.
   equal_rights boolean,
+  -- True for a group that has no owner, and that only the backend of an application changes. Set at creation.
+  managed boolean NOT NULL DEFAULT false,
+  -- The application data, as a JSON object.
+  data text,
   CONSTRAINT rooms_pkey PRIMARY KEY (room_id)
 ) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0.02);
 CREATE INDEX rooms_archived ON rooms (room_id) WHERE archived_at IS NOT NULL;
 CREATE INDEX rooms_channel_name ON rooms (name_key text_pattern_ops, room_id) WHERE room_type = 'channel'::text;
 CREATE UNIQUE INDEX rooms_direct_pair ON rooms (direct_low, direct_high) WHERE room_type = 'direct'::text;
+CREATE INDEX rooms_names ON rooms USING gin (name_parts(COALESCE(search_key, ('
+'::text || name_key) || '
+'::text))) WITH (gin_pending_list_limit='64') WHERE room_type <> 'direct'::text;
 CREATE INDEX rooms_shared ON rooms (room_id) WHERE room_type <> 'direct'::text;
 -- Trigger admins_only_changed: core.rules
 -- Trigger admins_only_created: core.rules

@@ -1,11 +1,11 @@
 # docs/reference/schema.md explains the values.
 
 rooms:
-  erasure: kept. Names and topics belong to the room.
+  erasure: kept. Names, topics and application data belong to the room.
   retention: none
   hold: preserved. In `held_texts`.
   archive: included. In `rooms.json`.
-  export: exported
+  export: partial. No application data. A managed room becomes a group without an owner.
   expiry: limited. Creating rooms is rate limited, and owners can delete them.
 
 room_members:

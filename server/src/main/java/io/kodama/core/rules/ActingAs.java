@@ -14,7 +14,9 @@ public enum ActingAs {
    * A bot that uses its {@code rooms} right. It has the same rights as the owner, except in
    * announcement rooms.
    */
-  MANAGING_BOT;
+  MANAGING_BOT,
+  /** The backend of an application, in a managed room or for a managed user. */
+  BACKEND;
 
   public static ActingAs of(@Nullable Role role) {
     return switch (role) {

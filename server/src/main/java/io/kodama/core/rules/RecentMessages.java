@@ -1,5 +1,7 @@
 package io.kodama.core.rules;
 
+import static io.kodama.platform.runtime.Hashes.mix;
+
 import io.kodama.model.MessageKey;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,12 +63,5 @@ public final class RecentMessages {
     hash = mix(hash ^ message.clientId().getMostSignificantBits());
     hash = mix(hash ^ message.clientId().getLeastSignificantBits());
     return (hash << 2) | USED_BIT;
-  }
-
-  /** The finalizer of SplitMix64. */
-  private static long mix(long value) {
-    long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
-    z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-    return z ^ (z >>> 31);
   }
 }

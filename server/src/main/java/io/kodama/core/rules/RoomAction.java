@@ -151,6 +151,9 @@ public sealed interface RoomAction {
     }
   }
 
+  /** Changes the user's own name, profile, status or avatar, which the user's rooms show. */
+  record EditProfile() implements RoomAction {}
+
   /** Creates a group or a channel. */
   record CreateRoom(RoomType type, @Nullable String name, List<UserId> addedUsers)
       implements RoomAction {

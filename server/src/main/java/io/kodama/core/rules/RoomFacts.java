@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 public record RoomFacts(
     @Nullable RoomType type,
     boolean archived,
+    boolean managed,
     RoomRules rules,
     ActingAs actor,
     UserFacts users,
     BlockedWords words,
     Set<TeamPermission> permissions) {
 
-  /** Creates the facts of an actor who has no permission of the permission table. */
+  /** Creates the facts of an actor without permissions, in a room that is not managed. */
   RoomFacts(
       @Nullable RoomType type,
       boolean archived,
@@ -30,7 +31,7 @@ public record RoomFacts(
       ActingAs actor,
       UserFacts users,
       BlockedWords words) {
-    this(type, archived, rules, actor, users, words, Set.of());
+    this(type, archived, false, rules, actor, users, words, Set.of());
   }
 
   /**
@@ -42,6 +43,7 @@ public record RoomFacts(
    * @param banned whether an added user, or else the actor, is banned from the room
    * @param bot whether the actor is a bot
    * @param equalRights whether the room is a group message without an owner
+   * @param managedUser whether the actor is a managed user
    */
   record UserFacts(
       boolean guest,
@@ -49,8 +51,9 @@ public record RoomFacts(
       boolean blocking,
       boolean banned,
       boolean bot,
-      boolean equalRights) {
-    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false);
+      boolean equalRights,
+      boolean managedUser) {
+    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false, false);
   }
 
   /** Returns the facts for publishing or watching live events. */
@@ -61,16 +64,20 @@ public record RoomFacts(
         access.archived(),
         new RoomRules(isMember && access.denied(), Duration.ZERO, PostsFrom.MEMBERS, Set.of()),
         ActingAs.of(access.role()),
-        new UserFacts(false, false, false, !isMember && access.denied(), false, false),
+        new UserFacts(false, false, false, !isMember && access.denied(), false, false, false),
         BlockedWords.NONE);
   }
 
   public RoomFacts withPermissions(Set<TeamPermission> granted) {
-    return new RoomFacts(type, archived, rules, actor, users, words, granted);
+    return new RoomFacts(type, archived, managed, rules, actor, users, words, granted);
   }
 
   boolean isAdmin() {
-    return actor == ActingAs.ADMIN || actor == ActingAs.OWNER;
+    return actor == ActingAs.ADMIN || actor == ActingAs.OWNER || isBackend();
+  }
+
+  boolean isBackend() {
+    return actor == ActingAs.BACKEND;
   }
 
   boolean isAnnouncementRoom() {

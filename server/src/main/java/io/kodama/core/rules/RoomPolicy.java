@@ -12,6 +12,8 @@ import static io.kodama.core.rules.Rule.DIRECT_ROOM;
 import static io.kodama.core.rules.Rule.EQUAL_RIGHTS;
 import static io.kodama.core.rules.Rule.EVENT_PUBLISHERS;
 import static io.kodama.core.rules.Rule.GUEST;
+import static io.kodama.core.rules.Rule.MANAGED_ROOM;
+import static io.kodama.core.rules.Rule.MANAGED_USER;
 import static io.kodama.core.rules.Rule.OWNER_ONLY;
 import static io.kodama.core.rules.Rule.OWNER_PROTECTED;
 import static io.kodama.core.rules.Rule.SLOW_MODE;
@@ -35,8 +37,10 @@ public final class RoomPolicy {
       List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, BLOCKED_WORD, SLOW_MODE);
   private static final List<Rule> REPLYING =
       List.of(ARCHIVED, BLOCKED_ROOM, BLOCKED_WORD, SLOW_MODE);
-  private static final List<Rule> MANAGING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY);
-  private static final List<Rule> OWNING = List.of(DIRECT_ROOM, EQUAL_RIGHTS, OWNER_ONLY, GUEST);
+  private static final List<Rule> MANAGING =
+      List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY);
+  private static final List<Rule> OWNING =
+      List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, OWNER_ONLY, GUEST);
 
   private RoomPolicy() {}
 
@@ -68,6 +72,7 @@ public final class RoomPolicy {
   static boolean needsUserFacts(RoomAction action, ActingAs actor) {
     List<Rule> rules = rulesFor(action);
     return actor == ActingAs.MANAGING_BOT
+        || rules.contains(MANAGED_USER)
         || rules.contains(ADMINS_ONLY)
         || rules.contains(GUEST)
         || rules.contains(BLOCKED_USER)
@@ -91,13 +96,14 @@ public final class RoomPolicy {
       case RoomAction.Unpin() -> List.of(ARCHIVED, CHANNEL_PINS, ANNOUNCEMENT);
       case RoomAction.PublishEvent _ -> List.of(EVENT_PUBLISHERS, ARCHIVED, BLOCKED_ROOM);
       case RoomAction.Watch() -> List.of(BANNED);
-      case RoomAction.OpenDirect _ -> List.of(BLOCKED_USER);
+      case RoomAction.OpenDirect _ -> List.of(MANAGED_USER, BLOCKED_USER);
+      case RoomAction.EditProfile() -> List.of(MANAGED_USER);
       case RoomAction.CreateRoom _ -> List.of(GUEST, TEAM_PERMISSION, BLOCKED_USER, BLOCKED_WORD);
       case RoomAction.Join(boolean asBot) ->
           asBot ? List.of(DIRECT_ROOM, ARCHIVED, BANNED) : List.of(BANNED);
-      case RoomAction.Leave() -> List.of(DIRECT_ROOM);
+      case RoomAction.Leave() -> List.of(DIRECT_ROOM, MANAGED_ROOM);
       case RoomAction.AddMember _ ->
-          List.of(DIRECT_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_USER, BANNED);
+          List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_USER, BANNED);
       case RoomAction.RemoveMember(Role role) ->
           switch (role) {
             case MEMBER -> MANAGING;
@@ -105,15 +111,20 @@ public final class RoomPolicy {
             case OWNER -> List.of(OWNER_PROTECTED);
           };
       case RoomAction.SetDirectSource(boolean on) ->
-          on ? List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST) : List.of(DIRECT_ROOM, GUEST);
-      case RoomAction.Describe _ -> List.of(DIRECT_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
+          on
+              ? List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY, GUEST)
+              : List.of(DIRECT_ROOM, GUEST);
+      case RoomAction.Describe _ ->
+          List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
       case RoomAction.Configure(), RoomAction.Moderate() ->
-          List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, ARCHIVED);
-      case RoomAction.Invite() -> List.of(DIRECT_ROOM, EQUAL_RIGHTS, ADMINS_ONLY, GUEST, ARCHIVED);
+          List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY, ARCHIVED);
+      case RoomAction.Invite() ->
+          List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY, GUEST, ARCHIVED);
       case RoomAction.AddWebhook _ ->
           List.of(
               DIRECT_ROOM,
               EQUAL_RIGHTS,
+              MANAGED_ROOM,
               ADMINS_ONLY,
               GUEST,
               TEAM_PERMISSION,
@@ -134,15 +145,18 @@ public final class RoomPolicy {
     return switch (rule) {
       case DIRECT_ROOM -> facts.type() == RoomType.DIRECT;
       case EQUAL_RIGHTS -> facts.users().equalRights();
+      case MANAGED_ROOM -> facts.managed() && !facts.isBackend();
+      case MANAGED_USER -> facts.users().managedUser() && !facts.isBackend();
       case ADMINS_ONLY ->
           facts.users().equalRights()
               ? facts.users().bot() || facts.users().guest()
               : !facts.isAdmin() && !botManages(facts);
-      case OWNER_ONLY -> facts.actor() != ActingAs.OWNER && !botManages(facts);
+      case OWNER_ONLY ->
+          facts.actor() != ActingAs.OWNER && !facts.isBackend() && !botManages(facts);
       case OWNER_PROTECTED -> true;
       case EVENT_PUBLISHERS ->
           !(action instanceof RoomAction.PublishEvent event && publishes(event, facts));
-      case GUEST -> facts.users().guest();
+      case GUEST -> facts.users().guest() && !facts.isBackend();
       case TEAM_PERMISSION ->
           action.permission() != null && !facts.permissions().contains(action.permission());
       case ARCHIVED -> facts.archived();
@@ -152,7 +166,7 @@ public final class RoomPolicy {
               : facts.type() == RoomType.CHANNEL && !facts.isAdmin();
       case BLOCKED_ROOM -> facts.rules().blocked();
       case BLOCKED_USER ->
-          facts.users().blocked()
+          (facts.users().blocked() && !facts.isBackend())
               || (facts.users().blocking() && action instanceof RoomAction.OpenDirect);
       case BANNED -> facts.users().banned();
       case ANNOUNCEMENT -> facts.isAnnouncementRoom() && !postsFreely(facts);

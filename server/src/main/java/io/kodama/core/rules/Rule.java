@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 public enum Rule {
   DIRECT_ROOM("Direct rooms cannot be changed."),
   EQUAL_RIGHTS("A group message has no owner. Give it a name to make it a private channel."),
+  MANAGED_ROOM("An application manages this room. Only its backend can do this."),
+  MANAGED_USER("An application manages your account. Only its backend can do this."),
   ADMINS_ONLY("Only the room owner and room admins can do this."),
   OWNER_ONLY("Only the room owner can do this."),
   OWNER_PROTECTED("The room owner cannot be removed or banned from the room."),
@@ -38,6 +40,7 @@ public enum Rule {
   public @Nullable ErrorReason errorReason() {
     return switch (this) {
       case DIRECT_ROOM, EQUAL_RIGHTS -> ErrorReason.DIRECT_ROOM;
+      case MANAGED_ROOM, MANAGED_USER -> ErrorReason.MANAGED;
       case ARCHIVED -> ErrorReason.ARCHIVED;
       case ANNOUNCEMENT -> ErrorReason.ANNOUNCEMENT;
       case BLOCKED_ROOM, BLOCKED_USER -> ErrorReason.BLOCKED;

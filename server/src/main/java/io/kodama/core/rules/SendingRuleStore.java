@@ -5,12 +5,12 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.rules.RoomFacts.UserFacts;
 import io.kodama.core.rules.SlowModeTracker.Post;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.MessageKey;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ChangeLogReader;
-import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -28,13 +28,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the sending rules. Triggers give each change a version, in commit order. */
-public record SendingRuleStore(Database database) {
+public record SendingRuleStore(ChatDatabase database) {
   public static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql FIND_RULES_VERSION = Sql.of("find_rules_version");
   private static final Sql LIST_CHANGED_RULES = Sql.of("list_changed_rules");
   private static final Sql LIST_SLOW_MODE_POSTS = Sql.of("list_slow_mode_posts");
   private static final Sql FIND_SLOW_MODE_POSTS = Sql.of("find_slow_mode_posts");
   private static final Sql FIND_SENDER = Sql.of("find_sender");
+  private static final Sql FIND_MANAGED = Sql.of("find_managed");
   private static final Sql FIND_USER_FACTS = Sql.of("find_user_facts");
   private static final Sql FIND_BLOCKED_WORDS = Sql.of("find_blocked_words");
   private static final Sql SET_BLOCKED_WORDS = Sql.of("set_blocked_words");
@@ -47,7 +48,8 @@ public record SendingRuleStore(Database database) {
   record Version(long rules, long words, List<String> largeGroups) {}
 
   /** A member's room, with the member's last stored message if the room has slow mode. */
-  public record Sender(long newestSeq, boolean archived, @Nullable Post lastPost) {}
+  public record Sender(
+      long newestSeq, boolean archived, boolean managed, @Nullable Post lastPost) {}
 
   Version findVersion() {
     return database
@@ -115,7 +117,13 @@ public record SendingRuleStore(Database database) {
                 new Sender(
                     row.getLong("last_seq"),
                     row.getBoolean("archived"),
+                    row.getBoolean("managed"),
                     row.getObject("client_id") == null ? null : readPost(row)));
+  }
+
+  /** Returns whether a room is managed, or empty if it does not exist. */
+  Optional<Boolean> findManaged(RoomId room) {
+    return database.query(FIND_MANAGED).set("room_id", room).one(row -> row.getBoolean(1));
   }
 
   UserFacts findUserFacts(@Nullable RoomId room, UserId actor, List<UserId> added) {

@@ -19,10 +19,13 @@ SELECT p.room_id, p.user_id, p.client_id, p.accepted_at FROM unnest(:room_ids::b
 CROSS JOIN LATERAL (SELECT * FROM slow_mode_posts WHERE room_id = d.room_id AND user_id = d.user_id LIMIT 1) p
 
 -- name: find_sender
-SELECT m.room_id, m.user_id, p.client_id, p.accepted_at, r.last_seq, r.archived_at IS NOT NULL AS archived
+SELECT m.room_id, m.user_id, p.client_id, p.accepted_at, r.last_seq, r.archived_at IS NOT NULL AS archived, r.managed
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN LATERAL (SELECT * FROM slow_mode_posts WHERE r.slow_mode_s > 0 AND room_id = m.room_id AND user_id = m.user_id LIMIT 1) p ON true
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND (m.left_at IS NULL OR :outsider)
+
+-- name: find_managed
+SELECT managed FROM rooms WHERE room_id = :room_id
 
 -- name: find_user_facts
 SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest) AS guest,
@@ -30,7 +33,8 @@ SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest) AS guest
   EXISTS (SELECT FROM user_blocks WHERE user_id = :user_id AND blocked_id = ANY (:subjects::bigint[])) AS blocking,
   EXISTS (SELECT FROM unnest(:subjects::bigint[]) AS id WHERE is_banned(:room_id::bigint, id)) AS banned,
   EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_bot) AS bot,
-  EXISTS (SELECT FROM rooms r WHERE room_id = :room_id::bigint AND {equal_rights}) AS equal_rights
+  EXISTS (SELECT FROM rooms r WHERE room_id = :room_id::bigint AND {equal_rights}) AS equal_rights,
+  EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_managed) AS managed_user
 
 -- name: find_blocked_words
 SELECT blocked_words FROM team_settings

@@ -14,6 +14,7 @@ import io.kodama.platform.db.ChangeLogReader;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.version.ClusterVersions;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * unavailable, the last known rules apply. If any room has slow mode, the poll also reads the
  * messages that other nodes accepted there.
  */
-public final class SendingRules {
+public final class SendingRules implements AutoCloseable {
   private static final Job JOB = Job.delayed("sending-rules", Duration.ofMillis(500));
 
   private static final Set<TeamPermission> ALL_PERMISSIONS = Set.of(TeamPermission.values());
@@ -43,6 +44,8 @@ public final class SendingRules {
   private volatile BlockedWords words = BlockedWords.NONE;
   private volatile List<String> largeGroups = List.of();
   private volatile boolean storeAvailable = true;
+  private volatile Set<String> backendTypes = Set.of();
+  private volatile @Nullable MessageCheck check;
 
   // Guarded by this.
   private Version loaded = new Version(0, 0, List.of());
@@ -60,6 +63,41 @@ public final class SendingRules {
     jobs.onChange(JOB, store.database().changes("sending_rules"), this::poll);
   }
 
+  /** Applies the settings. Call before this process accepts messages. */
+  public void configure(BackendSettings backend, EgressPolicy egress) {
+    backendTypes = Set.copyOf(backend.messageTypes());
+    check = backend.check().isPresent() ? new MessageCheck(store, backend, egress) : null;
+  }
+
+  /** Returns null if no check is configured, or if the room is known not to be managed. */
+  public @Nullable MessageCheck checkFor(RoomId room) {
+    MessageCheck current = check;
+    return current != null && current.mayApplyTo(room) ? current : null;
+  }
+
+  /** Runs a query. */
+  public boolean isManaged(RoomId room) {
+    return store.findManaged(room).orElse(false);
+  }
+
+  /** Closes the connections of the check. */
+  @Override
+  public void close() {
+    MessageCheck current = check;
+    if (current != null) {
+      current.close();
+    }
+  }
+
+  public boolean hasBackendTypes() {
+    return !backendTypes.isEmpty();
+  }
+
+  /** Returns true if only the backend may send and change messages of this type. */
+  public boolean isBackendType(@Nullable String type) {
+    return type != null && backendTypes.contains(type);
+  }
+
   private RoomRules of(RoomId room) {
     return rooms.getOrDefault(room, RoomRules.NONE);
   }
@@ -75,7 +113,7 @@ public final class SendingRules {
   /** Returns facts with which only the texts of an action can break a rule. */
   public RoomFacts factsForTexts() {
     return new RoomFacts(
-        null, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
+        null, false, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
   }
 
   /**
@@ -97,7 +135,8 @@ public final class SendingRules {
             Duration.ofSeconds(room.slowModeSeconds()),
             room.postsFrom(),
             Set.of());
-    return new RoomFacts(room.type(), room.archived(), rules, actor, users, words);
+    return new RoomFacts(
+        room.type(), room.archived(), room.managed(), rules, actor, users, words, Set.of());
   }
 
   /** Reads a membership, and counts the member's last stored message for slow mode. */
@@ -112,6 +151,10 @@ public final class SendingRules {
   public Optional<SendingRuleStore.Sender> loadSender(RoomId room, UserId user, boolean outsider) {
     Optional<SendingRuleStore.Sender> sender = store.findSender(room, user, outsider);
     sender.map(SendingRuleStore.Sender::lastPost).ifPresent(slowMode::record);
+    MessageCheck current = check;
+    if (current != null && sender.isPresent()) {
+      current.cacheManaged(room, sender.get().managed());
+    }
     return sender;
   }
 

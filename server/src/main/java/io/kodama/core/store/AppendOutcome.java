@@ -12,7 +12,8 @@ public sealed interface AppendOutcome {
    * The draft was stored as a new message.
    *
    * @param rev the room's latest revision that it caused; 0 for none
-   * @param threadFollowers the room members who follow its thread; empty unless it is a reply
+   * @param threadFollowers the room members who follow its thread; empty unless it is a reply. For
+   *     a large thread, it can include former members.
    */
   record Stored(Message message, long rev, Set<UserId> threadFollowers) implements AppendOutcome {
 

@@ -14,6 +14,7 @@ import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -280,6 +281,14 @@ public interface MessageChangeStore {
    * @return an empty page if the room does not exist
    */
   ChangePage listChangesAfter(RoomId room, long rev, long minSeq, int limit);
+
+  /**
+   * Returns the messages that have changed after a {@code rev}, up to a later version or beyond.
+   *
+   * @return empty if there are more than {@code limit}, or if they cannot be determined cheaply
+   */
+  Optional<List<Long>> listChangedSeqs(
+      RoomId room, long afterRev, RoomStore.RoomVersion upTo, int limit);
 
   /** Returns the per-user reaction changes after one {@code rev}, up to and including another. */
   List<OwnReaction> listReactionChanges(RoomId room, long afterRev, long toRev);

@@ -77,6 +77,9 @@ public final class MessageExtrasJson {
     if (extras.blocks() != null) {
       json.put("blocks", extras.blocks());
     }
+    if (extras.data() != null) {
+      json.put("data", extras.data());
+    }
     return json.toString();
   }
 
@@ -140,7 +143,8 @@ public final class MessageExtrasJson {
         json.has("call") ? call(json.path("call")) : null,
         stream(json),
         json.path("source").textValue(),
-        json.path("blocks").textValue());
+        json.path("blocks").textValue(),
+        json.path("data").textValue());
   }
 
   /** Returns empty if reading would drop a value, at any depth, that a later release wrote. */

@@ -35,7 +35,7 @@ public final class MessageSize {
   }
 
   private static int size(MessageExtras extras) {
-    int bytes = size(extras.blocks());
+    int bytes = size(extras.blocks()) + size(extras.data());
     if (extras.poll() != null) {
       for (Poll.Option option : extras.poll().options()) {
         bytes += EXTRA_ITEM_BYTES + size(option.text());

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reading the pronunciation of the name, in kana or Latin letters
  * @param pictureId the ID of the current avatar; each avatar has a different ID
+ * @param details includes the phone number, which guests must not see
  * @param bot whether it is a bot account
  * @param deactivated whether the account is deactivated; false for a deleted user
  * @param guest whether it is a guest account
@@ -21,14 +22,17 @@ public record Profile(
     @Nullable Status status,
     @Nullable WorkingHours workingHours,
     @Nullable String pictureId,
+    ProfileDetails details,
     boolean bot,
     boolean deactivated,
     boolean guest) {
 
-  public static final Profile EMPTY = new Profile(null, null, null, null, false, false, false);
+  public static final Profile EMPTY =
+      new Profile(null, null, null, null, ProfileDetails.EMPTY, false, false, false);
 
   /** The profile of a guest without any other field. */
-  public static final Profile GUEST = new Profile(null, null, null, null, false, false, true);
+  public static final Profile GUEST =
+      new Profile(null, null, null, null, ProfileDetails.EMPTY, false, false, true);
 
   /**
    * A custom status: an emoji, a text or both.

@@ -203,6 +203,9 @@ public interface RoomStore {
   /** Returns the two highest read markers of each room. Reads all members of these rooms. */
   Map<RoomId, List<ReadMarker>> findHighestReadMarkers(Collection<RoomId> rooms);
 
+  /** Returns the read markers of the given users who are members, and of the newest members. */
+  List<ReadMarker> findCurrentReadMarkers(RoomId room, Collection<UserId> users);
+
   /**
    * Moves a read marker back to just before a message. Other members still see the previous read
    * position.
@@ -227,7 +230,20 @@ public interface RoomStore {
       @Nullable UserId owner,
       List<UserId> members,
       Instant now,
-      boolean equalRights) {
+      boolean equalRights,
+      boolean managed,
+      @Nullable String data) {
+    public NewRoom(
+        RoomId roomId,
+        RoomType type,
+        @Nullable String name,
+        @Nullable UserId owner,
+        List<UserId> members,
+        Instant now,
+        boolean equalRights) {
+      this(roomId, type, name, owner, members, now, equalRights, false, null);
+    }
+
     public NewRoom(
         RoomId roomId,
         RoomType type,
@@ -294,6 +310,11 @@ public interface RoomStore {
    */
   record RoomVersion(
       long lastSeq, long lastRev, long expiredSeq, long stateRev, long databaseInstance) {
+
+    /** Returns whether only new messages and revisions can separate the two versions' messages. */
+    public boolean hasSameHistory(RoomVersion other) {
+      return expiredSeq == other.expiredSeq && databaseInstance == other.databaseInstance;
+    }
 
     /** Returns the part that changes with existing messages, but not with new ones. */
     public RoomVersion ofChanges() {

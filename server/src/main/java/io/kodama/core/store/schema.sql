@@ -12,6 +12,14 @@ CREATE TABLE database_epochs (
 );
 -- Trigger log_epochs: core.store
 
+-- The followers of each thread that has had more than 16, in one row.
+CREATE TABLE large_threads (
+  room_id bigint NOT NULL,
+  thread_seq bigint NOT NULL,
+  follower_ids bigint[] NOT NULL,
+  CONSTRAINT large_threads_pkey PRIMARY KEY (room_id, thread_seq)
+);
+
 -- The users that each message mentions.
 CREATE TABLE mentions (
   room_id bigint NOT NULL,
@@ -77,8 +85,9 @@ CREATE TABLE message_changes (
   CONSTRAINT message_changes_pkey PRIMARY KEY (room_id, seq),
   CONSTRAINT message_changes_rev UNIQUE (room_id, rev)
 ) WITH (fillfactor=80);
-CREATE INDEX message_changes_deleted ON message_changes (room_id, seq) WHERE deleted;
+CREATE INDEX message_changes_deleted_in_room ON message_changes (room_id, seq) WHERE deleted AND skipped IS NULL;
 CREATE INDEX message_changes_pinned ON message_changes (room_id, pinned_at) WHERE pinned_at IS NOT NULL;
+CREATE INDEX message_changes_reply_runs ON message_changes (room_id, shown_seq, seq DESC) WHERE shown_seq IS NOT NULL;
 CREATE INDEX message_changes_skipped ON message_changes (room_id, seq) WHERE skipped IS NOT NULL;
 CREATE INDEX message_changes_streaming ON message_changes (room_id, seq) WHERE (extras -> 'streaming'::text) IS NOT NULL;
 CREATE INDEX message_changes_thread ON message_changes (room_id, thread_seq, seq) WHERE thread_seq IS NOT NULL;
@@ -97,6 +106,7 @@ CREATE INDEX message_changes_thread ON message_changes (room_id, thread_seq, seq
 -- Trigger message_group_mentions_changed: core.store
 -- Trigger message_names: core.store
 -- Trigger message_names_others: core.store
+-- Trigger message_reply_deleted: core.store
 -- Trigger message_sent_extras_deleted: core.store
 -- Trigger message_sent_extras_kept: core.store
 -- Trigger message_sent_extras_removed: core.store
@@ -142,6 +152,14 @@ CREATE TABLE messages (
 -- Trigger messages_held: feature.compliance
 -- Trigger messages_removed: core.store
 -- Trigger messages_rewritten: feature.compliance
+
+-- Large threads with recent replies, whose last_reply_ms and unread_replies in thread_followers are not valid.
+CREATE TABLE outdated_threads (
+  room_id bigint NOT NULL,
+  thread_seq bigint NOT NULL,
+  changed_at timestamptz NOT NULL DEFAULT now(),
+  CONSTRAINT outdated_threads_pkey PRIMARY KEY (room_id, thread_seq)
+);
 
 -- Acknowledged forwards that may not be stored yet, which keep their source's files.
 CREATE TABLE queued_forwards (
@@ -200,6 +218,21 @@ CREATE TABLE remote_erasures (
   CONSTRAINT plain_erasures_pkey PRIMARY KEY (room_id, seq)
 );
 
+-- The replies of long threads that are neither deleted nor silent, for unread counts.
+CREATE TABLE reply_blocks (
+  room_id bigint NOT NULL,
+  thread_seq bigint NOT NULL,
+  -- The block has the replies from here up to the next block. 0 in the first block.
+  first_seq bigint NOT NULL,
+  -- In the last block: later replies are in no block yet.
+  covered_seq bigint NOT NULL,
+  -- At most 112, so that the row is stored inline. Ascending.
+  seqs bigint[] NOT NULL,
+  author_ids bigint[] NOT NULL,
+  CONSTRAINT reply_blocks_pkey PRIMARY KEY (room_id, thread_seq, first_seq),
+  CONSTRAINT reply_blocks_room_id_thread_seq_fkey FOREIGN KEY (room_id, thread_seq) REFERENCES message_changes(room_id, seq) ON DELETE CASCADE
+) WITH (fillfactor=50);
+
 -- The position of a room before its first message or change in an epoch.
 CREATE TABLE room_epochs (
   room_id bigint NOT NULL,
@@ -227,6 +260,9 @@ CREATE TABLE thread_followers (
 CREATE INDEX thread_followers_by_room ON thread_followers (user_id, room_id, last_reply_ms, thread_seq) WHERE follows;
 CREATE INDEX thread_followers_recent ON thread_followers (user_id, last_reply_ms, room_id, thread_seq) WHERE last_reply_ms IS NOT NULL;
 CREATE INDEX thread_followers_unread ON thread_followers (user_id, room_id) WHERE unread_replies > 0;
+-- Trigger large_thread_follower_added: core.store
+-- Trigger large_thread_follower_changed: core.store
+-- Trigger large_thread_followers_removed: core.store
 -- Trigger log_followers_added: core.store
 -- Trigger log_followers_changed: core.store
 -- Trigger thread_follow_changed: feature.notifications
@@ -268,6 +304,16 @@ $function$;
 CREATE TRIGGER message_extras_deleted BEFORE UPDATE ON message_changes
   FOR EACH ROW WHEN (new.deleted AND new.extras IS NOT NULL)
   EXECUTE FUNCTION clear_extras();
+
+CREATE FUNCTION count_unread_replies(room bigint, thread bigint, member bigint, after_seq bigint)
+ RETURNS integer
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN (SELECT coalesce(sum(cardinality(array_remove(author_ids, member))), 0) FROM reply_blocks_after(room, thread, after_seq));
+END
+$function$;
 
 CREATE FUNCTION counted_replies(room bigint, thread bigint, after_seq bigint)
  RETURNS TABLE(seq bigint)
@@ -349,6 +395,23 @@ CREATE TRIGGER message_sent_extras_removed AFTER DELETE ON message_changes
   FOR EACH ROW WHEN (has_sent_extras(old.extras) AND current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION delete_sent_extras();
 
+-- Returns whether a thread has many followers, and then adds it to large_threads.
+CREATE FUNCTION detect_large_thread(room bigint, thread bigint)
+ RETURNS boolean
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT EXISTS (SELECT FROM thread_followers WHERE room_id = room AND thread_seq = thread AND follows OFFSET 16) THEN
+    RETURN false;
+  END IF;
+  -- Unfollowing does not lock the room, so the rows are locked.
+  INSERT INTO large_threads (room_id, thread_seq, follower_ids)
+  VALUES (room, thread, ARRAY(SELECT user_id FROM thread_followers WHERE room_id = room AND thread_seq = thread AND follows FOR SHARE))
+  ON CONFLICT DO NOTHING;
+  RETURN true;
+END
+$function$;
+
 CREATE FUNCTION erase_responses()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -387,6 +450,17 @@ $function$;
 CREATE TRIGGER messages_removed AFTER DELETE ON messages REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT WHEN (current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION forget_message_changes();
+
+-- Whether a process of 0.4.0 or earlier is connected. It ignores outdated_threads, and sends state frames to former members.
+CREATE FUNCTION has_legacy_thread_readers()
+ RETURNS boolean
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+BEGIN
+  RETURN EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND application_name ~ '^kodama($| |-server($| )|/0\.[0-4]\.)');
+END
+$function$;
 
 CREATE FUNCTION has_sent_extras(extras jsonb)
  RETURNS boolean
@@ -445,6 +519,34 @@ CREATE TRIGGER message_files_left BEFORE UPDATE ON message_changes
   FOR EACH ROW WHEN (new.deleted AND new.files IS NOT NULL)
   EXECUTE FUNCTION leave_files();
 
+CREATE FUNCTION list_follower()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NOT NEW.follows THEN
+    UPDATE large_threads SET follower_ids = array_remove(follower_ids, NEW.user_id) WHERE room_id = NEW.room_id AND thread_seq = NEW.thread_seq;
+    RETURN NULL;
+  END IF;
+  PERFORM FROM large_threads WHERE room_id = NEW.room_id AND thread_seq = NEW.thread_seq;
+  IF FOUND OR detect_large_thread(NEW.room_id, NEW.thread_seq) THEN
+    UPDATE large_threads SET follower_ids = follower_ids || NEW.user_id
+    WHERE room_id = NEW.room_id AND thread_seq = NEW.thread_seq AND NEW.user_id <> ALL (follower_ids);
+  END IF;
+  RETURN NULL;
+END
+$function$;
+
+-- Keeps large_threads equal to the followers. Purpose: invariant.
+CREATE TRIGGER large_thread_follower_added AFTER INSERT ON thread_followers
+  FOR EACH ROW WHEN (new.follows)
+  EXECUTE FUNCTION list_follower();
+
+-- Keeps large_threads equal to the followers. Purpose: invariant.
+CREATE TRIGGER large_thread_follower_changed AFTER UPDATE OF follows ON thread_followers
+  FOR EACH ROW WHEN (old.follows <> new.follows)
+  EXECUTE FUNCTION list_follower();
+
 CREATE FUNCTION load_mention_time()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -464,25 +566,28 @@ CREATE FUNCTION load_thread_state()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
+DECLARE
+  summary bigint[];
 BEGIN
   IF TG_OP = 'INSERT' THEN
     PERFORM FROM rooms WHERE room_id = NEW.room_id FOR NO KEY UPDATE;
   END IF;
-  SELECT (SELECT replies[3] FROM message_changes WHERE NEW.follows AND room_id = NEW.room_id AND seq = NEW.thread_seq), count(*)
-  INTO NEW.last_reply_ms, NEW.unread_replies
-  FROM reply_authors(NEW.room_id, NEW.thread_seq, NEW.read_seq) WHERE NEW.follows AND author_id IS DISTINCT FROM NEW.user_id;
+  SELECT replies INTO summary FROM message_changes WHERE NEW.follows AND room_id = NEW.room_id AND seq = NEW.thread_seq;
+  NEW.last_reply_ms := summary[3];
+  NEW.unread_replies := CASE WHEN summary[2] > NEW.read_seq
+    THEN count_unread_replies(NEW.room_id, NEW.thread_seq, NEW.user_id, NEW.read_seq) ELSE 0 END;
   RETURN NEW;
 END
 $function$;
 
 -- Locks the room, and sets last_reply_ms and unread_replies.
 CREATE TRIGGER thread_follower_added BEFORE INSERT ON thread_followers
-  FOR EACH ROW WHEN (new.follows)
+  FOR EACH ROW WHEN (new.follows AND new.last_reply_ms IS NULL)
   EXECUTE FUNCTION load_thread_state();
 
 -- Recomputes last_reply_ms and unread_replies.
 CREATE TRIGGER thread_follower_changed BEFORE UPDATE OF follows, read_seq ON thread_followers
-  FOR EACH ROW WHEN (old.follows <> new.follows OR new.follows AND old.read_seq <> new.read_seq)
+  FOR EACH ROW WHEN ((old.follows <> new.follows OR new.follows AND old.read_seq <> new.read_seq) AND NOT old.last_reply_ms IS DISTINCT FROM new.last_reply_ms)
   EXECUTE FUNCTION load_thread_state();
 
 -- Logs the topic epochs. Purpose: change signal.
@@ -657,27 +762,79 @@ CREATE FUNCTION own_messages(room bigint, member bigint, after_seq bigint, up_to
 AS $function$
 DECLARE
   few CONSTANT integer := 20;
+  last_shown bigint;
   seqs bigint[];
 BEGIN
   IF up_to - after_seq > few THEN
     seqs := ARRAY(SELECT seq FROM messages WHERE room_id = room AND user_id = member ORDER BY client_id LIMIT 20);
   END IF;
   IF seqs IS NULL OR cardinality(seqs) = few THEN
+    IF up_to - after_seq > 200 THEN
+      SELECT shown_seq INTO last_shown FROM message_changes WHERE room_id = room AND seq = up_to;
+    END IF;
     seqs := ARRAY(
       SELECT seq FROM messages
-      WHERE room_id = room AND seq > greatest(after_seq, up_to - 1000) AND seq <= up_to AND user_id + 0 = member ORDER BY seq);
+      WHERE room_id = room AND seq > greatest(after_seq, up_to - 1000) AND seq <= least(up_to, last_shown) AND user_id + 0 = member ORDER BY seq);
   END IF;
   seqs := seqs || (SELECT recent_seqs FROM remote_authors WHERE room_id = room AND user_id = member);
   IF after_seq >= ALL (seqs) THEN
     RETURN 0;
   END IF;
+  seqs := ARRAY(SELECT seq FROM unnest(seqs) AS seq WHERE seq > after_seq AND seq <= least(up_to, last_shown));
   RETURN (
     SELECT count(DISTINCT own.seq) FROM rooms r, unnest(seqs) AS own (seq)
-    WHERE r.room_id = room AND own.seq > greatest(after_seq, r.expired_seq) AND own.seq <= up_to
-      AND (NOT r.has_details OR NOT EXISTS (
-        SELECT FROM message_changes WHERE room_id = room AND seq = own.seq AND (deleted OR skipped IS NOT NULL) OFFSET 0))
+    WHERE r.room_id = room AND own.seq > r.expired_seq
+      AND (NOT r.has_details OR own.seq NOT IN (
+        SELECT c.seq FROM unnest((SELECT range_agg(int8range(seq, seq + 1)) FROM unnest(seqs) AS seq)) AS run, LATERAL (
+          SELECT seq FROM message_changes
+          WHERE room_id = room AND seq >= lower(run) AND seq < upper(run) AND (deleted OR skipped IS NOT NULL) ORDER BY seq OFFSET 0) c))
       AND (r.own_unread_until IS NULL OR NOT EXISTS (
         SELECT FROM messages WHERE room_id = room AND seq = own.seq AND accepted_at < r.own_unread_until OFFSET 0)));
+END
+$function$;
+
+-- Adds the newest replies to reply_blocks. The root's row of message_changes must be locked.
+CREATE FUNCTION pack_replies(room bigint, thread bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  size CONSTANT integer := 112;
+  newest CONSTANT bigint := (SELECT seq FROM message_changes WHERE room_id = room AND thread_seq = thread ORDER BY seq DESC LIMIT 1);
+  last reply_blocks;
+  all_seqs bigint[];
+  all_authors bigint[];
+BEGIN
+  SELECT * INTO last FROM reply_blocks WHERE room_id = room AND thread_seq = thread ORDER BY first_seq DESC LIMIT 1;
+  IF newest > coalesce(last.covered_seq, 0) THEN
+    SELECT last.seqs || coalesce(array_agg(seq ORDER BY seq), '{}'), last.author_ids || coalesce(array_agg(author_id ORDER BY seq), '{}')
+    INTO all_seqs, all_authors FROM reply_authors(room, thread, coalesce(last.covered_seq, 0));
+    INSERT INTO reply_blocks (room_id, thread_seq, first_seq, covered_seq, seqs, author_ids)
+    SELECT room, thread, CASE i WHEN 1 THEN coalesce(last.first_seq, 0) ELSE all_seqs[i] END, newest,
+      all_seqs[i : i + size - 1], all_authors[i : i + size - 1]
+    FROM generate_series(1, greatest(1, cardinality(all_seqs)), size) i
+    ON CONFLICT (room_id, thread_seq, first_seq) DO UPDATE
+    SET covered_seq = excluded.covered_seq, seqs = excluded.seqs, author_ids = excluded.author_ids;
+  END IF;
+END
+$function$;
+
+-- Sets last_reply_ms and unread_replies of all followers. The room must be locked.
+CREATE FUNCTION recount_thread(room bigint, thread bigint)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  reply_ms CONSTANT bigint := (SELECT replies[3] FROM message_changes WHERE room_id = room AND seq = thread);
+  all_seqs bigint[];
+  all_authors bigint[];
+BEGIN
+  SELECT coalesce(array_agg(seq ORDER BY seq), '{}'), coalesce(array_agg(author_id ORDER BY seq), '{}') INTO all_seqs, all_authors
+  FROM reply_blocks_after(room, thread, 0), unnest(seqs, author_ids) AS r (seq, author_id);
+  -- width_bucket is a binary search: it returns how many of the replies the follower has read.
+  UPDATE thread_followers
+  SET last_reply_ms = reply_ms, unread_replies = cardinality(array_remove(all_authors[width_bucket(read_seq, all_seqs) + 1 :], user_id))
+  WHERE room_id = room AND thread_seq = thread AND follows;
 END
 $function$;
 
@@ -688,6 +845,23 @@ CREATE FUNCTION reply_authors(room bigint, thread bigint, after_seq bigint)
 AS $function$
   SELECT c.seq, coalesce(c.sent_by, (SELECT m.user_id FROM messages m WHERE m.room_id = room AND m.seq = c.seq))
   FROM message_changes c WHERE c.room_id = room AND c.thread_seq = thread AND c.seq > after_seq AND NOT c.deleted AND c.quiet IS NOT TRUE
+$function$;
+
+-- Returns the replies of reply_authors, as arrays.
+CREATE FUNCTION reply_blocks_after(room bigint, thread bigint, after_seq bigint)
+ RETURNS TABLE(seqs bigint[], author_ids bigint[])
+ LANGUAGE sql
+ STABLE
+AS $function$
+  WITH packed AS (
+    SELECT * FROM reply_blocks WHERE room_id = room AND thread_seq = thread AND first_seq >= coalesce((
+      SELECT first_seq FROM reply_blocks WHERE room_id = room AND thread_seq = thread AND first_seq <= after_seq
+      ORDER BY first_seq DESC LIMIT 1), 0))
+  SELECT seqs[width_bucket(after_seq, seqs) + 1 :], author_ids[width_bucket(after_seq, seqs) + 1 :] FROM packed
+  UNION ALL
+  SELECT ARRAY[r.seq], ARRAY[r.author_id]
+  FROM (SELECT greatest(after_seq, max(covered_seq)) AS seq FROM packed) covered
+  CROSS JOIN LATERAL (SELECT * FROM reply_authors(room, thread, covered.seq) OFFSET 0) r
 $function$;
 
 CREATE FUNCTION skipped_messages(room bigint, after_seq bigint)
@@ -732,6 +906,48 @@ CREATE TRIGGER room_epoch_started BEFORE UPDATE OF last_seq, last_rev ON rooms
   FOR EACH ROW WHEN (old.written_instance IS DISTINCT FROM database_instance())
   EXECUTE FUNCTION start_room_epoch();
 
+CREATE FUNCTION unlist_followers()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+DECLARE
+  thread record;
+BEGIN
+  FOR thread IN SELECT room_id, thread_seq, array_agg(user_id) AS user_ids FROM gone GROUP BY 1, 2 ORDER BY 1, 2 LOOP
+    UPDATE large_threads SET follower_ids = ARRAY(SELECT unnest(follower_ids) EXCEPT SELECT unnest(thread.user_ids))
+    WHERE room_id = thread.room_id AND thread_seq = thread.thread_seq;
+    DELETE FROM large_threads WHERE FOUND AND room_id = thread.room_id AND thread_seq = thread.thread_seq AND follower_ids = '{}';
+  END LOOP;
+  RETURN NULL;
+END
+$function$;
+
+-- Keeps large_threads equal to the followers. Purpose: invariant.
+CREATE TRIGGER large_thread_followers_removed AFTER DELETE ON thread_followers REFERENCING OLD TABLE AS gone
+  FOR EACH STATEMENT
+  EXECUTE FUNCTION unlist_followers();
+
+CREATE FUNCTION unpack_reply()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  -- The backfill packs replies without the room's lock.
+  PERFORM FROM message_changes WHERE room_id = OLD.room_id AND seq = OLD.thread_seq FOR NO KEY UPDATE;
+  UPDATE reply_blocks SET seqs = array_remove(seqs, OLD.seq),
+    author_ids = author_ids[: array_position(seqs, OLD.seq) - 1] || author_ids[array_position(seqs, OLD.seq) + 1 :]
+  WHERE room_id = OLD.room_id AND thread_seq = OLD.thread_seq AND OLD.seq = ANY (seqs) AND first_seq = (
+    SELECT first_seq FROM reply_blocks WHERE room_id = OLD.room_id AND thread_seq = OLD.thread_seq AND first_seq <= OLD.seq
+    ORDER BY first_seq DESC LIMIT 1);
+  RETURN NEW;
+END
+$function$;
+
+-- No writer leaves a deleted reply in reply_blocks. Purpose: invariant.
+CREATE TRIGGER message_reply_deleted BEFORE UPDATE OF deleted ON message_changes
+  FOR EACH ROW WHEN (new.deleted AND NOT old.deleted AND old.thread_seq IS NOT NULL)
+  EXECUTE FUNCTION unpack_reply();
+
 CREATE FUNCTION unread_mentions(room bigint, member bigint, max_rows integer)
  RETURNS bigint[]
  LANGUAGE plpgsql
@@ -748,22 +964,70 @@ BEGIN
 END
 $function$;
 
+-- Returns the followed threads of a room that have unread replies.
+CREATE FUNCTION unread_threads(room bigint, member bigint)
+ RETURNS bigint[]
+ LANGUAGE plpgsql
+ STABLE
+AS $function$
+DECLARE
+  outdated CONSTANT bigint[] := ARRAY(SELECT thread_seq FROM outdated_threads WHERE room_id = room);
+BEGIN
+  RETURN ARRAY(
+    SELECT thread_seq FROM thread_followers WHERE user_id = member AND room_id = room AND unread_replies > 0 AND thread_seq <> ALL (outdated)
+    UNION ALL
+    SELECT o.seq FROM unnest(outdated) AS o (seq)
+    CROSS JOIN LATERAL (SELECT follows, read_seq FROM thread_followers WHERE room_id = room AND thread_seq = o.seq AND user_id = member OFFSET 0) f
+    WHERE f.follows AND EXISTS (SELECT FROM reply_blocks_after(room, o.seq, f.read_seq) WHERE array_remove(author_ids, member) <> '{}'));
+END
+$function$;
+
 CREATE FUNCTION update_thread_followers()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  counted_seq bigint := CASE WHEN NEW.replies[1] > OLD.replies[1] THEN OLD.replies[2] ELSE 0 END;
+  has_grown CONSTANT boolean := coalesce(NEW.replies[1], 0) > coalesce(OLD.replies[1], 0);
   seqs bigint[];
   authors bigint[];
+  updated bigint;
 BEGIN
+  -- Leaves at most 15 replies of a long thread unpacked.
+  IF NEW.replies[1] >= 32 AND NOT (has_grown AND NEW.replies[1] / 16 = coalesce(OLD.replies[1], 0) / 16) THEN
+    PERFORM pack_replies(NEW.room_id, NEW.seq);
+  END IF;
+  IF EXISTS (SELECT FROM large_threads WHERE room_id = NEW.room_id AND thread_seq = NEW.seq) THEN
+    IF NOT has_legacy_thread_readers() THEN
+      INSERT INTO outdated_threads (room_id, thread_seq) VALUES (NEW.room_id, NEW.seq)
+      ON CONFLICT (room_id, thread_seq) DO UPDATE SET changed_at = excluded.changed_at;
+      INSERT INTO change_log (topic, ids)
+      SELECT 'state_threads', array_agg(ARRAY[user_id, room_id, 0]) FROM large_threads, unnest(follower_ids) AS user_id
+      WHERE logs_private_state() AND room_id = NEW.room_id AND thread_seq = NEW.seq HAVING count(*) > 0;
+      RETURN NULL;
+    END IF;
+    DELETE FROM outdated_threads WHERE room_id = NEW.room_id AND thread_seq = NEW.seq;
+    IF FOUND THEN
+      PERFORM recount_thread(NEW.room_id, NEW.seq);
+      RETURN NULL;
+    END IF;
+  END IF;
+  IF NOT has_grown THEN
+    PERFORM recount_thread(NEW.room_id, NEW.seq);
+    RETURN NULL;
+  END IF;
   SELECT coalesce(array_agg(seq ORDER BY seq), '{}'), coalesce(array_agg(author_id ORDER BY seq), '{}') INTO seqs, authors
-  FROM reply_authors(NEW.room_id, NEW.seq, counted_seq);
-  -- width_bucket is a binary search: it returns how many of the replies the follower has read.
+  FROM reply_authors(NEW.room_id, NEW.seq, coalesce(OLD.replies[2], 0));
+  -- The row of the last reply's author is already current.
   UPDATE thread_followers SET last_reply_ms = NEW.replies[3],
-    unread_replies = CASE WHEN counted_seq > 0 THEN unread_replies ELSE 0 END
-      + cardinality(array_remove(authors[width_bucket(read_seq, seqs) + 1:], user_id))
-  WHERE room_id = NEW.room_id AND thread_seq = NEW.seq AND follows;
+    unread_replies = CASE WHEN OLD.replies IS NULL THEN 0 ELSE unread_replies END
+      + cardinality(array_remove(authors[width_bucket(read_seq, seqs) + 1 :], user_id))
+  WHERE room_id = NEW.room_id AND thread_seq = NEW.seq AND follows
+    AND (read_seq < NEW.replies[2] OR last_reply_ms IS DISTINCT FROM NEW.replies[3]);
+  -- The backfill omits threads without replies.
+  GET DIAGNOSTICS updated = ROW_COUNT;
+  IF updated > 16 AND OLD.replies IS NULL THEN
+    PERFORM detect_large_thread(NEW.room_id, NEW.seq);
+  END IF;
   RETURN NULL;
 END
 $function$;

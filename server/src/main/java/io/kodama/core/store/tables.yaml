@@ -62,6 +62,29 @@ thread_followers:
   export: omitted
   expiry: grows. One per thread and user, until the room is deleted.
 
+reply_blocks:
+  erasure: kept. Only the user ID.
+  retention: cleared
+  hold: omitted internal
+  archive: omitted internal
+  export: internal
+  expiry: grows. About one per 112 replies of a long thread, until the room is deleted.
+
+large_threads:
+  erasure: deleted
+  retention: kept. It has no content.
+  hold: omitted internal
+  archive: omitted internal
+  export: internal
+  expiry: grows. One per thread with many followers, until the room is deleted.
+
+outdated_threads:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: job thread-counts. 15 minutes after the last reply.
+
 queued_forwards:
   erasure: expires
   retention: none

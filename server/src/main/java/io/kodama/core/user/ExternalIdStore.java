@@ -1,6 +1,9 @@
 package io.kodama.core.user;
 
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Map.Entry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the IDs that applications assign to their users and rooms to Kodama IDs. Thread-safe; calls
@@ -18,6 +22,21 @@ public record ExternalIdStore(ChatDatabase database) {
 
   private static final Sql CLAIM = Sql.of("claim_external_ids");
   private static final Sql FIND = Sql.of("find_external_ids");
+
+  private static final Sql FIND_SENDER = Sql.of("find_sender_ids");
+
+  /** The external IDs of a message's room and author. Each is null if there is none. */
+  public record Sender(@Nullable String roomExternalId, @Nullable String userExternalId) {
+    public static final Sender UNKNOWN = new Sender(null, null);
+  }
+
+  public Sender findSender(RoomId room, UserId user) {
+    return database
+        .query(FIND_SENDER)
+        .set("room_id", room)
+        .set("user_id", user)
+        .single(Query.mapTo(Sender.class));
+  }
 
   /** Returns the Kodama IDs of the known external IDs. */
   public Map<String, Long> find(Kind kind, Collection<String> externalIds) {

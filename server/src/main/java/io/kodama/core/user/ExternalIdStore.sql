@@ -6,3 +6,7 @@ ON CONFLICT DO NOTHING
 
 -- name: find_external_ids
 SELECT external_id, id FROM external_ids WHERE kind = :kind AND external_id = ANY (:external_ids::text[])
+
+-- name: find_sender_ids
+SELECT (SELECT external_id FROM external_ids WHERE kind = 'room' AND id = :room_id) AS room_external_id,
+  (SELECT external_id FROM external_ids WHERE kind = 'user' AND id = :user_id) AS user_external_id

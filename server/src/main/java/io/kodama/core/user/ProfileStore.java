@@ -3,6 +3,7 @@ package io.kodama.core.user;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore.User;
@@ -57,6 +58,7 @@ public record ProfileStore(ChatDatabase database) {
         readStatus(row),
         readWorkingHours(row),
         row.getString("picture_id"),
+        ProfileDetailsStore.read(row),
         row.getBoolean("is_bot"),
         row.getBoolean("deactivated"),
         row.getBoolean("is_guest"));
@@ -102,6 +104,7 @@ public record ProfileStore(ChatDatabase database) {
           if (!after.equals(before)) {
             write(connection, user, after);
           }
+          new ProfileDetailsStore(connection).edit(user, change.details());
           if (change.displayName() != null || !Objects.equals(before.reading(), after.reading())) {
             String name =
                 change.displayName() == null
@@ -124,9 +127,21 @@ public record ProfileStore(ChatDatabase database) {
             : status.emoji() == null && status.text() == null ? null : status,
         hours == null ? before.workingHours() : hours.days().isEmpty() ? null : hours,
         before.pictureId(),
+        before.details().edit(change.details()),
         before.bot(),
         before.deactivated(),
         before.guest());
+  }
+
+  /** Sets those of each user's fields that are empty. */
+  public void fillDetails(Map<UserId, Map<ProfileField, String>> texts) {
+    database.transact(
+        "fill in profiles",
+        connection ->
+            new ProfileDetailsStore(connection)
+                .change(
+                    texts.keySet(),
+                    (user, details) -> details.fill(texts.getOrDefault(user, Map.of()))));
   }
 
   /** Replaces a user's avatar, or removes it if the argument is null. */
@@ -145,6 +160,7 @@ public record ProfileStore(ChatDatabase database) {
                   before.status(),
                   before.workingHours(),
                   id,
+                  before.details(),
                   before.bot(),
                   before.deactivated(),
                   before.guest());
@@ -234,12 +250,24 @@ public record ProfileStore(ChatDatabase database) {
    * @param reading an empty string removes it
    * @param status a status without emoji and text removes it
    * @param workingHours a value without days removes them
+   * @param details an empty string removes a field
    */
   public record Update(
       @Nullable String displayName,
       @Nullable String reading,
       @Nullable Status status,
-      @Nullable WorkingHours workingHours) {}
+      @Nullable WorkingHours workingHours,
+      Map<ProfileField, String> details) {
+
+    /** An update that keeps the job title, department and phone number. */
+    public Update(
+        @Nullable String displayName,
+        @Nullable String reading,
+        @Nullable Status status,
+        @Nullable WorkingHours workingHours) {
+      this(displayName, reading, status, workingHours, Map.of());
+    }
+  }
 
   /** A JPEG avatar in two sizes. The ID is unique to these bytes. */
   public record Avatar(String id, ByteBuffer small, ByteBuffer large) {}

@@ -4,8 +4,8 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import java.util.Arrays;
@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The visibility rule: a guest sees only their own rooms and the current members of those rooms.
@@ -28,7 +29,6 @@ public record UserVisibility(ChatDatabase database) {
   private static final Sql FILTER_VISIBLE = Sql.of("filter_visible");
   private static final Sql FIND_VISIBLE_PROFILES = Sql.of("find_visible_profiles");
   private static final Sql FIND_PEERS = Sql.of("find_peers");
-  private static final Sql SEARCH_PEERS = Sql.of("search_peers");
 
   public boolean isGuest(UserId user) {
     return !filterGuests(List.of(user)).isEmpty();
@@ -87,14 +87,22 @@ public record UserVisibility(ChatDatabase database) {
 
   /** Like {@link UserStore#search}, but among the users that the viewer may see. */
   public List<User> search(UserId viewer, String text, int limit) {
-    if (!isGuest(viewer)) {
-      return new UserStore(database).search(text, limit);
-    }
-    return database
-        .query(SEARCH_PEERS)
-        .set("viewer", viewer)
-        .set("part", NameSearchKey.normalizeQuery(text))
-        .set("limit", limit)
-        .all(UserStore::readUser);
+    return isGuest(viewer)
+        ? new MemberSearch(database, viewer).inOwnRooms(text, limit)
+        : new UserStore(database).search(text, limit);
+  }
+
+  /**
+   * Like {@link #search}, but returns the members of a room first. The room has no effect unless
+   * the viewer is a member, so the order reveals nothing about other rooms.
+   */
+  public List<User> searchMembersFirst(UserId viewer, RoomId room, String text, int limit) {
+    List<User> members = new MemberSearch(database, viewer).inRoom(room, text, limit);
+    return members.size() == limit
+        ? members
+        : Stream.concat(members.stream(), search(viewer, text, limit).stream())
+            .distinct()
+            .limit(limit)
+            .toList();
   }
 }

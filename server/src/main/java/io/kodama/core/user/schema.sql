@@ -96,7 +96,7 @@ CREATE TABLE pictures (
   CONSTRAINT pictures_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );
 
--- Phonetic names, statuses and working hours.
+-- Phonetic names, job titles, departments, phone numbers, statuses and working hours.
 CREATE TABLE profiles (
   user_id bigint NOT NULL,
   -- The phonetic name.
@@ -110,10 +110,22 @@ CREATE TABLE profiles (
   work_to time without time zone,
   time_zone text,
   picture_id text,
+  job_title text,
+  department text,
+  phone text,
+  -- ldap or scim if the value is synced, and otherwise null. The other sources are alike.
+  job_title_source text,
+  department_source text,
+  phone_source text,
+  -- The folded job title and department, for substring search.
+  job_key text,
+  -- The application data, as a JSON object.
+  data text,
   CONSTRAINT profiles_pkey PRIMARY KEY (user_id),
   CONSTRAINT profiles_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE,
   CONSTRAINT profiles_hours CHECK (num_nonnulls(work_days, work_from, work_to, time_zone) = ANY (ARRAY[0, 4]))
 );
+CREATE INDEX profiles_jobs ON profiles USING gin (name_parts(job_key)) WITH (gin_pending_list_limit='64') WHERE job_key IS NOT NULL;
 CREATE INDEX profiles_status ON profiles (status_until) WHERE status_until IS NOT NULL;
 -- Trigger profile_change_held: feature.compliance
 -- Trigger profile_deletion_held: feature.compliance
@@ -143,6 +155,7 @@ CREATE TABLE refresh_families (
 );
 CREATE INDEX refresh_families_by_provider_session ON refresh_families USING hash (provider_session_id) WHERE provider_session_id IS NOT NULL;
 CREATE INDEX refresh_families_revoked ON refresh_families (revoked_at) WHERE revoked_at IS NOT NULL;
+CREATE INDEX refresh_families_starts ON refresh_families (family_id) INCLUDE (user_id, created_at);
 CREATE INDEX refresh_families_user ON refresh_families (user_id, device_id);
 -- Trigger log_credentials: core.user
 -- Trigger log_revocations: core.user
@@ -241,14 +254,35 @@ CREATE TABLE users (
   self_renamed boolean NOT NULL DEFAULT false,
   -- The sources of the deactivation. Null for an active account, and for an unknown source in 0.4.0 or earlier.
   deactivated_by text[],
+  -- True for a guest whose profile only the backend of an application changes.
+  is_managed boolean NOT NULL DEFAULT false,
   CONSTRAINT users_pkey PRIMARY KEY (user_id),
   CONSTRAINT guest_is_not_admin CHECK (NOT (is_guest AND is_admin))
 );
+CREATE INDEX users_account_texts ON users USING gin (name_parts((username_key || display_key) || COALESCE(lower(email), ''::text))) WITH (gin_pending_list_limit='64');
 CREATE INDEX users_admins ON users (user_id) WHERE is_admin;
+CREATE INDEX users_by_name ON users ("left"(COALESCE(split_part(search_key, '
+'::text, 2), display_key), 40), user_id);
+CREATE INDEX users_by_role ON users ((
+CASE
+    WHEN is_bot THEN '5'::text
+    WHEN is_admin THEN '1'::text
+    WHEN is_user_manager THEN '2'::text
+    WHEN is_guest THEN '4'::text
+    ELSE '3'::text
+END), user_id) INCLUDE (is_bot, is_admin, is_user_manager, is_guest, deactivated, former);
+CREATE INDEX users_by_status ON users ((deactivated::text), user_id) INCLUDE (deactivated);
+CREATE INDEX users_by_username ON users ("left"(username_key, 40), user_id);
 CREATE INDEX users_display_key ON users (display_key text_pattern_ops);
 CREATE INDEX users_email ON users (lower(email)) WHERE email IS NOT NULL;
 CREATE INDEX users_expiry ON users (expires_at) WHERE expires_at IS NOT NULL AND NOT deactivated;
 CREATE INDEX users_guests ON users (user_id) WHERE is_guest AND NOT deactivated;
+CREATE INDEX users_in_directory_order ON users ("left"(COALESCE(split_part(search_key, '
+'::text,
+CASE
+    WHEN ascii(substr(search_key, 2)) >= 13312 AND ascii(substr(search_key, 2)) <= 40959 THEN '-2'::integer
+    ELSE 2
+END), display_key), 40), user_id);
 CREATE INDEX users_names ON users USING gin (name_parts(search_key)) WITH (gin_pending_list_limit='64');
 CREATE INDEX users_profile_xid ON users (profile_xid) WHERE profile_xid IS NOT NULL;
 CREATE INDEX users_shown ON users (shown_at) WHERE shown_at IS NOT NULL;

@@ -5,7 +5,7 @@ users:
   retention: none
   hold: preserved. In `held_people`.
   archive: included. In `account.json`.
-  export: partial. No passwords.
+  export: partial. No passwords. A managed user becomes a guest.
   expiry: grows. One row for each account, including deleted ones.
 
 former_usernames:
@@ -21,7 +21,7 @@ profiles:
   retention: none
   hold: preserved. In `held_texts`. Except working hours.
   archive: included. In `account.json`.
-  export: exported
+  export: partial. No application data.
   expiry: limited. One per user.
 
 pictures:
@@ -82,7 +82,7 @@ external_ids:
   erasure: deleted
   retention: none
   hold: omitted integrations
-  archive: omitted administration
+  archive: included. In `account.json`.
   export: omitted
   expiry: limited. One per user and room.
 

@@ -10,6 +10,7 @@ import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.store.Actor;
+import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ExternalIdStore;
 import io.kodama.core.user.UserStore.PromotionResult;
 import io.kodama.feature.email.EmailFeature;
@@ -111,9 +112,12 @@ public record AdminFeature(
             NetworkSettings.GROUP,
             (_, after, request) ->
                 NetworkPolicyGuard.check(after, request, api.settings().addresses()));
-    api.add(new ProvisioningRoutes(stores.users(), externalIds, core.ids(), clock));
+    ApplicationUserStore applicationUsers = new ApplicationUserStore(core.database());
     api.add(
-        new AdminRoutes(stores.users(), signIn.credentials(), api.settings().accessTtl(), clock));
+        new ProvisioningRoutes(stores.users(), applicationUsers, externalIds, core.ids(), clock));
+    api.add(
+        new AdminRoutes(
+            stores.users(), externalIds, signIn.credentials(), api.settings().accessTtl(), clock));
     api.add(
         new AdminRoomRoutes(
             stores.users(),
@@ -126,6 +130,7 @@ public record AdminFeature(
     AdminUserRoutes userRoutes =
         new AdminUserRoutes(
             users.administration(api),
+            applicationUsers,
             signIn.resetCodes(),
             email::outbox,
             presence,

@@ -2,14 +2,17 @@ package io.kodama.feature.admin;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.CreateResult;
@@ -28,7 +31,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,14 +68,23 @@ public record AdminRoomRoutes(
       @Nullable String roomType,
       @Nullable String name,
       @Nullable List<@Nullable String> memberIds,
-      @Nullable String externalId) {}
+      @Nullable List<@Nullable String> memberExternalIds,
+      @Nullable String externalId,
+      @Nullable Boolean managed,
+      @Nullable JsonNode data) {
+
+    List<@Nullable String> externalMembers() {
+      return memberExternalIds == null ? List.of() : memberExternalIds;
+    }
+  }
 
   /**
    * A validated room that is yet to be created.
    *
    * @param externalId null if the application supplied none
+   * @param data null if the request leaves the data of an existing room unchanged
    */
-  private record PlannedRoom(@Nullable String externalId, NewRoom room) {}
+  private record PlannedRoom(@Nullable String externalId, NewRoom room, @Nullable JsonNode data) {}
 
   record CreateRoomsResponse(List<CreatedRoom> rooms) {}
 
@@ -90,20 +104,48 @@ public record AdminRoomRoutes(
     List<PlannedRoom> plans = new ArrayList<>(specs.size());
     Set<UserId> allMembers = new HashSet<>();
     int members = 0;
-    for (RoomSpec room : specs) {
-      NewRoom made = newRoom(RequestFields.required(room, "rooms"), now);
+    RequestWarnings warnings = new RequestWarnings(request);
+    Iterator<UserId> externalMembers = findExternalMembers(specs).iterator();
+    for (RoomSpec spec : specs) {
+      RoomSpec room = RequestFields.required(spec, "rooms");
+      Set<UserId> users = new LinkedHashSet<>(RequestFields.users(room.memberIds(), "member_ids"));
+      room.externalMembers().forEach(_ -> users.add(externalMembers.next()));
+      JsonNode data = usableData(room, warnings);
+      NewRoom made = newRoom(room, List.copyOf(users), data, now);
       members += made.members().size();
       if (members > MAX_MEMBERS) {
         throw ApiException.invalid(
             "member_ids must have at most " + MAX_MEMBERS + " items in total across all rooms");
       }
       allMembers.addAll(made.members());
-      plans.add(new PlannedRoom(room.externalId(), made));
+      plans.add(new PlannedRoom(room.externalId(), made, data));
     }
     requireExisting(allMembers);
-    return plans.isEmpty()
-        ? ApiResponse.created(new CreateRoomsResponse(List.of()))
-        : ApiResponse.created(new CreateRoomsResponse(createRooms(plans, known)));
+    List<CreatedRoom> created = plans.isEmpty() ? List.of() : createRooms(plans, known);
+    return warnings.addTo(ApiResponse.created(new CreateRoomsResponse(created)));
+  }
+
+  /** Returns the users of all {@code member_external_ids} in request order, with one query. */
+  private List<UserId> findExternalMembers(List<@Nullable RoomSpec> specs) {
+    List<@Nullable String> requested = new ArrayList<>();
+    specs.forEach(
+        room -> requested.addAll(RequestFields.required(room, "rooms").externalMembers()));
+    if (requested.size() > MAX_MEMBERS) {
+      throw ApiException.invalid(
+          "member_external_ids must have at most "
+              + MAX_MEMBERS
+              + " items in total across all rooms");
+    }
+    return externalIds.requireUsers(requested, "member_external_ids");
+  }
+
+  private static @Nullable JsonNode usableData(RoomSpec room, RequestWarnings warnings) {
+    JsonNode data = RequestFields.data(room.data(), warnings);
+    if (data != null && RequestFields.roomType(room.roomType()) == RoomType.DIRECT) {
+      warnings.ignore("data", ApiException.invalid("A direct room cannot have data."));
+      return null;
+    }
+    return data;
   }
 
   /**
@@ -119,16 +161,23 @@ public record AdminRoomRoutes(
             plan -> plan.room().roomId().value());
     Map<RoomId, NewRoom> missing = new LinkedHashMap<>();
     List<CreatedRoom> results = new ArrayList<>(plans.size());
+    List<Runnable> updates = new ArrayList<>();
     for (PlannedRoom plan : plans) {
       Long boundId = known.getOrDefault(plan.externalId(), claimed.get(plan.externalId()));
       NewRoom room = boundId == null ? plan.room() : withId(plan.room(), new RoomId(boundId));
       Optional<Room> present = boundId == null ? Optional.empty() : rooms.find(room.roomId());
-      present.ifPresent(existing -> renameIfChanged(existing, room));
+      if (room.managed() && present.isPresent() && !present.get().managed()) {
+        throw ApiException.invalid(
+            "The room with external_id %s exists and is not managed. Use another external_id."
+                .formatted(plan.externalId()));
+      }
+      present.ifPresent(existing -> updates.add(() -> update(existing, plan)));
       if (present.isEmpty()) {
         missing.putIfAbsent(room.roomId(), room);
       }
       results.add(new CreatedRoom(room.roomId()));
     }
+    updates.forEach(Runnable::run);
     Map<RoomId, RoomId> made = storeOnce(missing.values());
     return results.stream()
         .map(room -> new CreatedRoom(made.getOrDefault(room.roomId(), room.roomId())))
@@ -136,11 +185,24 @@ public record AdminRoomRoutes(
   }
 
   private static NewRoom withId(NewRoom room, RoomId id) {
-    return new NewRoom(id, room.type(), room.name(), room.owner(), room.members(), room.now());
+    return new NewRoom(
+        id,
+        room.type(),
+        room.name(),
+        room.owner(),
+        room.members(),
+        room.now(),
+        false,
+        room.managed(),
+        room.data());
   }
 
-  /** Renames an existing room to the requested name, on behalf of its owner. */
-  private void renameIfChanged(Room room, NewRoom requested) {
+  /** Gives an existing room the requested data, and its name on behalf of the first member. */
+  private void update(Room room, PlannedRoom plan) {
+    if (plan.data() != null) {
+      roomAdmin.setData(room.roomId(), plan.data());
+    }
+    NewRoom requested = plan.room();
     if (requested.name() != null
         && requested.owner() != null
         && !requested.name().equals(room.name())) {
@@ -148,9 +210,13 @@ public record AdminRoomRoutes(
     }
   }
 
-  private NewRoom newRoom(RoomSpec room, Instant now) {
+  private NewRoom newRoom(
+      RoomSpec room, List<UserId> members, @Nullable JsonNode data, Instant now) {
     RoomType type = RequestFields.roomType(room.roomType());
-    List<UserId> members = List.copyOf(RequestFields.users(room.memberIds(), "member_ids"));
+    boolean managed = Boolean.TRUE.equals(room.managed());
+    if (managed && type != RoomType.GROUP) {
+      throw ApiException.invalid("A managed room must have the room_type group.");
+    }
     if (members.isEmpty() && type != RoomType.CHANNEL) {
       throw ApiException.invalid(
           "member_ids must contain at least one user; the first becomes the owner");
@@ -160,7 +226,16 @@ public record AdminRoomRoutes(
     }
     String name = RequestFields.roomName(room.name(), type);
     UserId owner = members.isEmpty() ? null : members.getFirst();
-    return new NewRoom(new RoomId(ids.getAsLong()), type, name, owner, members, now);
+    return new NewRoom(
+        new RoomId(ids.getAsLong()),
+        type,
+        name,
+        owner,
+        members,
+        now,
+        false,
+        managed,
+        data == null ? null : ApplicationData.toStored(data));
   }
 
   private void requireExisting(Set<UserId> allMembers) {

@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Issues access tokens in bulk and appoints administrators. */
 public record AdminRoutes(
-    UserStore users, CredentialRegistry credentials, Duration defaultTtl, InstantSource clock)
+    UserStore users,
+    ExternalIdMapper externalIds,
+    CredentialRegistry credentials,
+    Duration defaultTtl,
+    InstantSource clock)
     implements Routes {
 
   /** Maximum number of users or tokens per request. */
@@ -40,7 +44,9 @@ public record AdminRoutes(
   }
 
   public record IssueTokensRequest(
-      @Nullable List<@Nullable String> userIds, @Nullable Long expiresIn) {}
+      @Nullable List<@Nullable String> userIds,
+      @Nullable List<@Nullable String> externalIds,
+      @Nullable Long expiresIn) {}
 
   record IssueTokensResponse(List<IssuedToken> tokens) {}
 
@@ -62,10 +68,7 @@ public record AdminRoutes(
 
   private ApiResponse issueTokens(ApiRequest request) {
     IssueTokensRequest body = request.body(IssueTokensRequest.class);
-    List<UserId> ids =
-        bounded(body.userIds(), "user_ids").stream()
-            .map(id -> RequestFields.user(id, "user_ids"))
-            .toList();
+    List<UserId> ids = requestedUsers(body);
     Duration ttl = ttl(body.expiresIn());
     return switch (credentials.issue(ids, ttl, request.actor())) {
       case IssueResult.Issued(List<Token> tokens) ->
@@ -83,6 +86,18 @@ public record AdminRoutes(
               "user_ids contains users that do not exist: "
                   + unknown.subList(0, Math.min(10, unknown.size())));
     };
+  }
+
+  private List<UserId> requestedUsers(IssueTokensRequest body) {
+    if (body.externalIds() == null) {
+      return bounded(body.userIds(), "user_ids").stream()
+          .map(id -> RequestFields.user(id, "user_ids"))
+          .toList();
+    }
+    if (body.userIds() != null && !body.userIds().isEmpty()) {
+      throw ApiException.invalid("Send either user_ids or external_ids, not both.");
+    }
+    return externalIds.requireUsers(bounded(body.externalIds(), "external_ids"), "external_ids");
   }
 
   private ApiResponse appointAdmins(ApiRequest request) {

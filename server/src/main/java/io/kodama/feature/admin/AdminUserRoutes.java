@@ -5,11 +5,14 @@ import static io.kodama.core.rest.Permission.ACCOUNTS_READ;
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.api.ApplicationFieldsView;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.presence.Presence;
 import io.kodama.core.presence.Presence.Status;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
@@ -21,11 +24,15 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.ProfileField;
+import io.kodama.core.user.ApplicationUserStore;
+import io.kodama.core.user.ApplicationUserStore.DataChange;
 import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.StatusChange;
 import io.kodama.feature.email.EmailOutbox;
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.signin.password.PasswordResetCodes;
+import io.kodama.feature.users.ProfileFields;
 import io.kodama.feature.users.UserAdminService;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserAdminStore.DeleteResult;
@@ -51,6 +58,7 @@ import org.jspecify.annotations.Nullable;
 /** Lets administrators list, update and delete users and reset their passwords. */
 public record AdminUserRoutes(
     UserAdminService userService,
+    ApplicationUserStore applicationUsers,
     PasswordResetCodes resets,
     Supplier<Optional<EmailOutbox>> emailOutbox,
     Presence presence,
@@ -61,7 +69,7 @@ public record AdminUserRoutes(
 
   /** An address or a username leads into the account, and the other fields extend its rights. */
   private static final Set<String> USER_MANAGER_FIELDS =
-      Set.of("displayName", "deactivated", "expiresAt");
+      Set.of("displayName", "jobTitle", "department", "phone", "deactivated", "expiresAt");
 
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -98,7 +106,11 @@ public record AdminUserRoutes(
       @Nullable Boolean deactivated,
       @Nullable Boolean guest,
       @Nullable String expiresAt,
-      @Nullable Boolean userManager) {
+      @Nullable Boolean userManager,
+      @Nullable String jobTitle,
+      @Nullable String department,
+      @Nullable String phone,
+      @Nullable JsonNode data) {
 
     Update toChange(DeactivationSource party) {
       return new Update(
@@ -111,7 +123,8 @@ public record AdminUserRoutes(
               .map(
                   text ->
                       new UserAdminStore.Expiry(RequestFields.optionalTime(text, "expires_at"))),
-          Optional.ofNullable(userManager));
+          Optional.ofNullable(userManager),
+          ProfileFields.details(jobTitle, department, phone));
     }
   }
 
@@ -131,7 +144,12 @@ public record AdminUserRoutes(
       @Nullable Boolean bot,
       @Nullable Boolean guest,
       @Nullable Instant expiresAt,
-      @Nullable Boolean userManager) {}
+      @Nullable Boolean userManager,
+      @Nullable String jobTitle,
+      @Nullable String department,
+      @Nullable String phone,
+      @Nullable Boolean managed,
+      @JsonUnwrapped @Nullable ApplicationFieldsView application) {}
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record Page(List<AdminUserView> users, @Nullable String nextCursor, @Nullable Long total) {}
@@ -166,10 +184,18 @@ public record AdminUserRoutes(
   private ApiResponse update(ApiRequest request) {
     UpdateUserRequest body = request.body(UpdateUserRequest.class);
     Update change = body.toChange(partyOf(request.caller()));
+    JsonNode data = RequestFields.data(body.data());
     requirePermittedFields(request);
     UserDetails changed =
         updateUser(request.userInPath(), change, body.username(), request.actor());
-    return ApiResponse.ok(views(List.of(changed)).getFirst());
+    if (data == null) {
+      return ApiResponse.ok(views(List.of(changed)).getFirst());
+    }
+    applicationUsers.setData(
+        List.of(new DataChange(request.userInPath(), ApplicationData.toStored(data))),
+        request.actor(),
+        clock.instant());
+    return get(request);
   }
 
   static DeactivationSource partyOf(Caller caller) {
@@ -207,7 +233,7 @@ public record AdminUserRoutes(
                 field ->
                     !field.getValue().isNull() && !USER_MANAGER_FIELDS.contains(field.getKey()))) {
       throw ApiException.notAllowed(
-          "A user manager can change only display_name, deactivated and expires_at.");
+          "A user manager can change only display_name, job_title, department, phone, deactivated and expires_at.");
     }
   }
 
@@ -313,6 +339,11 @@ public record AdminUserRoutes(
         person.bot() ? true : null,
         person.access().guest() ? true : null,
         person.access().expiresAt(),
-        person.userManager() ? true : null);
+        person.userManager() ? true : null,
+        person.details().text(ProfileField.JOB_TITLE),
+        person.details().text(ProfileField.DEPARTMENT),
+        person.details().text(ProfileField.PHONE),
+        person.managed() ? true : null,
+        ApplicationFieldsView.of(person.application()));
   }
 }

@@ -1,8 +1,11 @@
 package io.kodama.feature.admin;
 
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.user.ExternalIdStore;
 import io.kodama.core.user.ExternalIdStore.Kind;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,5 +66,21 @@ record ExternalIdMapper(ExternalIdStore store) {
       throw ApiException.invalid("external_id must have 1 to " + MAX_LENGTH + " characters");
     }
     return id;
+  }
+
+  /** Returns the users with these external IDs, in order, or throws 422 if one is unknown. */
+  List<UserId> requireUsers(List<@Nullable String> requested, String field) {
+    Map<String, Long> known = findExisting(Kind.USER, requested.stream());
+    List<UserId> users = new ArrayList<>(requested.size());
+    for (String externalId : requested) {
+      Long id = known.get(RequestFields.required(externalId, field));
+      if (id == null) {
+        throw ApiException.invalid(
+            "%s contains %s, which no user has. Create the user first."
+                .formatted(field, externalId));
+      }
+      users.add(new UserId(id));
+    }
+    return users;
   }
 }

@@ -6,17 +6,19 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.audit.Action;
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
-import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.AccountAccess;
+import io.kodama.core.user.ApplicationUserStore;
+import io.kodama.core.user.ApplicationUserStore.DataChange;
 import io.kodama.core.user.ExternalIdStore.Kind;
 import io.kodama.core.user.ProvisioningResult;
 import io.kodama.core.user.ProvisioningResult.Request;
@@ -24,34 +26,28 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.SecurityLog;
 import io.kodama.model.UserId;
+import io.kodama.platform.version.GatedFeature;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates users in bulk for the backend of an application. */
 public record ProvisioningRoutes(
-    UserStore users, ExternalIdMapper externalIds, LongSupplier ids, InstantSource clock)
+    UserStore users,
+    ApplicationUserStore applicationUsers,
+    ExternalIdMapper externalIds,
+    LongSupplier ids,
+    InstantSource clock)
     implements Routes {
-
-  @Override
-  public List<Comparison> comparisons() {
-    return List.of(new Comparison("/admin/users/:user_id", "external_id", this::hasExternalId));
-  }
-
-  private boolean hasExternalId(ApiRequest request, JsonNode sent) {
-    return externalIds
-        .findExisting(Kind.USER, Stream.of(sent.asText()))
-        .containsValue(request.userInPath().value());
-  }
 
   @Override
   public List<Endpoint> endpoints() {
@@ -72,7 +68,14 @@ public record ProvisioningRoutes(
       @Nullable String externalId,
       @Nullable JsonNode email,
       @Nullable Boolean guest,
-      @Nullable String expiresAt) {}
+      @Nullable String expiresAt,
+      @Nullable Boolean managed,
+      @Nullable JsonNode data) {
+
+    boolean wantsManaged() {
+      return Boolean.TRUE.equals(managed);
+    }
+  }
 
   record CreateUsersResponse(List<CreatedUser> users) {}
 
@@ -80,6 +83,7 @@ public record ProvisioningRoutes(
       UserId userId,
       String username,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean guest,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant expiresAt) {}
 
   private ApiResponse create(ApiRequest request) {
@@ -96,11 +100,21 @@ public record ProvisioningRoutes(
             .map(user -> toProvisionRequest(user, known.contains(user.externalId()), now))
             .toList();
     Map<UserId, String> emails = new HashMap<>();
+    Set<UserId> managed = new HashSet<>();
+    Map<Integer, JsonNode> data = new HashMap<>();
     RequestWarnings warnings = new RequestWarnings(request);
     for (int i = 0; i < requested.size(); i++) {
       String email = usableEmail(requested.get(i).email(), i, warnings);
       if (email != null) {
         emails.put(requests.get(i).user().userId(), email);
+      }
+      if (requested.get(i).wantsManaged()) {
+        applicationUsers.database().versions().require(GatedFeature.MANAGED_ROOMS);
+        managed.add(requests.get(i).user().userId());
+      }
+      JsonNode usable = RequestFields.data(requested.get(i).data(), warnings);
+      if (usable != null) {
+        data.put(i, usable);
       }
     }
     boolean rejectExisting = Boolean.TRUE.equals(body.rejectExisting());
@@ -109,39 +123,64 @@ public record ProvisioningRoutes(
         rejectExisting,
         request.actor(),
         now,
-        new ProvisionedAccountSetup(emails, request.actor()))) {
+        new ProvisionedAccountSetup(emails, managed, request.actor()))) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);
         List<CreatedUser> views = new ArrayList<>(all.size());
+        Map<UserId, DataChange> changes = new HashMap<>();
+        Set<UserId> managedUsers =
+            applicationUsers.filterManaged(
+                accessByUser.entrySet().stream()
+                    .filter(one -> one.getValue().guest())
+                    .map(Map.Entry::getKey)
+                    .toList());
         for (int i = 0; i < all.size(); i++) {
           User user = all.get(i);
           if (known.contains(requested.get(i).externalId())
               && requested.get(i).displayName() != null) {
             rename(user, requests.get(i).user().displayName());
           }
+          JsonNode sent = data.get(i);
+          // An account that only has the same username is unchanged.
+          if (sent != null
+              && (known.contains(requested.get(i).externalId())
+                  || user.userId().equals(requests.get(i).user().userId()))) {
+            changes.put(
+                user.userId(), new DataChange(user.userId(), ApplicationData.toStored(sent)));
+          }
           AccountAccess access = Objects.requireNonNull(accessByUser.get(user.userId()));
           views.add(
-              new CreatedUser(user.userId(), user.username(), access.guest(), access.expiresAt()));
+              new CreatedUser(
+                  user.userId(),
+                  user.username(),
+                  access.guest(),
+                  managedUsers.contains(user.userId()),
+                  access.expiresAt()));
         }
+        applicationUsers.setData(changes.values(), request.actor(), now);
         yield warnings.addTo(ApiResponse.created(new CreateUsersResponse(views)));
       }
     };
   }
 
   /**
-   * @param known whether the external id exists; the username is then ignored and may be absent
+   * @param known whether the external ID exists; the username is then ignored
    */
   private Request toProvisionRequest(NewUser user, boolean known, Instant now) {
     UserId id = new UserId(ids.getAsLong());
-    String username = known ? "user-" + id : RequestFields.newUsername(user.username());
+    if (user.wantsManaged() && Boolean.FALSE.equals(user.guest())) {
+      throw ApiException.invalid("A managed user is always a guest. Omit guest.");
+    }
+    boolean isGenerated = known || (user.username() == null && user.externalId() != null);
+    String username = isGenerated ? "user-" + id : RequestFields.newUsername(user.username());
     String displayName =
         user.displayName() == null ? username : RequestFields.displayName(user.displayName());
     return new Request(
         new UserStore.NewUser(id, username, displayName, null, now),
         user.externalId(),
         new AccountAccess(
-            Boolean.TRUE.equals(user.guest()),
+            user.wantsManaged() || Boolean.TRUE.equals(user.guest()),
             RequestFields.optionalTime(user.expiresAt(), "expires_at")));
   }
 

@@ -5,7 +5,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.UploadPartStore;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public record AttachmentServices(
 
     /** Creates the services without starting their jobs. */
     public static Storage on(
-        CoreServices core, BlobStore blobs, UploadPartStore parts, ThumbnailGenerator thumbnails) {
+        CoreServices core, BlobStore blobs, UploadPartStore parts, FileWorker thumbnails) {
       ChatDatabase database = core.database();
       InstantSource clock = core.clock();
       FileStore files = new FileStore(database);

@@ -7,7 +7,7 @@ import io.kodama.core.store.Credential;
 import io.kodama.feature.attachments.AttachmentServices.Storage;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
@@ -16,7 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** File uploads and downloads, thumbnails and storage quotas. */
+/** File uploads and downloads, thumbnails, text extraction and storage quotas. */
 public final class AttachmentsFeature implements Feature {
 
   private static final String LINK_KEY = "files.link-key";
@@ -74,12 +74,12 @@ public final class AttachmentsFeature implements Feature {
     core.jobs().onChange(FileCleaner.JOB, core.database().commits(), remover::poll);
     new StorageUsageAggregator(usage, core.teamSettings()::current)
         .start(core.metrics(), core.jobs(), core.database().changes("storage_usage"));
-    ThumbnailGenerator previews =
-        new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS));
+    FileWorker previews = new FileWorker(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     ThumbnailQueue.start(core, blobs);
     Storage storage = Storage.on(core, blobs, place.parts(), previews);
     storage.uploads().start(core.jobs());
+    FileTextQueue.start(core, new SharedBlobStore(blobs, store), storage.scanner());
     return new AttachmentServices(store, usage, links, Optional.of(storage));
   }
 

@@ -16,7 +16,7 @@ import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.BufferPool;
 import io.kodama.platform.blob.BufferPool.Lease;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.media.ContentType;
 import io.kodama.platform.media.FileName;
 import io.kodama.platform.media.GpsStripper;
@@ -29,6 +29,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
@@ -52,6 +54,13 @@ public final class FileReceiver {
   /** A larger file takes long enough to arrive that the thumbnail generator can warm up. */
   private static final long WARM_UP_THRESHOLD_BYTES = 256L << 10;
 
+  /**
+   * Imported files are backdated, so that they do not delay uploads: text is extracted and indexed
+   * from the newest file first. It must stay well below the day after which a file can no longer be
+   * attached.
+   */
+  private static final Duration IMPORTED_AGE = Duration.ofHours(12);
+
   private final BlobStore blobStore;
   private final FileStore store;
   private final StorageQuotas quotas;
@@ -74,7 +83,7 @@ public final class FileReceiver {
       FileStore store,
       StorageQuotas quotas,
       UploadPolicy policy,
-      ThumbnailGenerator previews,
+      FileWorker previews,
       LongSupplier ids,
       InstantSource clock) {
     this.blobStore = blobStore;
@@ -111,6 +120,7 @@ public final class FileReceiver {
    * @param size the declared size, or slightly less; -1 if unknown
    * @param bytes read to the end; an exception aborts the upload
    * @param sha256 the declared digest, or null
+   * @param isImported whether the file comes from the history of another server
    */
   public record IncomingFile(
       RoomId room,
@@ -118,7 +128,20 @@ public final class FileReceiver {
       String name,
       long size,
       InputStream bytes,
-      @Nullable ByteBuffer sha256) {}
+      @Nullable ByteBuffer sha256,
+      boolean isImported) {
+
+    /** An upload. */
+    public IncomingFile(
+        RoomId room,
+        UserId sender,
+        String name,
+        long size,
+        InputStream bytes,
+        @Nullable ByteBuffer sha256) {
+      this(room, sender, name, size, bytes, sha256, false);
+    }
+  }
 
   /** The result of an upload. */
   public sealed interface Outcome {
@@ -247,7 +270,7 @@ public final class FileReceiver {
   private Attachment persist(FileId id, IncomingFile incoming, Path tempFile, byte[] received)
       throws IOException {
     String name = FileName.of(incoming.name());
-    String type = ContentType.of(readHead(tempFile), name);
+    String type = ContentType.of(tempFile, name);
     policy.checkContentType(name, type, tempFile);
     boolean isStaged = incoming.room().value() == id.value();
     boolean isClean = scan(incoming, tempFile, received, isStaged);
@@ -275,12 +298,17 @@ public final class FileReceiver {
             incoming.room(),
             incoming.sender(),
             ByteBuffer.wrap(storedDigest).asReadOnlyBuffer(),
-            clock.instant().truncatedTo(ChronoUnit.MILLIS)),
+            createdAt(incoming)),
         isClean);
     if (media.needsRetry()) {
       thumbnails.retryLater(id);
     }
     return file;
+  }
+
+  private Instant createdAt(IncomingFile incoming) {
+    Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    return incoming.isImported() ? now.minus(IMPORTED_AGE) : now;
   }
 
   /**
@@ -299,12 +327,6 @@ public final class FileReceiver {
       FileRejectedException.requireClean(result.get());
     }
     return result.isPresent();
-  }
-
-  private static byte[] readHead(Path tempFile) throws IOException {
-    try (InputStream in = Files.newInputStream(tempFile)) {
-      return in.readNBytes(ContentType.SNIFF_LENGTH);
-    }
   }
 
   private static byte[] digestOf(Path file) throws IOException {

@@ -16,7 +16,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.db.Database;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.WorkQueue;
@@ -60,8 +60,7 @@ record ThumbnailQueue(
 
   /** Uses a separate thumbnail process, so that a slow retry does not delay uploads. */
   static void start(CoreServices core, BlobStore blobs) throws StartupException {
-    var generator =
-        new ThumbnailGenerator(core.config().get(AttachmentSettings.HEIF_DECODERS), TIMEOUT);
+    var generator = new FileWorker(core.config().get(AttachmentSettings.HEIF_DECODERS), TIMEOUT);
     core.lifecycle().onStop("the thumbnail process for retries", generator::close);
     var publisher =
         new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());

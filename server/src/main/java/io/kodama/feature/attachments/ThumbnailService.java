@@ -4,16 +4,15 @@ import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.image.AnimationHeader;
 import io.kodama.platform.image.ImageSize;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.image.ThumbnailRenderer;
 import io.kodama.platform.media.ContentType;
 import io.kodama.platform.media.FileName;
 import io.kodama.platform.media.HeifImage;
 import io.kodama.platform.media.VideoMetadata;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Extracts display metadata from files and generates their thumbnails. Thread-safe and blocking.
  */
-record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
+record ThumbnailService(BlobStore blobStore, FileWorker previews) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ThumbnailService.class);
   private static final String PDF_TYPE = "application/pdf";
@@ -89,7 +88,7 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
           false);
     }
     if (type.equals(PDF_TYPE)) {
-      return withThumbnails(id, draft, null, ThumbnailGenerator.WIDTHS);
+      return withThumbnails(id, draft, null, ThumbnailRenderer.WIDTHS);
     }
     return ContentType.isImage(type) ? inspectImage(id, draft) : MediaInfo.NONE;
   }
@@ -104,7 +103,7 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
     }
     // Not every browser displays HEIF, so such images also get a full-size rendition.
     List<Integer> widths =
-        ThumbnailGenerator.WIDTHS.stream()
+        ThumbnailRenderer.WIDTHS.stream()
             .filter(width -> width < shape.width() || heifDimensions.isPresent())
             .toList();
     return widths.isEmpty()
@@ -125,8 +124,7 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
 
   private static MediaInfo failed(FileId id, @Nullable Dimensions shape, IOException cause) {
     LOG.warn("Failed to generate the thumbnails of file {}: {}", id, cause.toString());
-    return new MediaInfo(
-        shape, null, List.of(), !(cause instanceof ThumbnailGenerator.TooLargeException));
+    return new MediaInfo(shape, null, List.of(), !(cause instanceof FileWorker.TooLargeException));
   }
 
   /** Generates the thumbnails of a stored file again. */
@@ -136,10 +134,10 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
       if (original == null) {
         return MediaInfo.NONE;
       }
-      MediaInfo media =
-          original instanceof Blob.Local local
-              ? inspect(id, local.path(), type)
-              : inspectCopy(id, original, type);
+      MediaInfo media;
+      try (LocalBlob local = LocalBlob.of(blobStore, original, original.size())) {
+        media = inspect(id, local.path(), type);
+      }
       if (blobStore.find(id).isEmpty()) {
         blobStore.delete(id); // purged meanwhile, so nothing else would delete the new thumbnails
         return MediaInfo.NONE;
@@ -147,22 +145,6 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
       return media;
     } catch (IOException e) {
       return failed(id, null, e);
-    }
-  }
-
-  private MediaInfo inspectCopy(FileId id, Blob original, String type) throws IOException {
-    if (blobStore.freeBytes() - original.size() < FileReceiver.RESERVE_BYTES) {
-      throw new IOException("the disk has no space for a temporary copy");
-    }
-    Path copy = blobStore.createTempFile();
-    try {
-      try (InputStream in = original.read(0, original.size());
-          OutputStream out = blobStore.openTempFile(copy)) {
-        in.transferTo(out);
-      }
-      return inspect(id, copy, type);
-    } finally {
-      Files.deleteIfExists(copy);
     }
   }
 
@@ -185,7 +167,7 @@ record ThumbnailService(BlobStore blobStore, ThumbnailGenerator previews) {
       for (int width : widths.reversed()) {
         drafts.put(width, blobStore.createTempFile());
       }
-      Optional<ImageSize> size = previews.generate(file, drafts);
+      Optional<ImageSize> size = previews.generateThumbnails(file, drafts);
       if (size.isPresent()) {
         for (Map.Entry<Integer, Path> draft : drafts.entrySet()) {
           blobStore.putThumbnail(id, draft.getKey(), draft.getValue());

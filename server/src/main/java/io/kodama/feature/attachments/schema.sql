@@ -27,6 +27,7 @@ CREATE TABLE file_figures (
   CONSTRAINT file_figures_pkey PRIMARY KEY (kind, id),
   CONSTRAINT file_figures_kind_check CHECK (kind = ANY (ARRAY['all'::text, 'room'::text, 'person'::text]))
 );
+CREATE INDEX file_figures_by_size ON file_figures (bytes, id) WHERE kind = 'room'::text AND bytes > 0;
 CREATE INDEX file_figures_of_nothing ON file_figures (kind, id) WHERE files = 0;
 
 -- Changes of storage usage that are not added to file_figures yet.
@@ -39,6 +40,20 @@ CREATE TABLE file_moves (
   CONSTRAINT file_moves_pkey PRIMARY KEY (number)
 );
 -- Trigger log_storage_usage: feature.attachments
+
+-- The text that was extracted from attached files, for search.
+CREATE TABLE file_texts (
+  file_id bigint NOT NULL,
+  -- Increases in commit order, also across a restore. Search indexers follow it.
+  number bigint NOT NULL,
+  passages text[] NOT NULL,
+  -- The page number of each passage. Empty for a format without pages.
+  pages integer[] NOT NULL,
+  CONSTRAINT file_texts_pkey PRIMARY KEY (file_id),
+  CONSTRAINT file_texts_number_key UNIQUE (number),
+  CONSTRAINT file_texts_file_id_fkey FOREIGN KEY (file_id) REFERENCES files(file_id) ON DELETE CASCADE
+);
+-- Trigger log_file_texts: feature.attachments
 
 -- Uploaded files. The content is in the blob store.
 CREATE TABLE files (
@@ -64,15 +79,23 @@ CREATE TABLE files (
   is_clean boolean,
   -- When a bot last used this unattached file as an image in blocks, which postpones its deletion.
   embedded_at timestamptz,
+  -- The number of attempts to extract the text. -1 if the virus scanner rejected the file, which is queued again once it is clean.
+  text_attempts integer NOT NULL DEFAULT 0,
+  -- When the text extraction is repeated. Null before the first attempt and after the last.
+  text_retry_at timestamptz,
   CONSTRAINT files_pkey PRIMARY KEY (file_id)
 );
+CREATE INDEX files_awaiting_text ON files (created_at) WHERE seq IS NOT NULL AND (text_attempts = 0 OR text_attempts = '-1'::integer AND is_clean) AND content_type !~ '^(image|audio|video)/'::text;
 CREATE INDEX files_of_room ON files (room_id, seq DESC, file_id DESC) WHERE seq IS NOT NULL;
+CREATE INDEX files_text_retries ON files (text_retry_at) WHERE text_retry_at IS NOT NULL;
 CREATE INDEX files_waiting ON files (created_at) WHERE seq IS NULL;
 -- Trigger file_room_changed: feature.attachments
 -- Trigger files_come: feature.attachments
 -- Trigger files_go: feature.attachments
 -- Trigger files_of_scheduled_held: feature.compliance
 -- Trigger files_removed: feature.attachments
+-- Trigger log_files_awaiting_text: feature.attachments
+-- Trigger log_text_retries: feature.attachments
 
 -- Blobs to delete.
 CREATE TABLE removed_files (
@@ -182,10 +205,25 @@ BEGIN
 END
 $function$;
 
+-- Logs the topic file_texts. Purpose: change signal.
+CREATE TRIGGER log_file_texts AFTER INSERT OR UPDATE ON file_texts
+  FOR EACH ROW
+  EXECUTE FUNCTION log_change('file_texts');
+
+-- Logs the topic files_awaiting_text. Purpose: change signal.
+CREATE TRIGGER log_files_awaiting_text AFTER INSERT OR UPDATE OF seq, is_clean, text_attempts ON files
+  FOR EACH ROW WHEN (new.seq IS NOT NULL AND (new.text_attempts = 0 OR new.text_attempts = '-1'::integer AND new.is_clean) AND new.content_type !~ '^(image|audio|video)/'::text)
+  EXECUTE FUNCTION log_change('files_awaiting_text');
+
 -- Logs the topic storage_usage.
 CREATE TRIGGER log_storage_usage AFTER INSERT ON file_moves
   FOR EACH ROW
   EXECUTE FUNCTION log_change('storage_usage');
+
+-- Logs the topic text_retries. Purpose: change signal.
+CREATE TRIGGER log_text_retries AFTER UPDATE OF text_retry_at ON files
+  FOR EACH ROW WHEN (new.text_retry_at IS NOT NULL AND new.text_attempts = old.text_attempts)
+  EXECUTE FUNCTION log_change('text_retries');
 
 -- Logs the topic thumbnail_jobs.
 CREATE TRIGGER log_thumbnail_jobs AFTER INSERT OR DELETE OR UPDATE ON thumbnail_jobs

@@ -8,6 +8,14 @@ files:
   export: partial. No unsent files.
   expiry: grows. Set quotas or a retention period. Unsent files expire after 2 days.
 
+file_texts:
+  erasure: optional
+  retention: deleted
+  hold: omitted internal
+  archive: omitted internal
+  export: internal
+  expiry: grows. One per attached document, until the file is deleted.
+
 file_copies:
   erasure: none
   retention: deleted

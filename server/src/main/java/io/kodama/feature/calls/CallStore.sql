@@ -7,7 +7,7 @@ SELECT call_id, room_id, version, active_at IS NOT NULL AS active, ringing_ids, 
   ARRAY(SELECT session_id FROM call_participants WHERE call_id = c.call_id ORDER BY position) AS session_ids,
   ARRAY(SELECT user_id FROM call_participants WHERE call_id = c.call_id ORDER BY position) AS user_ids,
   ARRAY(SELECT id FROM unnest(declined_ids) id WHERE id <> ALL (user_ids)) AS declined_ids
-FROM calls c WHERE ended_at IS NULL AND (:room_id::bigint IS NULL OR room_id = :room_id)
+FROM calls c WHERE ended_at IS NULL AND room_id BETWEEN coalesce(:room_id::bigint, 0) AND coalesce(:room_id::bigint, 9223372036854775807)
 
 -- name: renew_participants
 -- A locked row is being renewed or removed by another transaction.
@@ -28,7 +28,7 @@ WITH checked AS MATERIALIZED (
       WHERE c.started_at < now() - :ring_s * interval '1 s'
         OR (SELECT left_at FROM room_members WHERE room_id = c.room_id AND user_id = id) IS NOT NULL
         OR EXISTS (SELECT FROM user_blocks WHERE user_id = id AND blocked_id = c.starter_id)) AS silenced
-  FROM calls c WHERE c.ended_at IS NULL AND (:room_id::bigint IS NULL OR c.room_id = :room_id)
+  FROM calls c WHERE c.ended_at IS NULL AND c.room_id BETWEEN coalesce(:room_id::bigint, 0) AND coalesce(:room_id::bigint, 9223372036854775807)
 )
 SELECT room_id, unauthorized, disconnected, silenced FROM checked WHERE unauthorized <> '{}' OR disconnected <> '{}' OR silenced <> '{}'
 

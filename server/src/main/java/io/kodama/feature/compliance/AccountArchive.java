@@ -1,10 +1,13 @@
 package io.kodama.feature.compliance;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.core.api.ApplicationFieldsView;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.uploads.UploadPolicy;
+import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.feature.attachments.AttachmentServices;
@@ -55,7 +58,9 @@ final class AccountArchive {
   }
 
   record Account(
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email, OwnUserView person) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String email,
+      OwnUserView person,
+      @JsonUnwrapped @Nullable ApplicationFieldsView application) {}
 
   /**
    * @param leftAt null if the user is still a member
@@ -115,7 +120,12 @@ final class AccountArchive {
     List<MembershipPeriod> stays = store.listMemberships(user);
     try (ZipArchiveWriter file = new ZipArchiveWriter(out)) {
       file.add(
-          "account.json", new Account(store.findEmail(user).orElse(null), OwnUserView.of(person)));
+          "account.json",
+          new Account(
+              store.findEmail(user).orElse(null),
+              OwnUserView.of(person),
+              ApplicationFieldsView.of(
+                  new ApplicationUserStore(profiles.database()).find(List.of(user)).get(user))));
 
       String picture = person.profile().pictureId();
       if (picture != null) {

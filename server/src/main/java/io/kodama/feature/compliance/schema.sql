@@ -132,7 +132,12 @@ UNION ALL
            FROM legal_holds h
              JOIN room_members m USING (user_id)
           WHERE m.room_id = r.room_id) AS custodian_ids,
-    '{}'::bigint[] AS file_ids, jsonb_build_object('name', r.name, 'topic', r.topic) AS content
+    '{}'::bigint[] AS file_ids,
+    jsonb_build_object('name', r.name, 'topic', r.topic) ||
+        CASE
+            WHEN r.data IS NULL THEN '{}'::jsonb
+            ELSE jsonb_build_object('data', r.data::jsonb)
+        END AS content
    FROM rooms r
   WHERE r.room_type <> 'direct'::text
 UNION ALL
@@ -155,9 +160,13 @@ UNION ALL
 UNION ALL
  SELECT 'profiles'::text AS kind, 0::bigint AS room_id, profiles.user_id AS id, profiles.user_id,
     ARRAY[profiles.user_id] AS custodian_ids, '{}'::bigint[] AS file_ids,
-    jsonb_build_object('reading', profiles.reading, 'status_emoji', profiles.status_emoji, 'status_text', profiles.status_text) AS content
+    (jsonb_build_object('reading', profiles.reading, 'status_emoji', profiles.status_emoji, 'status_text', profiles.status_text) || jsonb_strip_nulls(jsonb_build_object('job_title', profiles.job_title, 'department', profiles.department, 'phone', profiles.phone))) ||
+        CASE
+            WHEN profiles.data IS NULL THEN '{}'::jsonb
+            ELSE jsonb_build_object('data', profiles.data::jsonb)
+        END AS content
    FROM profiles
-  WHERE num_nonnulls(profiles.reading, profiles.status_emoji, profiles.status_text) > 0;
+  WHERE num_nonnulls(profiles.reading, profiles.status_emoji, profiles.status_text, profiles.job_title, profiles.department, profiles.phone, profiles.data) > 0;
 
 CREATE FUNCTION has_holds()
  RETURNS boolean
@@ -403,13 +412,13 @@ END
 $function$;
 
 -- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER profile_change_held BEFORE UPDATE OF reading, status_emoji, status_text ON profiles
-  FOR EACH ROW WHEN (old.reading IS DISTINCT FROM new.reading OR old.status_emoji IS DISTINCT FROM new.status_emoji OR old.status_text IS DISTINCT FROM new.status_text)
+CREATE TRIGGER profile_change_held BEFORE UPDATE OF reading, status_emoji, status_text, job_title, department, phone, data ON profiles
+  FOR EACH ROW WHEN (old.reading IS DISTINCT FROM new.reading OR old.status_emoji IS DISTINCT FROM new.status_emoji OR old.status_text IS DISTINCT FROM new.status_text OR old.job_title IS DISTINCT FROM new.job_title OR old.department IS DISTINCT FROM new.department OR old.phone IS DISTINCT FROM new.phone OR old.data IS DISTINCT FROM new.data)
   EXECUTE FUNCTION hold_text('profiles', 'user_id');
 
 -- Copies the text to held_texts under a legal hold. Purpose: invariant.
 CREATE TRIGGER profile_deletion_held BEFORE DELETE ON profiles
-  FOR EACH ROW WHEN (num_nonnulls(old.reading, old.status_emoji, old.status_text) > 0)
+  FOR EACH ROW WHEN (num_nonnulls(old.reading, old.status_emoji, old.status_text, old.job_title, old.department, old.phone, old.data) > 0)
   EXECUTE FUNCTION hold_text('profiles', 'user_id');
 
 -- Copies the text to held_texts under a legal hold. Purpose: invariant.
@@ -418,8 +427,8 @@ CREATE TRIGGER report_change_held BEFORE UPDATE OF reason ON reports
   EXECUTE FUNCTION hold_text('reports', 'report_id');
 
 -- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER room_change_held BEFORE UPDATE OF name, topic ON rooms
-  FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic)
+CREATE TRIGGER room_change_held BEFORE UPDATE OF name, topic, data ON rooms
+  FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic OR old.data IS DISTINCT FROM new.data)
   EXECUTE FUNCTION hold_text('rooms', 'room_id');
 
 -- Copies the text to held_texts under a legal hold. Purpose: invariant.

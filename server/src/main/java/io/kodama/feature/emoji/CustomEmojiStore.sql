@@ -1,5 +1,6 @@
 -- name: list_emoji
-SELECT name, picture_id, user_id FROM emoji ORDER BY name
+-- The expression makes it sort, because the index would visit a page for each row.
+SELECT name, picture_id, user_id FROM emoji ORDER BY name || ''
 
 -- name: find_emoji
 SELECT name, picture_id, user_id FROM emoji WHERE name = :name

@@ -76,10 +76,12 @@ record GroupRoutes(GroupStore groups, CoreStores stores, RoomAccess access, Room
   }
 
   private ApiResponse listMembers(ApiRequest request) {
-    Group group =
-        groups.find(request.idInPath("group_id")).orElseThrow(() -> ApiException.notFound("group"));
+    long group = request.idInPath("group_id");
+    if (!groups.exists(group)) {
+      throw ApiException.notFound("group");
+    }
     Slice<User> page =
-        groups.listMembers(group.id(), request.queryText("cursor"), request.limit(200, 50));
+        groups.listMembers(group, request.queryText("cursor"), request.limit(200, 50));
     return ApiResponse.ok(new MemberPage(views.users(page.items()), page.nextCursor()));
   }
 }

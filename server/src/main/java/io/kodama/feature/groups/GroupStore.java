@@ -31,6 +31,7 @@ public record GroupStore(Database database, Runnable afterChange) {
 
   static final Sql ERASE_USER = Sql.of("erase_user");
   private static final Sql FIND_GROUPS = Sql.of("find_groups");
+  private static final Sql EXISTS = Sql.of("group_exists");
   private static final Sql FIND_BY_HANDLE = Sql.of("find_by_handle");
   private static final Sql SEARCH_GROUPS = Sql.of("search_groups");
   private static final Sql LIST_BY_MEMBER = Sql.of("list_by_member");
@@ -78,6 +79,11 @@ public record GroupStore(Database database, Runnable afterChange) {
 
   public Optional<Group> find(long id) {
     return findAll(List.of(id)).stream().findFirst();
+  }
+
+  /** Unlike {@link #find}, does not count the members. */
+  boolean exists(long id) {
+    return database.query(EXISTS).set("group_id", id).exists();
   }
 
   public Optional<Group> findByHandle(String handle) {

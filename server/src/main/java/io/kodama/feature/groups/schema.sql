@@ -61,6 +61,7 @@ CREATE TABLE user_groups (
   CONSTRAINT user_groups_source_external_id_key UNIQUE (source, external_id)
 );
 CREATE INDEX user_groups_large ON user_groups (handle_key) WHERE is_large;
+CREATE INDEX user_groups_names ON user_groups USING gin (name_parts(search_key)) WITH (gin_pending_list_limit='64');
 -- Trigger log_sending_rules: feature.groups
 -- Trigger state_rev_group_renamed: feature.groups
 

@@ -20,7 +20,7 @@ record HealthMailer(MailTransport transport, String publicUrl, FullDiskMarker fu
     if (notice.isDiskFull() && fullDisk.wasEmailed(user)) {
       return true;
     }
-    String text = notice.body() + "\n\n" + publicUrl + "/manage/operations\n";
+    String text = notice.body() + "\n\n" + publicUrl + "/manage/server/operations\n";
     switch (transport.send(new Email(address, "Kodama", notice.subject(), text))) {
       case MailTransport.Outcome.Accepted() -> {}
       case MailTransport.Outcome.Rejected(String reason) ->

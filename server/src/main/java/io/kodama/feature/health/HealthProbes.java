@@ -34,6 +34,8 @@ public final class HealthProbes {
   /** Mail providers lock an account after frequent failed sign-ins. */
   private static final Duration SMTP_TEST_INTERVAL = Duration.ofMinutes(5);
 
+  private static final long SEARCH_INDEX_WARNING = 1_600_000_000;
+
   private HealthProbes() {}
 
   /**
@@ -195,5 +197,14 @@ public final class HealthProbes {
 
   private static boolean isOlder(@Nullable Instant time, Duration age, Instant now) {
     return time != null && time.isBefore(now.minus(age));
+  }
+
+  /** Lucene holds 2.1 billion documents, including deleted ones that it has not merged away. */
+  public static Optional<Symptom> searchIndexSize(long messages) {
+    return messages < SEARCH_INDEX_WARNING
+        ? Optional.empty()
+        : Optional.of(
+            new Symptom(
+                HealthProblem.SEARCH_INDEX_FULL, "", "The index has " + messages + " messages"));
   }
 }

@@ -26,6 +26,7 @@ public enum HealthProblem {
   DIRECTORY_SYNC_STOPPED(HealthCheck.DIRECTORY, 1),
   LOGOUT_REJECTED(HealthCheck.SSO_LOGOUT, 1),
   SEARCH_UNAVAILABLE(HealthCheck.SEARCH, 1),
+  SEARCH_INDEX_FULL(HealthCheck.SEARCH, 1),
   SCANNER_UNAVAILABLE(HealthCheck.SCANNER, 2);
 
   private final HealthCheck check;

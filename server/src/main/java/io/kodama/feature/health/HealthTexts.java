@@ -135,6 +135,11 @@ public record HealthTexts(HealthProblem problem, Translator language) {
               TextKey.HEALTH_SCANNER_UNAVAILABLE_SUMMARY,
               null,
               TextKey.HEALTH_SCANNER_UNAVAILABLE_REMEDY);
+      case SEARCH_INDEX_FULL ->
+          new Keys(
+              TextKey.HEALTH_SEARCH_INDEX_FULL_SUMMARY,
+              null,
+              TextKey.HEALTH_SEARCH_INDEX_FULL_REMEDY);
       case SEARCH_UNAVAILABLE ->
           new Keys(
               TextKey.HEALTH_SEARCH_UNAVAILABLE_SUMMARY,

@@ -25,7 +25,7 @@ import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.platform.config.Config;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
@@ -144,8 +144,7 @@ public final class ImportRunner {
     if (storage == null) {
       return null;
     }
-    ThumbnailGenerator previews =
-        new ThumbnailGenerator(config.get(AttachmentSettings.HEIF_DECODERS));
+    FileWorker previews = new FileWorker(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     return new FileReceiver(
         storage.files(),

@@ -5,6 +5,8 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rules.BackendSettings;
+import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.BotRoutes;
 import io.kodama.feature.integrations.bots.BotService;
@@ -15,6 +17,7 @@ import io.kodama.feature.integrations.incoming.IncomingWebhookStore;
 import io.kodama.feature.integrations.incoming.WebhookSenderResolver;
 import io.kodama.feature.integrations.interactions.EphemeralMessageRoutes;
 import io.kodama.feature.integrations.interactions.InteractionServices;
+import io.kodama.feature.integrations.outgoing.ManagedRoomWatcher;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookDispatcher;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookRoutes;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
@@ -67,7 +70,8 @@ public final class IntegrationsFeature implements Feature {
   }
 
   public OutgoingWebhookStore outgoingWebhooks() {
-    return new OutgoingWebhookStore(core.database());
+    return new OutgoingWebhookStore(
+        core.database(), core.config().get(BackendSettings.GROUP).webhook().orElse(null));
   }
 
   @Override
@@ -87,6 +91,13 @@ public final class IntegrationsFeature implements Feature {
               core.clock());
       core.lifecycle().onStop("outgoing webhooks", dispatcher::close);
       core.jobs().process(OutgoingWebhookDispatcher.JOB, core.database(), dispatcher);
+      if (outgoingWebhooks().backend() != null) {
+        core.jobs()
+            .onChange(
+                ManagedRoomWatcher.JOB,
+                core.database().changes(RoomChangeFeed.ROOMS),
+                new ManagedRoomWatcher(outgoingWebhooks(), core.clock())::runOnce);
+      }
     }
   }
 

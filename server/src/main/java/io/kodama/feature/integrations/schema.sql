@@ -45,7 +45,7 @@ CREATE TABLE listeners (
   room_id bigint NOT NULL,
   url text NOT NULL,
   secret text NOT NULL,
-  -- The owner, whose access the webhook depends on.
+  -- The owner, whose access the webhook depends on. 0 for the checkpoint of the backend's webhook in a managed room.
   made_by bigint NOT NULL,
   created_at timestamptz NOT NULL,
   done_seq bigint NOT NULL,
@@ -61,6 +61,7 @@ CREATE TABLE listeners (
   CONSTRAINT listeners_room_id_fkey FOREIGN KEY (room_id) REFERENCES rooms(room_id) ON DELETE CASCADE,
   CONSTRAINT listeners_paused_check CHECK (paused = ANY (ARRAY['owner_lost_access'::text, 'gone'::text]))
 );
+CREATE INDEX listeners_due ON listeners (due_at);
 CREATE INDEX listeners_of_owner ON listeners (made_by);
 CREATE INDEX listeners_of_room ON listeners (room_id);
 -- Trigger listeners_held: feature.integrations

@@ -38,7 +38,7 @@ listeners:
   hold: omitted integrations
   archive: included. In `activity.json`.
   export: omitted
-  expiry: limited. 20 per room.
+  expiry: limited. 20 per room, or one per managed room.
 
 untold:
   erasure: none

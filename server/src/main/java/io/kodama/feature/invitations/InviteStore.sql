@@ -8,8 +8,12 @@ WHERE (SELECT count(*) FROM codes WHERE user_id = :user_id AND kind = 'invite' A
 
 -- name: list_invites
 -- Active invitations, newest first. If :of_user is 0, returns those of all users, excluding self-registrations.
-SELECT code_id, user_id, room_ids, uses_left, created_at, expires_at, email, undeliverable, for_guests, guest_seconds FROM codes
-WHERE kind = 'invite' AND expires_at > :now AND uses_left IS DISTINCT FROM 0 AND user_id IS NOT NULL AND :of_user::bigint IN (0, user_id)
+WITH active AS NOT MATERIALIZED (
+  SELECT code_id, user_id, room_ids, uses_left, created_at, expires_at, email, undeliverable, for_guests, guest_seconds FROM codes
+  WHERE kind = 'invite' AND expires_at > :now AND uses_left IS DISTINCT FROM 0 AND user_id IS NOT NULL)
+(SELECT * FROM active WHERE :of_user::bigint = 0 ORDER BY code_id DESC LIMIT :limit)
+UNION ALL
+SELECT * FROM active WHERE user_id = :of_user
 ORDER BY code_id DESC LIMIT :limit
 
 -- name: replace_invite_code

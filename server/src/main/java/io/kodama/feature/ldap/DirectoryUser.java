@@ -1,9 +1,11 @@
 package io.kodama.feature.ldap;
 
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.Usernames;
 import io.kodama.platform.db.SqlValues;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param login empty if the entry has no usable login
  * @param email null if the entry has no valid address
  * @param uids the names by which a posixGroup can list the entry
+ * @param details the profile fields that have a value
  */
 record DirectoryUser(
     String dn,
@@ -21,7 +24,8 @@ record DirectoryUser(
     String displayName,
     @Nullable String email,
     boolean enabled,
-    List<String> uids) {
+    List<String> uids,
+    Map<ProfileField, String> details) {
   boolean isComplete() {
     return !id.isEmpty() && !login.isEmpty();
   }

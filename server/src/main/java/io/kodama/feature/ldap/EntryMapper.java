@@ -5,6 +5,8 @@ import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.RDN;
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.ldap.SyncReport.Problem;
 import java.time.Instant;
@@ -12,9 +14,11 @@ import java.util.Comparator;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Interprets the attributes of entries, and reports those that are unusable. */
 record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
@@ -35,21 +39,23 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
 
   String[] userAttributes() {
     LdapConfig.Users users = config.users();
-    return new String[] {
-      config.idAttribute(),
-      users.loginAttribute(),
-      users.nameAttribute(),
-      users.emailAttribute(),
-      "cn",
-      "userAccountControl",
-      "accountExpires",
-      "pwdAccountLockedTime",
-      "pwdStartTime",
-      "pwdEndTime",
-      "nsAccountLock",
-      "suspended",
-      "uid"
-    };
+    Stream<String> account =
+        Stream.of(
+            config.idAttribute(),
+            users.loginAttribute(),
+            users.nameAttribute(),
+            users.emailAttribute(),
+            "cn",
+            "userAccountControl",
+            "accountExpires",
+            "pwdAccountLockedTime",
+            "pwdStartTime",
+            "pwdEndTime",
+            "nsAccountLock",
+            "suspended",
+            "uid");
+    return Stream.concat(account, users.profileAttributes().values().stream())
+        .toArray(String[]::new);
   }
 
   DirectoryUser user(Entry entry) {
@@ -69,7 +75,20 @@ record EntryMapper(LdapConfig config, Instant now, Consumer<Problem> problems) {
       problems.accept(new Problem(entry.getDN(), "The email address is invalid and was ignored."));
     }
     return new DirectoryUser(
-        entry.getDN(), id(entry), login, name, email, isEnabled(entry), values(entry, "uid"));
+        entry.getDN(),
+        id(entry),
+        login,
+        name,
+        email,
+        isEnabled(entry),
+        values(entry, "uid"),
+        details(entry));
+  }
+
+  private Map<ProfileField, String> details(Entry entry) {
+    Map<ProfileField, String> attributes = config.users().profileAttributes();
+    return ProfileDetails.collect(
+        field -> attributes.containsKey(field) ? text(entry, attributes.get(field)) : "");
   }
 
   /** Returns the entry's permanent identifier, or an empty string. */

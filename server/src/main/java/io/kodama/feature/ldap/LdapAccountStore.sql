@@ -1,15 +1,17 @@
 -- name: list_linked
 SELECT u.user_id AS id, u.username, u.display_name, u.email, u.is_admin AS admin, u.deactivated, u.expires_at,
-  l.external_id, l.login, l.fallback_hash, l.has_email,
+  l.external_id, l.login, l.fallback_hash, l.has_email, CASE p.job_title_source WHEN 'ldap' THEN p.job_title END AS job_title,
+  CASE p.department_source WHEN 'ldap' THEN p.department END AS department, CASE p.phone_source WHEN 'ldap' THEN p.phone END AS phone,
   ('ldap' = ANY (u.deactivated_by)) IS TRUE AS suspended, (cardinality(u.deactivated_by) > 1) IS TRUE AS has_several_sources
-FROM ldap_users l JOIN users u USING (user_id) WHERE NOT u.former ORDER BY u.user_id
+FROM ldap_users l JOIN users u USING (user_id) LEFT JOIN profiles p USING (user_id) WHERE NOT u.former ORDER BY u.user_id
 
 -- name: find_linked
 -- Two of the three parameters are null.
 SELECT u.user_id AS id, u.username, u.display_name, u.email, u.is_admin AS admin, u.deactivated, u.expires_at,
-  l.external_id, l.login, l.fallback_hash, l.has_email,
+  l.external_id, l.login, l.fallback_hash, l.has_email, CASE p.job_title_source WHEN 'ldap' THEN p.job_title END AS job_title,
+  CASE p.department_source WHEN 'ldap' THEN p.department END AS department, CASE p.phone_source WHEN 'ldap' THEN p.phone END AS phone,
   ('ldap' = ANY (u.deactivated_by)) IS TRUE AS suspended, (cardinality(u.deactivated_by) > 1) IS TRUE AS has_several_sources
-FROM ldap_users l JOIN users u USING (user_id)
+FROM ldap_users l JOIN users u USING (user_id) LEFT JOIN profiles p USING (user_id)
 WHERE NOT u.former AND l.user_id = coalesce(:user_id::bigint, (SELECT user_id FROM ldap_users WHERE external_id = :external_id),
   (SELECT user_id FROM users WHERE username_key = :username_key))
 

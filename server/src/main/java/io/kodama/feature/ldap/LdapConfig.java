@@ -1,10 +1,12 @@
 package io.kodama.feature.ldap;
 
+import io.kodama.core.store.ProfileField;
 import io.kodama.platform.tls.ServerCertificate;
 import java.net.URI;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -16,22 +18,31 @@ public record LdapConfig(
     OPENLDAP(
         "entryUUID",
         "uid",
+        "departmentNumber",
         "(objectClass=inetOrgPerson)",
         "(|(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=posixGroup))"),
     AD(
         "objectGUID",
         "sAMAccountName",
+        "department",
         "(&(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE)))",
         "(&(objectCategory=group)(!(isCriticalSystemObject=TRUE)))");
 
     final String idAttribute;
     final String loginAttribute;
+    final String departmentAttribute;
     final String userFilter;
     final String groupFilter;
 
-    Type(String idAttribute, String loginAttribute, String userFilter, String groupFilter) {
+    Type(
+        String idAttribute,
+        String loginAttribute,
+        String departmentAttribute,
+        String userFilter,
+        String groupFilter) {
       this.idAttribute = idAttribute;
       this.loginAttribute = loginAttribute;
+      this.departmentAttribute = departmentAttribute;
       this.userFilter = userFilter;
       this.groupFilter = groupFilter;
     }
@@ -62,12 +73,16 @@ public record LdapConfig(
     }
   }
 
+  /**
+   * @param profileAttributes only the fields that are synced
+   */
   record Users(
       String baseDn,
       String filter,
       String loginAttribute,
       String nameAttribute,
-      String emailAttribute) {}
+      String emailAttribute,
+      Map<ProfileField, String> profileAttributes) {}
 
   record Groups(String baseDn, String filter) {}
 

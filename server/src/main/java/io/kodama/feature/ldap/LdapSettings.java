@@ -9,6 +9,7 @@ import static io.kodama.platform.config.SettingType.stringList;
 import static io.kodama.platform.config.SettingType.text;
 
 import com.unboundid.ldap.sdk.DN;
+import io.kodama.core.store.ProfileField;
 import io.kodama.feature.ldap.LdapConfig.LinkBy;
 import io.kodama.platform.config.Setting;
 import io.kodama.platform.config.SettingType;
@@ -19,7 +20,9 @@ import io.kodama.platform.tls.TrustedCertificates;
 import java.net.URI;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Settings for LDAP and Active Directory. */
@@ -135,6 +138,24 @@ public final class LdapSettings {
   private static final Setting<String> EMAIL =
       GROUP.add(
           "ldap.users.email-attribute", "", attribute(), "The email address. Defaults to mail.");
+  private static final Setting<String> JOB_TITLE =
+      GROUP.add(
+          "ldap.users.job-title-attribute",
+          "",
+          attribute(),
+          "The job title. Defaults to title. With none, the field is not synced.");
+  private static final Setting<String> DEPARTMENT =
+      GROUP.add(
+          "ldap.users.department-attribute",
+          "",
+          attribute(),
+          "The department. Defaults to departmentNumber, or department for ad. With none, the field is not synced.");
+  private static final Setting<String> PHONE =
+      GROUP.add(
+          "ldap.users.phone-attribute",
+          "",
+          attribute(),
+          "The phone number. Defaults to telephoneNumber. With none, the field is not synced.");
   private static final Setting<LinkBy> LINK_BY =
       GROUP.add(
           "ldap.users.link-by",
@@ -221,7 +242,8 @@ public final class LdapSettings {
                 orElse(v.get(USER_FILTER), type.userFilter),
                 orElse(v.get(LOGIN), type.loginAttribute),
                 orElse(v.get(NAME), "displayName"),
-                orElse(v.get(EMAIL), "mail")),
+                orElse(v.get(EMAIL), "mail"),
+                profileAttributes(v, type)),
             v.get(GROUPS)
                 ? Optional.of(
                     new LdapConfig.Groups(
@@ -235,6 +257,16 @@ public final class LdapSettings {
                 v.get(MAX_REMOVAL),
                 v.get(LINK_BY),
                 v.get(RELINK_BY))));
+  }
+
+  private static Map<ProfileField, String> profileAttributes(
+      SettingValues v, LdapConfig.Type type) {
+    Map<ProfileField, String> attributes = new EnumMap<>(ProfileField.class);
+    attributes.put(ProfileField.JOB_TITLE, orElse(v.get(JOB_TITLE), "title"));
+    attributes.put(ProfileField.DEPARTMENT, orElse(v.get(DEPARTMENT), type.departmentAttribute));
+    attributes.put(ProfileField.PHONE, orElse(v.get(PHONE), "telephoneNumber"));
+    attributes.values().removeIf("none"::equals);
+    return Map.copyOf(attributes);
   }
 
   private static Optional<ServerCertificate> clientCertificate(SettingValues v) {

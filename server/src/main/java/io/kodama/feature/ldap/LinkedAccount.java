@@ -1,7 +1,9 @@
 package io.kodama.feature.ldap;
 
+import io.kodama.core.store.ProfileField;
 import io.kodama.model.UserId;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasSeveralSources whether its deactivation has more than one source
  * @param fallbackHash see {@link LdapSignIn}
  * @param hasEmail whether the entry had an address at the last sync
+ * @param jobTitle null unless the value is from the directory, like the department and phone
  */
 record LinkedAccount(
     UserId id,
@@ -25,10 +28,16 @@ record LinkedAccount(
     boolean suspended,
     boolean hasSeveralSources,
     @Nullable String fallbackHash,
-    boolean hasEmail) {
+    boolean hasEmail,
+    @Nullable String jobTitle,
+    @Nullable String department,
+    @Nullable String phone) {
   boolean differsFrom(DirectoryUser entry) {
     return !login.equals(entry.login())
         || !displayName.equals(entry.displayName())
+        || !Objects.equals(jobTitle, entry.details().get(ProfileField.JOB_TITLE))
+        || !Objects.equals(department, entry.details().get(ProfileField.DEPARTMENT))
+        || !Objects.equals(phone, entry.details().get(ProfileField.PHONE))
         || (entry.email() != null && !entry.email().equals(email));
   }
 

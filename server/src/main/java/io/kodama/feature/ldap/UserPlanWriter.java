@@ -5,10 +5,13 @@ import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.AccountNames;
 import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.ProfileDetailsStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.Usernames;
@@ -138,9 +141,13 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
       }
     }
     Usernames.followLogins(connection, newLogins);
+    Map<UserId, List<ProfileField>> changedFields = syncProfiles(connection, matches);
     List<AuditEvent> updated = new ArrayList<>();
     for (AccountNames before : previous) {
-      updated.add(before.changes(connection, Action.USER_CHANGED).withDetail(AUDIT_DETAIL));
+      AuditEvent event = before.changes(connection, Action.USER_CHANGED).withDetail(AUDIT_DETAIL);
+      updated.add(
+          ProfileDetailsStore.withChanges(
+              event, changedFields.getOrDefault(before.user(), List.of())));
     }
     new AuditLogWriter(connection, by, clock.instant()).addAll(updated);
   }
@@ -202,13 +209,26 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
 
   private static List<UserId> insertLinks(Connection connection, List<Match> matches)
       throws SQLException {
-    return LINK_USERS
-        .on(connection)
-        .setLongs("user_ids", matches, match -> match.id().value())
-        .setTexts("external_ids", matches, match -> match.entry().id())
-        .setTexts("logins", matches, match -> match.entry().login())
-        .setTexts("emails", matches, match -> match.entry().email())
-        .all(row -> new UserId(row.getLong(1)));
+    List<UserId> linked =
+        LINK_USERS
+            .on(connection)
+            .setLongs("user_ids", matches, match -> match.id().value())
+            .setTexts("external_ids", matches, match -> match.entry().id())
+            .setTexts("logins", matches, match -> match.entry().login())
+            .setTexts("emails", matches, match -> match.entry().email())
+            .all(row -> new UserId(row.getLong(1)));
+    syncProfiles(
+        connection, matches.stream().filter(match -> linked.contains(match.id())).toList());
+    return linked;
+  }
+
+  private static Map<UserId, List<ProfileField>> syncProfiles(
+      Connection connection, List<Match> matches) throws SQLException {
+    return new ProfileDetailsStore(connection)
+        .sync(
+            ProfileDetails.Source.LDAP,
+            matches.stream()
+                .collect(Collectors.toMap(Match::id, match -> match.entry().details())));
   }
 
   private void audit(Connection connection, Action action, List<UserId> users) throws SQLException {

@@ -1,7 +1,7 @@
 package io.kodama.feature.linkpreviews;
 
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.image.ImageSize;
-import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.runtime.ScratchFolder;
 import java.io.IOException;
 import java.net.URI;
@@ -27,7 +27,7 @@ final class PreviewLoader implements AutoCloseable {
   }
 
   private final WebFetcher fetcher;
-  private final ThumbnailGenerator thumbnails = new ThumbnailGenerator(List.of());
+  private final FileWorker thumbnails = new FileWorker(List.of());
 
   /** Pages are parsed one at a time, which bounds memory and leaves CPU for messages. */
   private final Object parseLock = new Object();
@@ -95,7 +95,8 @@ final class PreviewLoader implements AutoCloseable {
             url,
             (source, target) ->
                 thumbnails
-                    .generate(source, new LinkedHashMap<>(Map.of(THUMBNAIL_WIDTH, target)))
+                    .generateThumbnails(
+                        source, new LinkedHashMap<>(Map.of(THUMBNAIL_WIDTH, target)))
                     .isPresent())
         .map(ByteBuffer::wrap);
   }

@@ -7,11 +7,13 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.platform.runtime.Json;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Implements {@code search} and {@code fetch} in the format that ChatGPT requires for deep research
@@ -26,16 +28,31 @@ record McpDocuments(McpApiCaller api, McpResultEnricher enricher) {
   private static final Pattern ID =
       Pattern.compile("(?:.*/r/)?([0-9]+)(?:/thread/[0-9]+)?/([0-9]+)");
 
+  /** Returns a page of the search API, with close matches. */
+  ObjectNode findMessages(ApiRequest user, Map<String, Object> arguments) {
+    Map<String, Object> query = new HashMap<>(arguments);
+    query.put("close", true);
+    return enricher.enrich(user, api.call(user, "GET", "/search", query));
+  }
+
   ObjectNode search(ApiRequest user, Map<String, Object> arguments) {
     Object query = RequestFields.required(arguments.get("query"), "query");
-    ObjectNode page =
-        api.call(user, "GET", "/search", Map.of("q", query, "sort", "best", "limit", MAX_RESULTS));
+    ObjectNode page = findMessages(user, Map.of("q", query, "sort", "best", "limit", MAX_RESULTS));
     ObjectNode response = Json.JSON.createObjectNode();
     ArrayNode results = response.putArray("results");
-    for (JsonNode message : enricher.enrich(user, page).path("messages")) {
-      results.add(document(message, textOf(message)));
-    }
+    Stream.of("messages", "close_matches")
+        .flatMap(list -> page.path(list).valueStream())
+        .limit(MAX_RESULTS)
+        .forEach(message -> results.add(document(message, textOf(message) + excerptsOf(message))));
     return page.has("incomplete") ? response.put("incomplete", true) : response;
+  }
+
+  private static String excerptsOf(JsonNode message) {
+    return message
+        .path("file_matches")
+        .valueStream()
+        .map(match -> "\n" + match.path("excerpt").asText())
+        .collect(Collectors.joining());
   }
 
   ObjectNode fetch(ApiRequest user, Map<String, Object> arguments) {

@@ -41,8 +41,9 @@ record McpResultEnricher(UserVisibility visibility, RoomNameStore roomNames, Pub
   private static List<ObjectNode> messagesAndRooms(ObjectNode response) {
     List<JsonNode> items = new ArrayList<>(response.findValues("last_message"));
     items.add(response);
-    response.path("messages").forEach(items::add);
-    response.path("rooms").forEach(items::add);
+    for (String list : List.of("messages", "close_matches", "threads", "rooms")) {
+      response.path(list).forEach(items::add);
+    }
     return items.stream().filter(item -> item.has("room_id")).map(ObjectNode.class::cast).toList();
   }
 

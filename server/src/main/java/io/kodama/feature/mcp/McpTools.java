@@ -19,23 +19,27 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
   List<McpTool> all() {
     McpDocuments documents = new McpDocuments(api, enricher);
     return List.of(
-        readOnlyTool(
+        new McpTool(
             "find_messages",
             "Find messages",
-            "Searches the messages in the user's conversations by keyword, newest first. The query"
-                + " supports the filters from:NAME, in:ROOM, before:2026-12-01, after:DATE and"
-                + " has:file, \"quotes\" for an exact phrase, and -word to exclude a word."
+            "Searches the user's conversations by keywords or a question. \"messages\" contain"
+                + " every word, newest first. \"close_matches\" have other word forms, some of"
+                + " the words, or a match inside a file, best first. The query supports the filters"
+                + " from:NAME, from:me, in:ROOM, before:2026-12-01, after:DATE, is:pinned, is:saved,"
+                + " is:thread and has:file, \"quotes\" for an exact phrase, and -word to exclude a word."
                 + " If the result has \"incomplete\": true, the search index is still being built"
                 + " and messages may be missing.",
-            "/search",
-            Map.of(
-                "q",
-                stringProperty("The search query."),
-                "limit",
-                integerProperty("1 to 200"),
-                CURSOR,
-                CURSOR_PROPERTY),
-            "q"),
+            schema(
+                Map.of(
+                    "q",
+                    stringProperty("The search query."),
+                    "limit",
+                    integerProperty("1 to 200"),
+                    CURSOR,
+                    CURSOR_PROPERTY),
+                "q"),
+            true,
+            api.handler(documents::findMessages)),
         readOnlyTool(
             "list_conversations",
             "List conversations",

@@ -42,6 +42,7 @@ CREATE TABLE room_bans (
   CONSTRAINT room_bans_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );
 CREATE INDEX room_bans_by_time ON room_bans (banned_at);
+CREATE INDEX room_bans_by_user ON room_bans (user_id);
 -- Trigger log_memberships: feature.moderation
 -- Trigger log_room_access: feature.moderation
 -- Trigger state_rev_user_banned: feature.moderation

@@ -14,11 +14,16 @@ import java.util.Collection;
 record MessageAddressees(
     ResolvedMentions mentions, ThreadFollowers threadFollowers, AuthorBlocks blocks) {
 
+  /** Omits the followers of threads. */
   static MessageAddressees load(Collection<Message> messages, PendingNotificationStore store) {
     return new MessageAddressees(
         ResolvedMentions.in(messages, store),
-        ThreadFollowers.load(messages, store),
+        ThreadFollowers.NONE,
         AuthorBlocks.load(messages, store.database()));
+  }
+
+  MessageAddressees with(ThreadFollowers followers) {
+    return new MessageAddressees(mentions, followers, blocks);
   }
 
   boolean isMentioned(Message message, Member member) {

@@ -220,6 +220,7 @@ final class NotificationPlanner {
     ConnectedUsers connected = ConnectedUsers.among(usersInGracePeriod(page, rooms), presence);
     List<Candidate> devices =
         store.listCandidates(dueMembers(page, rooms, connected, decided), now);
+    ThreadFollowers followers = loadFollowers(devices, rooms);
     List<PendingNotification> notifications = new ArrayList<>();
     for (Candidate device : devices) {
       NewMessages newMessages = Objects.requireNonNull(rooms.get(device.roomId()));
@@ -232,7 +233,7 @@ final class NotificationPlanner {
                   device.member(),
                   deliveredSeq,
                   notBefore,
-                  newMessages.addressees());
+                  newMessages.addressees().with(followers));
       boolean isConnected = connected.users().contains(device.userId());
       if (isConnected && digest.apply(newMessages.fresh()).isPresent()) {
         decided.put(device.roomId(), newMessages.pendingRoom().maturedSeq());
@@ -252,6 +253,19 @@ final class NotificationPlanner {
               });
     }
     return notifications;
+  }
+
+  private ThreadFollowers loadFollowers(List<Candidate> devices, Map<RoomId, NewMessages> rooms) {
+    if (devices.isEmpty()) {
+      return ThreadFollowers.NONE;
+    }
+    return ThreadFollowers.load(
+        rooms.values().stream().flatMap(room -> room.all().stream()).toList(),
+        devices.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Candidate::roomId, Collectors.mapping(Candidate::userId, Collectors.toSet()))),
+        store);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.BadgeCounts;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
@@ -122,8 +123,10 @@ final class NotificationSender {
     DeliveredSeqs delivered = DeliveredSeqs.read(receipts, members(cases));
     for (var part : ReadBudget.batches(cases, this::loadMessages)) {
       Map<Range, List<Message>> messages = part.result();
+      List<Message> all = messages.values().stream().flatMap(List::stream).toList();
       MessageAddressees addressees =
-          MessageAddressees.load(messages.values().stream().flatMap(List::stream).toList(), store);
+          MessageAddressees.load(all, store)
+              .with(ThreadFollowers.load(all, members(part.keys()), store));
       for (NotificationDetails pending : part.keys()) {
         Optional<Instant> quietUntil =
             Optional.ofNullable(pending.quiet()).flatMap(quiet -> quiet.endAt(now));
@@ -232,7 +235,7 @@ final class NotificationSender {
             outgoing.stream().map(next -> next.digest().newest()).toList(),
             outgoing.stream().map(next -> next.notice().lease().userId()).toList(),
             users);
-    Map<UserId, Integer> badges = badges(outgoing);
+    Map<UserId, Badge> badges = badges(outgoing);
     Map<UserId, Map<RoomId, Integer>> unread = unread(outgoing);
     List<Callable<LeaseResult>> calls = new ArrayList<>(outgoing.size());
     for (OutgoingNotification next : outgoing) {
@@ -259,7 +262,7 @@ final class NotificationSender {
   }
 
   /** Returns the recipients' badge counts, which only Web Push carries. */
-  private Map<UserId, Integer> badges(List<OutgoingNotification> outgoing) {
+  private Map<UserId, Badge> badges(List<OutgoingNotification> outgoing) {
     if (service.kind() != PushKind.WEBPUSH) {
       return Map.of();
     }

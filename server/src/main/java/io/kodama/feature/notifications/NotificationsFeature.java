@@ -1,5 +1,7 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.core.balance.RoomShare;
+import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -76,9 +78,13 @@ public record NotificationsFeature(CoreServices core) implements Feature {
     ChatDatabase database = core.database();
     PushConfig config = core.config().get(PushSettings.GROUP);
     List<PushService> services = PushServices.open(config, vapidKey(), core.clock());
+    Optional<WorkerRegistry> roster = core.adapters().pushRoster();
     PushNotifier.Dependencies ports =
         new PushNotifier.Dependencies(
-            new MessageConsumer(database, MessageConsumer.Purpose.PUSH),
+            new MessageConsumer(
+                database,
+                MessageConsumer.Purpose.PUSH,
+                () -> roster.map(RoomShare::of).orElse(RoomShare.ALL)),
             new PendingNotificationStore(database),
             new DeviceStore(database),
             core.stores().users(),
@@ -88,7 +94,12 @@ public record NotificationsFeature(CoreServices core) implements Feature {
             openQueue());
     PushNotifier notifier = new PushNotifier(ports, services, config, core.clock(), core.metrics());
     core.lifecycle().onStop("notifications", notifier::close);
-    notifier.start(core.jobs());
+    List<ScheduledJob> jobs = notifier.start(core.jobs());
+    if (roster.isPresent()) {
+      roster.get().onChange(() -> jobs.forEach(ScheduledJob::wake));
+      roster.get().join();
+      core.lifecycle().onStop("the share of push planning", roster.get()::close);
+    }
   }
 
   /** Returns empty if the server sends no email for missed messages. */

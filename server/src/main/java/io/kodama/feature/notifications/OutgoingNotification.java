@@ -2,6 +2,7 @@ package io.kodama.feature.notifications;
 
 import io.kodama.feature.notifications.push.MessageSummaries;
 import io.kodama.feature.notifications.push.PushNotification;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -29,7 +30,7 @@ record OutgoingNotification(
   PushNotification render(
       MessageSummaries summaries,
       Map<RoomId, Integer> unread,
-      @Nullable Integer badge,
+      @Nullable Badge badge,
       NotificationSender.Rules rules,
       Instant now) {
     String language = notice.subscription().language();

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
 final class PushNotifier implements AutoCloseable {
 
   private static final Job PLANNING =
-      Job.of("push-planning", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
+      Job.of("push-planning", Duration.ofMillis(200), Job.Option.THROTTLED)
           .formerly("push-decider");
 
   private static final Job DISPATCH =

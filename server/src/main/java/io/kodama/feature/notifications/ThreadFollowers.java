@@ -3,6 +3,7 @@ package io.kodama.feature.notifications;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore.ThreadKey;
 import io.kodama.model.Message;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.util.Collection;
 import java.util.Map;
@@ -13,14 +14,22 @@ import java.util.stream.Collectors;
 /** The followers of the threads of some messages, with each follower's read position. */
 record ThreadFollowers(Map<ThreadKey, Map<UserId, Long>> readSeqs) {
 
-  /** Loads the followers with one query, or none if no message is in a thread. */
-  static ThreadFollowers load(Collection<Message> messages, PendingNotificationStore store) {
+  static final ThreadFollowers NONE = new ThreadFollowers(Map.of());
+
+  /** Loads the followers among the given members with one query, or none if no message needs it. */
+  static ThreadFollowers load(
+      Collection<Message> messages,
+      Map<RoomId, Set<UserId>> members,
+      PendingNotificationStore store) {
     Set<ThreadKey> threads =
         messages.stream()
             .map(ThreadFollowers::thread)
             .flatMap(Optional::stream)
+            .filter(thread -> members.containsKey(thread.roomId()))
             .collect(Collectors.toSet());
-    return new ThreadFollowers(threads.isEmpty() ? Map.of() : store.findThreadFollowers(threads));
+    return threads.isEmpty()
+        ? NONE
+        : new ThreadFollowers(store.findThreadFollowers(threads, members));
   }
 
   private static Optional<ThreadKey> thread(Message message) {

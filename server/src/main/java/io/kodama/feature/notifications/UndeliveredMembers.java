@@ -21,11 +21,15 @@ final class UndeliveredMembers {
   /** The members that one page examines, divided among the unfinished rooms. */
   static final int PAGE_SIZE = 4_000;
 
+  /** The store finds further members of a large room more cheaply if few have a device. */
+  private static final int MAX_FIRST_MEMBERS = 200;
+
   record Page(Map<RoomId, List<UserId>> members, DeliveredSeqs delivered) {}
 
   private final PendingNotificationStore store;
   private final DeliveryReceipts receipts;
   private List<MemberCursor> unfinished;
+  private int maxLimit = MAX_FIRST_MEMBERS;
 
   UndeliveredMembers(
       PendingNotificationStore store, DeliveryReceipts receipts, Map<RoomId, Long> newestSeqs) {
@@ -42,7 +46,8 @@ final class UndeliveredMembers {
   }
 
   Page next() throws InterruptedException {
-    int limit = Math.ceilDiv(PAGE_SIZE, unfinished.size());
+    int limit = Math.min(maxLimit, Math.ceilDiv(PAGE_SIZE, unfinished.size()));
+    maxLimit = PAGE_SIZE;
     Map<RoomId, List<UserId>> unread = store.listUnreadMembers(unfinished, limit);
     DeliveredSeqs delivered = DeliveredSeqs.read(receipts, unread);
     Map<RoomId, List<UserId>> undelivered = new HashMap<>();

@@ -5,6 +5,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.kodama.core.api.ApplicationFieldsView;
 import io.kodama.core.api.HistoryParts;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Action;
@@ -15,13 +16,17 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.ActingAs;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.core.store.RoomStore.Membership;
+import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.core.user.ProfileStore;
+import io.kodama.model.ApplicationFields;
 import io.kodama.model.Role;
+import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -35,12 +40,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages room members. The owner and room admins add and remove members. Only the owner appoints,
  * demotes or removes room admins. The owner cannot be demoted or removed, and can only leave or
- * transfer ownership.
+ * transfer ownership. In a managed room, only the backend adds and removes members.
  */
 public record MemberRoutes(
     RoomStore rooms,
     ProfileStore profiles,
     MembershipSourceStore sources,
+    ApplicationUserStore applicationUsers,
     RoomAccess access,
     MembershipService memberships,
     RoomAdminService roomAdmin)
@@ -75,6 +81,7 @@ public record MemberRoutes(
   /**
    * @param sources null if they are hidden from the caller, or the page uses no groups
    * @param profile serialized inline
+   * @param application null unless the room is managed
    */
   record MemberView(
       UserId userId,
@@ -84,9 +91,13 @@ public record MemberRoutes(
       Instant joinedAt,
       long readSeq,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<MembershipSource> sources,
-      @JsonUnwrapped Profile profile) {
+      @JsonUnwrapped Profile profile,
+      @JsonUnwrapped @Nullable ApplicationFieldsView application) {
 
-    static MemberView of(Member member, @Nullable List<MembershipSource> sources) {
+    static MemberView of(
+        Member member,
+        @Nullable List<MembershipSource> sources,
+        @Nullable ApplicationFields application) {
       return new MemberView(
           member.userId(),
           member.username(),
@@ -95,7 +106,8 @@ public record MemberRoutes(
           member.joinedAt(),
           member.readSeq(),
           sources,
-          member.profile());
+          member.profile(),
+          ApplicationFieldsView.of(application));
     }
   }
 
@@ -113,7 +125,7 @@ public record MemberRoutes(
 
   private ApiResponse list(ApiRequest request) {
     RoomId id = request.roomInPath();
-    access.requireMember(id, request.userId());
+    Room room = access.requireMember(id, request.userId()).room();
     RoomStore.MemberPage page =
         rooms.listMemberPage(id, request.queryText("cursor"), request.limit(500, 100));
     List<Member> found = page.members().items();
@@ -121,14 +133,27 @@ public record MemberRoutes(
         page.usesGroups()
             ? sources.list(request.userId(), id, found.stream().map(Member::userId).toList())
             : Map.of();
+    Map<UserId, ApplicationFields> application =
+        room.managed()
+            ? applicationUsers.find(found.stream().map(Member::userId).toList())
+            : Map.of();
     List<MemberView> members =
-        found.stream().map(member -> MemberView.of(member, visible.get(member.userId()))).toList();
+        found.stream()
+            .map(
+                member ->
+                    MemberView.of(
+                        member, visible.get(member.userId()), application.get(member.userId())))
+            .toList();
     return ApiResponse.ok(new Page(members, page.hasGuests(), page.members().nextCursor()));
   }
 
   private ApiResponse put(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership actor = access.requireEditor(id, request.userId());
+    Optional<Room> managed = findManagedRoom(request);
+    if (managed.isPresent()) {
+      return addAsBackend(request, managed.get());
+    }
+    Membership actor = access.requireEditor(request);
     Role requestedRole = parseRole(request.body(PutMemberRequest.class).role());
     UserId user = request.userInPath();
     Optional<Role> currentRole =
@@ -155,6 +180,28 @@ public record MemberRoutes(
         currentRole.isPresent()
             ? memberships.changeRole(id, user, requestedRole)
             : memberships.put(id, user, requestedRole, request.userId());
+    return toResponse(result);
+  }
+
+  /** Returns the room if the caller is its backend, which may act for any user. */
+  private Optional<Room> findManagedRoom(ApiRequest request) {
+    return request.caller().isBackend()
+        ? rooms.find(request.roomInPath()).filter(Room::managed)
+        : Optional.empty();
+  }
+
+  private ApiResponse addAsBackend(ApiRequest request, Room room) {
+    if (parseRole(request.body(PutMemberRequest.class).role()) != Role.MEMBER) {
+      throw RoomAdminService.noRolesInManagedRoom();
+    }
+    UserId user = request.userInPath();
+    access
+        .guard()
+        .require(room, request.userId(), ActingAs.BACKEND, new RoomAction.AddMember(user));
+    return toResponse(memberships.put(room.roomId(), user, Role.MEMBER, request.userId()));
+  }
+
+  private static ApiResponse toResponse(RoomStore.PutMemberResult result) {
     switch (result) {
       case ADDED, ROLE_CHANGED, UNCHANGED -> {}
       case BANNED -> throw RoomAccess.banned();
@@ -190,7 +237,9 @@ public record MemberRoutes(
   }
 
   private ApiResponse remove(ApiRequest request) {
-    requireRemovable(request);
+    if (findManagedRoom(request).isEmpty()) {
+      requireRemovable(request);
+    }
     memberships.remove(request.roomInPath(), request.userInPath(), request.userId());
     return ApiResponse.noContent();
   }

@@ -1,10 +1,13 @@
 package io.kodama.feature.rooms;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.MembershipNotifier;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.delivery.RoomChange;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.room.RoomSettingsChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore;
 import io.kodama.feature.rooms.RoomAdminStore.TransferResult;
@@ -41,6 +44,11 @@ public record RoomAdminService(
     if (store.setArchived(room, archived, actor, clock.instant())) {
       publishUpdate(room);
     }
+  }
+
+  /** Replaces the application data with a valid value. Members are not notified. */
+  public void setData(RoomId room, JsonNode data) {
+    new RoomSettingsChange(store.database(), room).setData(ApplicationData.toStored(data));
   }
 
   void makePrivate(RoomId room) {
@@ -101,6 +109,7 @@ public record RoomAdminService(
               "The new owner must be a member of the room, unless only guests and bots are left.");
       case TransferResult.IsBot() ->
           throw ApiException.notAllowed("A bot cannot own a room. Choose another user.");
+      case TransferResult.IsManaged() -> throw noRolesInManagedRoom();
       case TransferResult.Banned() -> throw RoomAccess.banned();
       case TransferResult.UnknownUser() -> throw ApiException.notFound("user");
       case TransferResult.UnknownRoom() -> throw RoomAccess.notFound();
@@ -110,5 +119,9 @@ public record RoomAdminService(
   void delete(RoomId room, Actor actor) {
     rooms.delete(room, actor, clock.instant());
     publisher.publish(new RoomChange.Deleted(room));
+  }
+
+  static ApiException noRolesInManagedRoom() {
+    return ApiException.invalid("A managed room has no owner and no room admins.");
   }
 }

@@ -11,6 +11,7 @@ import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.StorageUsageStore.Usage;
+import io.kodama.model.ApplicationFields;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -38,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 public record RoomAdminStore(ChatDatabase database) {
 
   private static final Sql LIST = Sql.of("list_rooms");
-  private static final Sql LIST_LARGEST_ROOMS = Sql.of("list_largest_rooms");
   private static final Sql FIND = Sql.of("find_room");
   private static final Sql LIST_OWNER_CANDIDATES = Sql.of("list_owner_candidates");
   private static final Sql HAS_ELIGIBLE_MEMBERS = Sql.of("has_eligible_members");
@@ -73,7 +73,8 @@ public record RoomAdminStore(ChatDatabase database) {
     long previousOwner = KeysetPagination.upperBound(cursor == null ? null : last[1]);
     List<RoomDetails> rows =
         database
-            .read(LIST_LARGEST_ROOMS)
+            .read(LIST)
+            .set("largest", true)
             .set("before_bytes", beforeBytes)
             .set("before", previousOwner)
             .set("part", NameSearchKey.normalizeQuery(query))
@@ -94,6 +95,8 @@ public record RoomAdminStore(ChatDatabase database) {
     return KeysetPagination.slice(
         database
             .read(LIST)
+            .set("largest", false)
+            .set("before_bytes", 0L)
             .set("before", previousOwner)
             .set("part", NameSearchKey.normalizeQuery(query))
             .set("state", state)
@@ -121,7 +124,8 @@ public record RoomAdminStore(ChatDatabase database) {
         owner == null
             ? null
             : new Owner(UserStore.readUser(row, "owner_created_at"), row.getBoolean("deactivated")),
-        new Usage(row.getLong("file_count"), row.getLong("file_bytes")));
+        new Usage(row.getLong("file_count"), row.getLong("file_bytes")),
+        Rows.applicationFields(row));
   }
 
   /**
@@ -166,6 +170,9 @@ public record RoomAdminStore(ChatDatabase database) {
           Optional<OwnerCandidate> candidate = findOwnerCandidate(connection, room, to);
           if (found.isEmpty()) {
             return new TransferResult.UnknownRoom();
+          }
+          if (found.get().room().managed()) {
+            return new TransferResult.IsManaged();
           }
           if (candidate.isEmpty()) {
             return new TransferResult.UnknownUser();
@@ -279,7 +286,7 @@ public record RoomAdminStore(ChatDatabase database) {
     /** Not archived. */
     LIVE,
     ARCHIVED,
-    /** The room has no owner, or its owner is deactivated or a guest. */
+    /** The room is not managed, and its owner is missing, deactivated or a guest. */
     OWNERLESS
   }
 
@@ -302,7 +309,8 @@ public record RoomAdminStore(ChatDatabase database) {
       @Nullable Instant lastMessageAt,
       @Nullable Instant archivedAt,
       @Nullable Owner owner,
-      Usage files) {}
+      Usage files,
+      ApplicationFields application) {}
 
   public record Owner(User user, boolean deactivated) {}
 
@@ -329,6 +337,9 @@ public record RoomAdminStore(ChatDatabase database) {
     record UnknownUser() implements TransferResult {}
 
     record Banned() implements TransferResult {}
+
+    /** A managed room has no owner. */
+    record IsManaged() implements TransferResult {}
 
     record UnknownRoom() implements TransferResult {}
   }

@@ -4,6 +4,9 @@ import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.api.ApplicationFieldsView;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomViews;
 import io.kodama.core.api.RoomViews.UserView;
@@ -59,7 +62,8 @@ public record RoomManagementRoutes(
         Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::listSuccessors));
   }
 
-  public record UpdateRoomRequest(@Nullable String ownerId, @Nullable Boolean archived) {}
+  public record UpdateRoomRequest(
+      @Nullable String ownerId, @Nullable Boolean archived, @Nullable JsonNode data) {}
 
   record OwnerView(
       UserId userId,
@@ -88,7 +92,9 @@ public record RoomManagementRoutes(
       @Nullable Instant archivedAt,
       Instant createdAt,
       long filesCount,
-      long filesBytes) {
+      long filesBytes,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
+      @JsonUnwrapped @Nullable ApplicationFieldsView application) {
 
     static AdminRoomView of(RoomDetails details) {
       return new AdminRoomView(
@@ -101,7 +107,9 @@ public record RoomManagementRoutes(
           details.archivedAt(),
           details.room().createdAt(),
           details.files().files(),
-          details.files().bytes());
+          details.files().bytes(),
+          details.room().managed(),
+          ApplicationFieldsView.of(details.application()));
     }
   }
 
@@ -146,9 +154,13 @@ public record RoomManagementRoutes(
   private ApiResponse update(ApiRequest request) {
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     UserId owner = body.ownerId() == null ? null : RequestFields.user(body.ownerId(), "owner_id");
+    JsonNode data = RequestFields.data(body.data());
     RoomId id = requireRoom(request).room().roomId();
     if (owner != null) {
       roomAdmin.transferOwnership(id, owner, request.actor());
+    }
+    if (data != null) {
+      roomAdmin.setData(id, data);
     }
     if (body.archived() != null) {
       roomAdmin.setArchived(id, body.archived(), request.actor());

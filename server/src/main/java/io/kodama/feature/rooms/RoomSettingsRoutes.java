@@ -9,6 +9,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
@@ -61,7 +62,7 @@ public record RoomSettingsRoutes(
 
   private ApiResponse update(ApiRequest request) {
     RoomId id = request.roomInPath();
-    Membership membership = access.requireEditor(id, request.userId());
+    Membership membership = access.requireEditor(request);
     UpdateRoomRequest body = request.body(UpdateRoomRequest.class);
     String name = body.name() == null ? null : RequestFields.roomName(body.name());
     EventPublishers publishers =
@@ -72,7 +73,7 @@ public record RoomSettingsRoutes(
     }
     String topic = body.topic() == null ? null : RequestFields.topic(body.topic());
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
-    authorize(membership, body, name, topic);
+    authorize(request.caller(), membership, body, name, topic);
     ClusterVersions versions = access.guard().rules().versions();
     if (slowMode != null && slowMode > 0) {
       versions.require(GatedFeature.MODERATION);
@@ -82,7 +83,7 @@ public record RoomSettingsRoutes(
     }
     // First, so that a new name or topic is never public.
     if (Boolean.TRUE.equals(body.makePrivate())) {
-      access.guard().require(membership, new RoomAction.MakePrivate());
+      access.guard().require(request.caller(), membership, new RoomAction.MakePrivate());
       versions.require(GatedFeature.PRIVATE_CHANNELS);
       roomAdmin.makePrivate(id);
     }
@@ -110,16 +111,20 @@ public record RoomSettingsRoutes(
 
   /** Checks all changes before any is made. Repeating a request that archived the room succeeds. */
   private void authorize(
-      Membership member, UpdateRoomRequest body, @Nullable String name, @Nullable String topic) {
+      Caller caller,
+      Membership member,
+      UpdateRoomRequest body,
+      @Nullable String name,
+      @Nullable String topic) {
     RoomGuard guard = access.guard();
     if (body.archived() != null) {
-      guard.require(member, new RoomAction.Archive());
+      guard.require(caller, member, new RoomAction.Archive());
     } else if (body.slowModeS() != null || body.postsFrom() != null || body.eventsFrom() != null) {
-      guard.require(member, new RoomAction.Configure());
+      guard.require(caller, member, new RoomAction.Configure());
     }
     boolean unarchives = Boolean.FALSE.equals(body.archived());
     Consumer<RoomAction> check =
-        unarchives ? guard::requireTexts : action -> guard.require(member, action);
+        unarchives ? guard::requireTexts : action -> guard.require(caller, member, action);
     if (name != null && !name.equals(member.room().name())) {
       check.accept(new RoomAction.Describe(name));
     }
@@ -144,7 +149,12 @@ public record RoomSettingsRoutes(
     RoomId id = request.roomInPath();
     boolean asServerAdmin = request.requireUser().admin() && roomAdmin.store().find(id).isPresent();
     if (!asServerAdmin) {
-      access.require(id, request.userId(), new RoomAction.DeleteRoom());
+      access
+          .guard()
+          .require(
+              request.caller(),
+              access.requireMember(id, request.userId()),
+              new RoomAction.DeleteRoom());
     }
     roomAdmin.delete(id, request.actor());
     return ApiResponse.noContent();

@@ -7,6 +7,7 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.DeviceCursorStore;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.user.ApplicationUserStore;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -77,6 +78,7 @@ public final class RoomsFeature implements Feature {
             rooms,
             core.stores().profiles(),
             new MembershipSourceStore(core.database()),
+            new ApplicationUserStore(core.database()),
             api.access(),
             memberships(api),
             administration));

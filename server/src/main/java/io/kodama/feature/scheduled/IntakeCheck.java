@@ -1,5 +1,6 @@
 package io.kodama.feature.scheduled;
 
+import io.kodama.core.api.BackendMessageGuard;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.api.MessageSubmitter;
 import io.kodama.core.api.RoomGuard;
@@ -68,6 +69,15 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
     };
   }
 
+  /**
+   * Throws unless the application's backend approves the message. Call it before new content is
+   * stored: the check does not run when the message is due, where it would delay all others.
+   */
+  void requireApproval(MessageSubmission submission, UserId sender) {
+    new BackendMessageGuard(stores.sendingRules(), stores.messages())
+        .requireApproval(submission, sender);
+  }
+
   private Result submit(MessageSubmission submission, Author author) {
     CompletableFuture<Result> held = new CompletableFuture<>();
     Intake intake =
@@ -92,6 +102,8 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
       case SubmissionOutcome.Forbidden(var rule) -> new Rejected(RoomGuard.toProblem(rule));
       case SubmissionOutcome.SlowMode slow ->
           new Rejected(ApiException.rateLimited(slow.text(), slow.retryAfter()));
+      case SubmissionOutcome.CheckRejected _, SubmissionOutcome.CheckUnavailable _ ->
+          throw new IllegalStateException("A scheduled message is already approved.");
       case SubmissionOutcome.Accepted _,
           SubmissionOutcome.Busy _,
           SubmissionOutcome.RateLimited _ ->
@@ -148,6 +160,11 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
     @Override
     public @Nullable Duration acquirePermit() {
       return null;
+    }
+
+    @Override
+    public boolean isApproved() {
+      return true;
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class MessageScheduler {
     if (error.isPresent()) {
       throw error.get();
     }
+    intake.requireApproval(submission, sender);
     MessageKey key =
         new MessageKey(Objects.requireNonNull(submission.roomId()), sender, submission.clientId());
     String body = ScheduledMessageJson.toBody(submission, intake.clock().instant());

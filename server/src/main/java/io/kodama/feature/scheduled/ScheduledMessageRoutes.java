@@ -16,6 +16,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.user.ProfileStore;
@@ -25,6 +26,7 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import io.kodama.platform.version.GatedFeature;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -91,9 +93,13 @@ public record ScheduledMessageRoutes(
   }
 
   private ApiResponse create(ApiRequest request) {
-    UserId user = request.userId();
+    RequestWarnings warnings = new RequestWarnings(request);
     ScheduleRequest schedule = request.body(ScheduleRequest.class);
-    SendMessageRequest body = SendMessageRequest.read(request);
+    return warnings.addTo(add(request, schedule, SendMessageRequest.read(request, warnings)));
+  }
+
+  private ApiResponse add(ApiRequest request, ScheduleRequest schedule, SendMessageRequest body) {
+    UserId user = request.userId();
     RoomId room =
         RequestFields.room(RequestFields.required(schedule.roomId(), "room_id"), "room_id");
     MessageSubmission submission = body.toSubmission(room, user, profiles);
@@ -105,10 +111,14 @@ public record ScheduledMessageRoutes(
     }
 
     Instant sendAt = parseSendAt(schedule.sendAt());
+    if (submission.options().preset().data() != null) {
+      profiles.database().versions().require(GatedFeature.MESSAGE_DATA);
+    }
     Optional<ApiException> error = intake.dryRun(submission, user);
     if (error.isPresent()) {
       throw error.get();
     }
+    intake.requireApproval(submission, user);
     String json = new String(ApiJson.write(body), StandardCharsets.UTF_8);
     return switch (store.add(key, sendAt, json, submission.fileIds())) {
       case WriteResult.Written(ScheduledMessage added) -> {
@@ -157,15 +167,15 @@ public record ScheduledMessageRoutes(
 
   /** Missing rights do not prevent an edit, because the user may regain them in time. */
   private void checkContent(ScheduledMessage message, String content) {
+    MessageSubmission submission = ScheduledMessageJson.toSubmission(message, content, profiles);
     Optional<ApiException> error =
         intake
-            .dryRun(
-                ScheduledMessageJson.toSubmission(message, content, profiles),
-                message.key().userId())
+            .dryRun(submission, message.key().userId())
             .filter(e -> e.code() != Code.NOT_FOUND && e.code() != Code.NOT_ALLOWED);
     if (error.isPresent()) {
       throw error.get();
     }
+    intake.requireApproval(submission, message.key().userId());
   }
 
   private ApiResponse cancel(ApiRequest request) {

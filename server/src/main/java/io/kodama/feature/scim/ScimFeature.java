@@ -26,6 +26,11 @@ public record ScimFeature(CoreServices core, GroupsFeature groups) implements Fe
   }
 
   @Override
+  public void start() {
+    core.jobs().inBatches(ScimProfileCopier.JOB, new ScimProfileCopier(core.database())::runBatch);
+  }
+
+  @Override
   public void registerRoutes(ApiContext api) {
     ScimStore groupStore = new ScimGroupStore(groups.store(), core.ids(), core.clock());
     api.api()

@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.protocol.Timestamps;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.StatusChange;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.UserId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -98,14 +99,36 @@ record ScimUser(
 
   /** Returns the primary address, else the work address, else the first. Empty if none is valid. */
   static String email(JsonNode resource) {
-    List<JsonNode> emails = new ArrayList<>();
-    resource.path("emails").forEach(emails::add);
-    return emails.stream()
-        .sorted(
-            Comparator.comparing((JsonNode email) -> !email.path("primary").asBoolean())
-                .thenComparing(email -> !email.path("type").asText().equalsIgnoreCase("work")))
-        .flatMap(email -> AccountRules.email(email.path("value").asText()).stream())
+    return values(resource.path("emails"))
+        .flatMap(email -> AccountRules.email(email).stream())
         .findFirst()
         .orElse("");
+  }
+
+  /** Returns the profile fields that have a value. */
+  static Map<ProfileField, String> details(JsonNode resource) {
+    return ProfileDetails.collect(
+        field ->
+            switch (field) {
+              case JOB_TITLE -> resource.path("title").asText("");
+              case DEPARTMENT ->
+                  resource.path(ScimSchema.ENTERPRISE.name()).path("department").asText("");
+              case PHONE ->
+                  values(resource.path("phoneNumbers"))
+                      .findFirst()
+                      .orElse("")
+                      .replaceFirst("^tel:", "");
+            });
+  }
+
+  /** Returns the primary value of a list first, then the work values. Omits fax numbers. */
+  private static Stream<String> values(JsonNode list) {
+    return list.valueStream()
+        .filter(item -> !item.path("type").asText().equalsIgnoreCase("fax"))
+        .sorted(
+            Comparator.comparing((JsonNode item) -> !item.path("primary").asBoolean())
+                .thenComparing(item -> !item.path("type").asText().equalsIgnoreCase("work")))
+        .map(item -> item.path("value").asText(""))
+        .filter(value -> !value.isBlank());
   }
 }

@@ -1,14 +1,18 @@
 package io.kodama.feature.scim;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.AccountNames;
 import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.ProfileDetailsStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.Usernames;
 import io.kodama.feature.groups.Group;
@@ -218,6 +222,7 @@ record ScimUserStore(
                   user,
                   user.changesTo(user.toResource().put("active", false), clock.instant()),
                   by);
+              syncProfile(connection, user, MissingNode.getInstance(), by);
               MARK_DELETED.on(connection).set("user_id", id).set("now", clock.instant()).update();
               for (long groupId :
                   LIST_GROUPS.on(connection).set("user_id", id).all(row -> row.getLong(1))) {
@@ -258,6 +263,7 @@ record ScimUserStore(
     UserAdminStore.Update change = user.changesTo(resource, now);
     if (!user.managed() || change.status().isPresent() || !attributes.equals(user.attributes())) {
       updateAccount(connection, user, change, by);
+      syncProfile(connection, user, attributes, by);
       JsonNode search = schema().fold(attributes.put("id", user.id().toString()));
       SAVE_USER
           .on(connection)
@@ -269,6 +275,21 @@ record ScimUserStore(
           .update();
     }
     return new Saved(user.id().value(), change.status().isPresent());
+  }
+
+  /** The first write of an account has its own audit entry. */
+  private void syncProfile(Connection connection, ScimUser user, JsonNode attributes, Actor by)
+      throws SQLException {
+    List<ProfileField> changed =
+        new ProfileDetailsStore(connection)
+            .sync(ProfileDetails.Source.SCIM, Map.of(user.id(), ScimUser.details(attributes)))
+            .getOrDefault(user.id(), List.of());
+    if (user.managed() && !changed.isEmpty()) {
+      new AuditLogWriter(connection, by, clock.instant())
+          .add(
+              ProfileDetailsStore.withChanges(Action.USER_CHANGED.on(user.id()), changed)
+                  .withDetail("profile"));
+    }
   }
 
   private void updateAccount(

@@ -20,15 +20,15 @@ SELECT FROM users WHERE user_id = :user_id FOR NO KEY UPDATE
 SELECT FROM scim_users WHERE user_name_key = :user_name_key AND user_id <> :user_id
 
 -- name: save_user
-INSERT INTO scim_users (user_id, user_name_key, attributes, search, modified_at)
-VALUES (:user_id, :user_name_key, :attributes::jsonb, :search::jsonb, :now)
+INSERT INTO scim_users (user_id, user_name_key, attributes, search, modified_at, copied_version)
+VALUES (:user_id, :user_name_key, :attributes::jsonb, :search::jsonb, :now, :now)
 ON CONFLICT (user_id) DO UPDATE SET user_name_key = excluded.user_name_key, attributes = excluded.attributes,
-  search = excluded.search, modified_at = excluded.modified_at
+  search = excluded.search, modified_at = excluded.modified_at, copied_version = excluded.copied_version
 
 -- name: mark_deleted
-INSERT INTO scim_users (user_id, modified_at) VALUES (:user_id, :now)
+INSERT INTO scim_users (user_id, modified_at, copied_version) VALUES (:user_id, :now, :now)
 ON CONFLICT (user_id) DO UPDATE SET deleted_external_id = nullif(scim_users.attributes ->> 'externalId', ''),
-  user_name_key = NULL, attributes = NULL, search = NULL, modified_at = excluded.modified_at
+  user_name_key = NULL, attributes = NULL, search = NULL, modified_at = excluded.modified_at, copied_version = excluded.copied_version
 
 -- name: list_groups
 SELECT group_id FROM group_members JOIN user_groups USING (group_id) WHERE user_id = :user_id AND source = 'scim' ORDER BY group_id

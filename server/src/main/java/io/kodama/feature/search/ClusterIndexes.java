@@ -2,11 +2,10 @@ package io.kodama.feature.search;
 
 import io.kodama.feature.search.ReplicaStore.Replica;
 import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.HitSource;
-import io.kodama.feature.search.index.SearchIndex.Hit;
 import io.kodama.feature.search.relay.SearchRelay;
 import io.kodama.feature.search.relay.SearchRelay.Handler;
-import io.kodama.feature.search.relay.SearchRelay.Reply;
 import io.kodama.platform.runtime.LogThrottle;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -45,10 +44,10 @@ final class ClusterIndexes implements SearchService.Indexes {
   }
 
   /** Runs a query of this or another server on the local index. */
-  Reply runLocally(HitQuery query) throws IOException {
+  HitReply runLocally(HitQuery query) throws IOException {
     HitSource index = local.activeIndex();
     try {
-      return new Reply(index.find(query), index.isComplete());
+      return index.find(query);
     } catch (IOException e) {
       local.onReadFailure(e);
       throw e;
@@ -75,7 +74,7 @@ final class ClusterIndexes implements SearchService.Indexes {
     }
     if (ordered.isEmpty() && local.state() != ReplicaState.FAILED) {
       // All replicas have stopped, and a new index is about to be built.
-      ordered.add(_ -> new Reply(List.of(), false));
+      ordered.add(_ -> new HitReply(List.of(), false, null));
     }
     return ordered.iterator();
   }
@@ -94,14 +93,14 @@ final class ClusterIndexes implements SearchService.Indexes {
     }
 
     @Override
-    public List<Hit> find(HitQuery query) throws IOException {
+    public HitReply find(HitQuery query) throws IOException {
       Handler index = current == null ? next(query, "no other API server has an index") : current;
       while (true) {
         try {
-          Reply reply = index.run(query);
+          HitReply reply = index.run(query);
           current = index;
           isComplete &= reply.complete();
-          return reply.hits();
+          return reply;
         } catch (IOException e) {
           index = next(query, String.valueOf(e.getMessage()));
         }

@@ -6,13 +6,18 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.feature.search.PreviewChannels.Channel;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.ChangeSignal;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -20,10 +25,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The PostgreSQL implementation of {@link SearchStore}. */
-public record PostgresSearchStore(ChatDatabase database, boolean previews) implements SearchStore {
+public final class PostgresSearchStore implements SearchStore {
 
   private static final Sql GET_INDEX_GENERATION = Sql.of("get_index_generation");
   private static final Sql INCREMENT_INDEX_GENERATION = Sql.of("increment_index_generation");
@@ -32,14 +42,49 @@ public record PostgresSearchStore(ChatDatabase database, boolean previews) imple
   private static final Sql LIST_SEARCHABLE_ROOMS = Sql.of("list_searchable_rooms");
   private static final Sql FIND_USERS_BY_NAME = Sql.of("find_users_by_name");
   private static final Sql FILTER_READABLE_ROOMS = Sql.of("filter_readable_rooms");
+  private static final Sql LIST_PINNED = Sql.of("list_pinned");
+  private static final Sql LIST_SAVED = Sql.of("list_saved");
+
+  /** The {@code is:} filters consider this many pinned or saved messages. */
+  private static final int MAX_MARKED_MESSAGES = 10_000;
+
+  private final ChatDatabase database;
+  private final BooleanSupplier isScanning;
+  private final boolean previews;
+
+  /** Concurrent searches may replace it in any order, because each value is consistent. */
+  private final AtomicReference<PreviewChannels> previewChannels;
 
   public PostgresSearchStore(ChatDatabase database) {
-    this(database, false);
+    this(database, () -> true);
+  }
+
+  /**
+   * @param isScanning whether the virus scanner is on, which hides the text of infected files
+   */
+  PostgresSearchStore(ChatDatabase database, BooleanSupplier isScanning) {
+    this(database, isScanning, false, new AtomicReference<>(PreviewChannels.NONE));
+  }
+
+  private PostgresSearchStore(
+      ChatDatabase database,
+      BooleanSupplier isScanning,
+      boolean previews,
+      AtomicReference<PreviewChannels> previewChannels) {
+    this.database = database;
+    this.isScanning = isScanning;
+    this.previews = previews;
+    this.previewChannels = previewChannels;
   }
 
   @Override
   public SearchStore withPreviews() {
-    return new PostgresSearchStore(database, true);
+    return new PostgresSearchStore(database, isScanning, true, previewChannels);
+  }
+
+  @Override
+  public FileTextSource fileTexts() {
+    return new PostgresFileTextSource(database, isScanning);
   }
 
   @Override
@@ -103,12 +148,55 @@ public record PostgresSearchStore(ChatDatabase database, boolean previews) imple
 
   @Override
   public List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers) {
-    return database
-        .query(LIST_SEARCHABLE_ROOMS)
-        .set("previews", previews)
-        .set("user_id", user)
-        .set("company", nameGroupsByMembers)
-        .all(row -> new NamedRoom(new RoomId(row.getLong(1)), row.getString(2)));
+    PreviewChannels known = Objects.requireNonNull(previewChannels.get());
+    Map<String, List<RoomRow>> rows =
+        database
+            .query(LIST_SEARCHABLE_ROOMS)
+            .set("previews", previews)
+            .set("position", known.position())
+            .set("max_channels", PreviewChannels.MAX_CHANNELS)
+            .set("user_id", user)
+            .set("company", nameGroupsByMembers)
+            .groupBy(row -> row.getString(1), RoomRow::read);
+    Function<String, Stream<RoomRow>> ofKind = kind -> rows.getOrDefault(kind, List.of()).stream();
+    Stream<NamedRoom> own = ofKind.apply("member").map(RoomRow::room);
+    List<RoomRow> position = rows.getOrDefault("reset", rows.get("position"));
+    if (position == null) {
+      return own.toList();
+    }
+    PreviewChannels current =
+        (rows.containsKey("reset") ? PreviewChannels.NONE : known)
+            .advance(
+                position.getFirst().text(),
+                ids(ofKind.apply("changed")),
+                ofKind.apply("channel").map(RoomRow::channel).toList());
+    previewChannels.set(current);
+    Set<RoomId> omitted = ids(Stream.concat(ofKind.apply("member"), ofKind.apply("banned")));
+    return Stream.concat(
+            own,
+            current.channels().stream()
+                .map(Channel::room)
+                .filter(room -> !omitted.contains(room.roomId())))
+        .toList();
+  }
+
+  private static Set<RoomId> ids(Stream<RoomRow> rows) {
+    return rows.map(row -> new RoomId(row.id())).collect(Collectors.toSet());
+  }
+
+  /** A row of {@code list_searchable_rooms}. The text is a name or a position. */
+  private record RoomRow(long id, String text, @Nullable Instant lastMessageAt) {
+    static RoomRow read(ResultSet row) throws SQLException {
+      return new RoomRow(row.getLong(2), row.getString(3), SqlValues.instantOrNull(row, 4));
+    }
+
+    NamedRoom room() {
+      return new NamedRoom(new RoomId(id), text);
+    }
+
+    Channel channel() {
+      return new Channel(room(), Objects.requireNonNull(lastMessageAt));
+    }
   }
 
   private record NameMatch(UserId user, boolean isExact) {}
@@ -127,11 +215,31 @@ public record PostgresSearchStore(ChatDatabase database, boolean previews) imple
             .set("viewer", viewer)
             .all(row -> new NameMatch(new UserId(row.getLong(1)), row.getBoolean(2)));
     boolean hasExactMatch = found.stream().anyMatch(NameMatch::isExact);
+    if (!hasExactMatch && part.equals("me")) {
+      return Set.of(viewer);
+    }
     Set<UserId> users = new HashSet<>();
     found.stream()
         .filter(one -> one.isExact() || !hasExactMatch)
         .forEach(one -> users.add(one.user()));
     return users;
+  }
+
+  @Override
+  public Set<MessagePosition> listPinned(Collection<RoomId> rooms) {
+    return readPositions(database.query(LIST_PINNED).setLongs("room_ids", rooms, RoomId::value));
+  }
+
+  @Override
+  public Set<MessagePosition> listSaved(UserId user) {
+    return readPositions(database.query(LIST_SAVED).set("user_id", user));
+  }
+
+  private static Set<MessagePosition> readPositions(PooledQuery query) {
+    return Set.copyOf(
+        query
+            .set("limit", MAX_MARKED_MESSAGES)
+            .all(row -> new MessagePosition(new RoomId(row.getLong(1)), row.getLong(2))));
   }
 
   @Override
@@ -147,10 +255,14 @@ public record PostgresSearchStore(ChatDatabase database, boolean previews) imple
                 .set("user_id", reader)
                 .setLongs("room_ids", positions, position -> position.roomId().value())
                 .all(row -> new RoomId(row.getLong(1))));
-    List<MessagePosition> visible =
-        positions.stream().filter(position -> rooms.contains(position.roomId())).toList();
+    return readAt(
+        positions.stream().filter(position -> rooms.contains(position.roomId())).toList());
+  }
+
+  @Override
+  public List<Message> readAt(List<MessagePosition> positions) {
     Map<MessagePosition, Message> messages =
-        database.messages().readAt(visible, MessageFields.CLIENT);
+        database.messages().readAt(positions, MessageFields.CLIENT);
     return positions.stream().map(messages::get).filter(Objects::nonNull).toList();
   }
 }

@@ -23,9 +23,17 @@ WHERE CASE WHEN key IN ('search.rebuild-failed', 'search.rebuild-started') THEN 
 ORDER BY key LIMIT 1
 
 -- name: list_searchable_rooms
-SELECT r.room_id, coalesce(r.name, u.display_name, others.names, '')
+-- Returns the user's rooms. If the user may preview channels, it also returns the user's bans and what PreviewChannels needs to advance from
+-- :position: the next position, the changed rooms, and the channels among them. After a reset, it returns all channels.
+-- The concatenation keeps the planner from using the index of all channels to find the changed ones.
+WITH changes AS MATERIALIZED (
+  SELECT * FROM read_changes(:position, 'rooms')
+  WHERE :previews AND EXISTS (SELECT FROM users WHERE user_id = :user_id AND NOT is_guest AND NOT is_bot AND NOT deactivated)
+), channels AS NOT MATERIALIZED (SELECT room_id, name, last_message_at FROM rooms WHERE room_type || '' = 'channel' AND last_seq > 0)
+SELECT 'member', r.room_id, coalesce(r.name, u.display_name, others.names, ''), NULL::timestamptz
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
-LEFT JOIN users u ON u.user_id = CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END
+LEFT JOIN LATERAL (
+  SELECT display_name FROM users WHERE :company AND user_id = CASE WHEN r.direct_low = m.user_id THEN r.direct_high ELSE r.direct_low END OFFSET 0) u ON true
 LEFT JOIN LATERAL (
   SELECT string_agg(display_name, ',') AS names FROM (
     SELECT o.display_name FROM room_members c JOIN users o ON o.user_id = c.user_id
@@ -33,9 +41,17 @@ LEFT JOIN LATERAL (
       AND c.room_id = r.room_id AND c.user_id <> m.user_id AND c.left_at IS NULL LIMIT 100) known
 ) others ON true
 WHERE m.user_id = :user_id AND m.left_at IS NULL
-UNION
-(SELECT r.room_id, coalesce(r.name, '') FROM rooms r WHERE :previews AND r.last_seq > 0 AND {may_preview}
- ORDER BY r.last_message_at DESC LIMIT 10000)
+UNION ALL
+SELECT CASE WHEN is_reset THEN 'reset' ELSE 'position' END, 0, next_position, NULL FROM changes
+UNION ALL
+SELECT 'banned', room_id, '', NULL FROM room_bans WHERE :previews AND user_id = :user_id AND (until IS NULL OR until > now())
+UNION ALL
+SELECT 'changed', unnest(changed_ids), '', NULL FROM changes
+UNION ALL
+SELECT 'channel', room_id, coalesce(name, ''), coalesce(last_message_at, now()) FROM (
+  SELECT * FROM channels WHERE (SELECT NOT is_reset AND changed_ids <> '{}' FROM changes) AND room_id = ANY ((SELECT changed_ids FROM changes)::bigint[])
+  UNION ALL
+  (SELECT * FROM channels WHERE (SELECT is_reset FROM changes) ORDER BY last_message_at DESC LIMIT :max_channels)) c
 
 -- name: find_users_by_name
 -- Also returns whether each match is exact. The search key has each name on a separate line.
@@ -45,3 +61,9 @@ UNION ALL
 SELECT user_id, strpos(search_key, E'\n' || :name || E'\n') > 0 OR username_key = :name
 FROM users u WHERE name_parts(search_key) @> name_parts(:name) AND strpos(search_key, :name) > 0
   AND ({user_visible} OR {user_is_author}) LIMIT 1000
+
+-- name: list_pinned
+SELECT room_id, seq FROM message_changes WHERE room_id = ANY (:room_ids) AND pinned_at IS NOT NULL ORDER BY pinned_at DESC LIMIT :limit
+
+-- name: list_saved
+SELECT room_id, seq FROM saved_messages WHERE user_id = :user_id ORDER BY number DESC LIMIT :limit

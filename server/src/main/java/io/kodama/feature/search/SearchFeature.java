@@ -3,6 +3,7 @@ package io.kodama.feature.search;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.feature.search.relay.SearchRelay;
 import io.kodama.platform.config.Composition;
@@ -55,13 +56,18 @@ public final class SearchFeature implements Feature {
     return Optional.ofNullable(indexes).flatMap(SearchIndexManager::problem);
   }
 
+  /** Returns the number of messages in this process's index. Thread-safe. */
+  public long indexedMessages() {
+    return Optional.ofNullable(indexes).map(SearchIndexManager::messageCount).orElse(0L);
+  }
+
   @Override
   public List<Sql> expiryStatements() {
     return List.of(ReplicaStore.DELETE_EXPIRED);
   }
 
   private SearchService open() {
-    SearchStore store = new PostgresSearchStore(core.database());
+    SearchStore store = new PostgresSearchStore(core.database(), UploadPolicy.of(core)::isScanning);
     var directory = new LuceneIndexDirectory(core.config().get(SearchSettings.GROUP).dir());
     var manager = new SearchIndexManager(directory, store, core.metrics(), core.clock());
     core.lifecycle().onStop("the search index", manager::close);

@@ -1,17 +1,21 @@
 package io.kodama.feature.search;
 
+import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.SearchStore.NamedRoom;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
+import io.kodama.feature.search.index.SearchIndex.Subset;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQuery.Condition;
 import io.kodama.feature.search.index.SearchQuery.Filter;
 import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.feature.search.index.SearchQuery.State;
 import io.kodama.model.RoomId;
 import io.kodama.model.SearchFolding;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,13 +45,17 @@ final class SearchFilterResolver {
 
   private final List<NamedRoom> rooms;
   private final Function<String, Set<UserId>> usersByName;
+  private final Function<State, Set<MessagePosition>> messagesByState;
   private final Map<String, Set<String>> namePartsCache;
+  private final Set<MessagePosition> except = new HashSet<>();
   private final Set<RoomId> notIn = new HashSet<>();
   private final Set<UserId> notFrom = new HashSet<>();
   private final Set<Kind> has = EnumSet.noneOf(Kind.class);
   private final Set<Kind> hasNot = EnumSet.noneOf(Kind.class);
   private @Nullable Set<RoomId> in;
   private @Nullable Set<UserId> from;
+  private @Nullable Set<MessagePosition> only;
+  private @Nullable Boolean inThread;
   private @Nullable Instant start;
   private @Nullable Instant end;
 
@@ -57,9 +65,11 @@ final class SearchFilterResolver {
   private SearchFilterResolver(
       List<NamedRoom> rooms,
       Function<String, Set<UserId>> usersByName,
+      Function<State, Set<MessagePosition>> messagesByState,
       Map<String, Set<String>> namePartsCache) {
     this.rooms = rooms;
     this.usersByName = usersByName;
+    this.messagesByState = messagesByState;
     this.namePartsCache = namePartsCache;
   }
 
@@ -74,11 +84,18 @@ final class SearchFilterResolver {
                 .anyMatch(filter -> filter.condition() instanceof Condition.In));
     Map<String, Set<UserId>> users = new HashMap<>();
     Map<String, Set<String>> namePartsCache = new HashMap<>();
+    Map<State, Set<MessagePosition>> messages = new EnumMap<>(State.class);
+    Function<State, Set<MessagePosition>> findMessages =
+        state ->
+            state == State.SAVED
+                ? store.listSaved(reader)
+                : store.listPinned(rooms.stream().map(NamedRoom::roomId).toList());
     List<Interpretation> interpretations = new ArrayList<>();
     for (SearchQuery each : query.interpretations()) {
       new SearchFilterResolver(
               rooms,
               name -> users.computeIfAbsent(name, _ -> store.findUsersByName(reader, name)),
+              state -> messages.computeIfAbsent(state, findMessages),
               namePartsCache)
           .select(each)
           .ifPresent(selection -> interpretations.add(new Interpretation(each, selection)));
@@ -92,7 +109,7 @@ final class SearchFilterResolver {
     Set<RoomId> roomIds =
         in == null ? rooms.stream().map(NamedRoom::roomId).collect(Collectors.toSet()) : in;
     roomIds.removeAll(notIn);
-    if (roomIds.isEmpty() || (from != null && from.isEmpty())) {
+    if (roomIds.isEmpty() || (from != null && from.isEmpty()) || (only != null && only.isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -105,7 +122,10 @@ final class SearchFilterResolver {
             start,
             end,
             has,
-            hasNot));
+            hasNot,
+            only == null && except.isEmpty() && inThread == null
+                ? null
+                : new Subset(only, except, inThread)));
   }
 
   private static List<Phrase> limitPhrases(List<Phrase> phrases) {
@@ -136,6 +156,20 @@ final class SearchFilterResolver {
       case Condition.Before(Instant moment) -> narrowTimeRange(required, moment);
       case Condition.After(Instant moment) -> narrowTimeRange(!required, moment);
       case Condition.Has(Kind kind) -> (required ? has : hasNot).add(kind);
+      case Condition.Is(State state) -> narrowToState(state, required);
+    }
+  }
+
+  private void narrowToState(State state, boolean required) {
+    if (state == State.THREAD) {
+      only = inThread == null || inThread == required ? only : new HashSet<>();
+      inThread = required;
+    } else if (!required) {
+      except.addAll(messagesByState.apply(state));
+    } else if (only == null) {
+      only = new HashSet<>(messagesByState.apply(state));
+    } else {
+      only.retainAll(messagesByState.apply(state));
     }
   }
 

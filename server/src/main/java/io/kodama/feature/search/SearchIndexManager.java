@@ -2,6 +2,7 @@ package io.kodama.feature.search;
 
 import io.kodama.feature.search.index.DamagedIndexException;
 import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.HitSource;
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
@@ -71,8 +72,8 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
    */
   public record ActiveIndex(SearchIndex index, boolean isComplete) implements HitSource {
     @Override
-    public List<SearchIndex.Hit> find(HitQuery query) throws IOException {
-      return query.runOn(index);
+    public HitReply find(HitQuery query) throws IOException {
+      return query.runOn(index, isComplete);
     }
   }
 
@@ -177,6 +178,12 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
   /** See {@link SearchFeature#problem}. */
   Optional<String> problem() {
     return Optional.ofNullable(problem);
+  }
+
+  /** Returns the number of indexed messages, or 0 without an index. */
+  long messageCount() {
+    IndexGeneration current = active;
+    return current == null ? 0 : current.index().messageCount();
   }
 
   @Override

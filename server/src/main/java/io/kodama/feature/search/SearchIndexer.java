@@ -62,6 +62,7 @@ final class SearchIndexer implements AutoCloseable {
   private final SearchIndex index;
   private final InstantSource clock;
   private final IndexCheckpoints positions;
+  private final FileTextIndexer fileTexts;
   private final IndexThrottle throttle;
   private final Duration searchTimeout;
   private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
@@ -104,6 +105,7 @@ final class SearchIndexer implements AutoCloseable {
     this.store = store;
     this.index = index;
     this.positions = index.checkpoints();
+    this.fileTexts = new FileTextIndexer(store, index, positions);
     this.throttle = throttle;
     this.clock = clock;
     this.lastCommit = clock.instant();
@@ -176,11 +178,14 @@ final class SearchIndexer implements AutoCloseable {
           return true;
         }
       }
+      // One batch in each run, so that the texts of many old files do not delay new messages.
+      boolean hasNewTexts = !closing && fileTexts.indexBatch();
+      dirty |= hasNewTexts;
       updateCaughtUp();
       ended = passesStarted;
       commitIfDue();
       // A resumed pass has missed the changes that were signaled between its runs.
-      return isResumed || !caughtUp || backlog > 0;
+      return isResumed || !caughtUp || backlog > 0 || hasNewTexts;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
@@ -201,6 +206,7 @@ final class SearchIndexer implements AutoCloseable {
   private IndexBatchReader startPass() throws IOException {
     long pass = passesStarted + 1;
     passesStarted = pass;
+    fileTexts.skipIfEmpty();
     pollHeads();
     passSize = backlog;
     return new IndexBatchReader(store, pendingRanges());
@@ -287,7 +293,7 @@ final class SearchIndexer implements AutoCloseable {
   }
 
   private void indexBatch(Batch batch) throws IOException {
-    index.add(batch.messages());
+    index.add(batch.messages(), store.fileTexts());
     batch
         .messageRanges()
         .forEach(
@@ -301,7 +307,8 @@ final class SearchIndexer implements AutoCloseable {
             .filter(
                 message ->
                     message.seq() <= positionOf(message.roomId()).seq() && hasChangedText(message))
-            .toList());
+            .toList(),
+        store.fileTexts());
     batch
         .changeRanges()
         .forEach(

@@ -11,11 +11,14 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.MessageChangeStore;
+import io.kodama.feature.search.CloseMatchVerifier.CloseMatch;
+import io.kodama.feature.search.CloseMatchVerifier.FileMatch;
+import io.kodama.feature.search.SearchService.ClosePage;
 import io.kodama.feature.search.SearchService.Order;
 import io.kodama.feature.search.SearchService.Page;
-import io.kodama.feature.search.SearchService.SearchResult;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
+import io.kodama.model.FoldedText.Span;
 import io.kodama.model.Message;
 import io.kodama.platform.db.TimeCursor;
 import java.io.IOException;
@@ -45,14 +48,29 @@ record SearchRoutes(
     return List.of(Endpoint.of("GET", "/search", READ, this::search));
   }
 
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   record SearchResponse(
       List<SearchHit> messages,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor,
+      @Nullable List<SearchHit> closeMatches,
+      @Nullable List<SearchHit> threads,
+      @Nullable String nextCursor,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean incomplete) {}
 
   record SearchHit(
       @JsonUnwrapped Message message,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<List<Integer>> matches,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<FileHit> fileMatches) {}
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record FileHit(
+      String fileId, String excerpt, List<List<Integer>> matches, @Nullable Integer page) {
+
+    static FileHit of(FileMatch match) {
+      Excerpt excerpt = match.excerpt();
+      return new FileHit(
+          match.file().toString(), excerpt.text(), ranges(excerpt.matches()), match.page());
+    }
+  }
 
   private ApiResponse search(ApiRequest request) {
     String text = RequestFields.required(request.queryText("q", MAX_QUERY_LENGTH), "q");
@@ -65,12 +83,25 @@ record SearchRoutes(
     Order order = parseOrder(request.queryText("sort"));
     SearchService scope = request.queryFlag("preview") ? service.withPreviews() : service;
 
+    boolean close = request.queryFlag("close");
+    String cursor = cursor(request, order);
+    int limit = request.limit(200, 50);
     try {
+      if (!close) {
+        Page page = scope.search(request.userId(), query, order, cursor, limit);
+        return ApiResponse.ok(
+            new SearchResponse(
+                toHits(request, page), null, null, page.nextCursor(), !page.isComplete()));
+      }
+      boolean isFirst = request.queryText("cursor") == null;
+      ClosePage page = scope.searchClose(request.userId(), query, order, cursor, isFirst, limit);
       return ApiResponse.ok(
-          toResponse(
-              request,
-              scope.search(
-                  request.userId(), query, order, cursor(request, order), request.limit(200, 50))));
+          new SearchResponse(
+              toHits(request, page.exact()),
+              toHits(request, page.close()),
+              toHits(request, page.threads()),
+              page.exact().nextCursor(),
+              !page.isComplete()));
     } catch (IOException e) {
       // SearchIndexManager or ClusterIndexes logs the cause.
       throw unavailable();
@@ -85,18 +116,28 @@ record SearchRoutes(
         : cursor;
   }
 
-  private SearchResponse toResponse(ApiRequest request, Page page) {
-    List<SearchResult> found = page.found();
-    List<Message> messages = found.stream().map(SearchResult::message).toList();
-    List<SearchHit> hits = new ArrayList<>();
-    for (Message message : changes.withOwnReactions(request.viewer(), messages)) {
-      hits.add(new SearchHit(message, matchRanges(found.get(hits.size()))));
-    }
-    return new SearchResponse(hits, page.nextCursor(), !page.isComplete());
+  private List<SearchHit> toHits(ApiRequest request, Page page) {
+    return toHits(
+        request,
+        page.found().stream()
+            .map(found -> new CloseMatch(found.message(), found.matches(), List.of()))
+            .toList());
   }
 
-  private static List<List<Integer>> matchRanges(SearchResult found) {
-    return found.matches().stream().map(span -> List.of(span.from(), span.to())).toList();
+  private List<SearchHit> toHits(ApiRequest request, List<CloseMatch> found) {
+    List<Message> messages = found.stream().map(CloseMatch::message).toList();
+    List<SearchHit> hits = new ArrayList<>();
+    for (Message message : changes.withOwnReactions(request.viewer(), messages)) {
+      CloseMatch match = found.get(hits.size());
+      hits.add(
+          new SearchHit(
+              message, ranges(match.matches()), match.files().stream().map(FileHit::of).toList()));
+    }
+    return hits;
+  }
+
+  private static List<List<Integer>> ranges(List<Span> spans) {
+    return spans.stream().map(span -> List.of(span.from(), span.to())).toList();
   }
 
   private static Order parseOrder(@Nullable String sort) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** The queries that search needs: new activity for indexing, and access checks for results. */
 public interface SearchStore {
 
+  FileTextSource fileTexts();
+
   /** Returns a signal that follows every change of the store. */
   ChangeSignal changes();
 
@@ -40,6 +42,9 @@ public interface SearchStore {
   /** Returns the current state of the messages whose last change is in ranges of {@code rev}. */
   List<Message> readChanges(Collection<Range> ranges);
 
+  /** Returns the current state of the existing messages, without a permission check. */
+  List<Message> readAt(List<MessagePosition> positions);
+
   /**
    * One of a user's rooms.
    *
@@ -51,15 +56,22 @@ public interface SearchStore {
   /**
    * Returns the rooms of which a user is a member.
    *
-   * @param nameGroupsByMembers whether to name unnamed groups after their members, which costs a
-   *     lookup for each; otherwise their name is empty
+   * @param nameGroupsByMembers whether to name direct rooms and unnamed groups after their members,
+   *     which costs a lookup for each; otherwise their name is empty
    */
   List<NamedRoom> listRooms(UserId user, boolean nameGroupsByMembers);
 
   /**
    * Returns the users whose username or display name matches a name, fully or otherwise in part.
+   * Without a full match, "me" is the viewer.
    */
   Set<UserId> findUsersByName(UserId viewer, String name);
+
+  /** Returns the most recently pinned messages of some rooms. */
+  Set<MessagePosition> listPinned(Collection<RoomId> rooms);
+
+  /** Returns the messages that a user has saved most recently. */
+  Set<MessagePosition> listSaved(UserId user);
 
   /** Returns a store in which a user's rooms include the channels that they may preview. */
   SearchStore withPreviews();

@@ -25,7 +25,9 @@ import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.http.ErrorReason;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Registration: initial server setup, registration by invitation, and open registration. */
@@ -33,6 +35,7 @@ public record RegistrationRoutes(
     RegistrationService registrations,
     TeamSettingsService teamSettings,
     BooleanSupplier emailEnabled,
+    Supplier<Optional<DemoSignIn>> demo,
     SignInRateLimits limits,
     MembershipPublisher membershipPublisher)
     implements Routes {
@@ -96,7 +99,8 @@ public record RegistrationRoutes(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean meetings,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> emailDomains,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> fixed,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SignInOptions signIn) {}
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SignInOptions signIn,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable DemoSignIn demo) {}
 
   /** The part of the sign-in policy that the sign-in pages need. */
   record SignInOptions(
@@ -131,7 +135,8 @@ public record RegistrationRoutes(
                 ? settings.emailDomains()
                 : List.of(),
             first ? SettingsUpdate.fieldNames(teamSettings.fixed()) : List.of(),
-            SignInOptions.of(policy)));
+            SignInOptions.of(policy),
+            demo.get().orElse(null)));
   }
 
   /** Creates the first administrator. Only one of several concurrent requests succeeds. */

@@ -75,6 +75,7 @@ public final class SignInFeature implements Feature {
   private final InstantSource twoFactorClock;
   private final LogoutResults logoutResults = new LogoutResults();
   private volatile Supplier<Optional<PasswordDirectory>> directory = Optional::empty;
+  private volatile Optional<DemoSignIn> demo = Optional.empty();
 
   /**
    * At most half of the cores hash passwords, so that after an outage existing sessions reconnect
@@ -101,6 +102,11 @@ public final class SignInFeature implements Feature {
     this.providerConfigs = providerConfigs;
     this.hasher = hasher;
     this.twoFactorClock = twoFactorClock;
+  }
+
+  /** Publishes accounts and their password to every visitor, until this process stops. */
+  public void offerDemoAccounts(DemoSignIn accounts) {
+    demo = Optional.of(accounts);
   }
 
   public AccountService accounts() {
@@ -236,6 +242,7 @@ public final class SignInFeature implements Feature {
             registrations(),
             teamSettings,
             () -> core.settings().get(MailSettings.GROUP).isPresent(),
+            () -> demo,
             limits,
             api.membershipPublisher()));
     api.add(new AuthRoutes(accounts, rules, limits, failures));

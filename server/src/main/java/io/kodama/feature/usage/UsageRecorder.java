@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /**
  * Derives the usage statistics from stored messages, sessions and presence. Everything counts for
@@ -37,26 +38,35 @@ record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
     return countMessages(maxMessages);
   }
 
+  /** Sessions come first, because a later visit hides the earlier uses of a session. */
   private void recordVisits() {
-    boolean hasPresence = true;
-    List<UserId> users = store.listUsers(0, BATCH_SIZE);
-    while (!users.isEmpty()) {
-      List<Activity> visits = new ArrayList<>(store.listSessionUses(users));
-      if (hasPresence) {
-        Optional<List<Presence.Status>> statuses =
-            TimedWaits.await(presence.statuses(users), PRESENCE_TIMEOUT, "reading presence");
-        hasPresence = statuses.isPresent();
-        for (Presence.Status status : statuses.orElse(List.of())) {
-          if (status.lastSeen() != null) {
-            visits.add(new Activity(status.userId(), status.lastSeen()));
-          }
+    for (List<UserId> users : batches(store.listUsersWithUnrecordedUse())) {
+      addVisits(store.listSessionUses(users));
+    }
+    for (List<UserId> users : batches(store.listUsers())) {
+      Optional<List<Presence.Status>> statuses =
+          TimedWaits.await(presence.statuses(users), PRESENCE_TIMEOUT, "reading presence");
+      if (statuses.isEmpty()) {
+        return;
+      }
+      List<Activity> visits = new ArrayList<>();
+      for (Presence.Status status : statuses.get()) {
+        if (status.lastSeen() != null) {
+          visits.add(new Activity(status.userId(), status.lastSeen()));
         }
       }
-      if (!visits.isEmpty()) {
-        store.addVisits(visits);
-      }
-      users = store.listUsers(users.getLast().value(), BATCH_SIZE);
+      addVisits(visits);
     }
+  }
+
+  private void addVisits(List<Activity> visits) {
+    if (!visits.isEmpty()) {
+      store.addVisits(visits);
+    }
+  }
+
+  private static List<List<UserId>> batches(List<UserId> users) {
+    return users.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList();
   }
 
   private boolean countMessages(int maxMessages) {

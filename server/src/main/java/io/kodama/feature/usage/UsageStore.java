@@ -29,6 +29,8 @@ record UsageStore(ChatDatabase database) {
       List.of(Sql.of("expire_days"), Sql.of("expire_activity"), Sql.of("expire_cursors"));
   private static final Sql LOCK_USAGE = Sql.of("lock_usage");
   private static final Sql LIST_USERS = Sql.of("list_users");
+  private static final Sql LIST_USERS_WITH_UNRECORDED_USE =
+      Sql.of("list_users_with_unrecorded_use");
   private static final Sql LIST_SESSION_USES = Sql.of("list_session_uses");
   private static final Sql ADD_ACTIVITY = Sql.of("add_activity");
   private static final Sql LIST_UNCOUNTED = Sql.of("list_uncounted");
@@ -51,12 +53,13 @@ record UsageStore(ChatDatabase database) {
       @Nullable Long fileBytes,
       @Nullable Long databaseBytes) {}
 
-  List<UserId> listUsers(long after, int limit) {
-    return database
-        .query(LIST_USERS)
-        .set("after", after)
-        .set("limit", limit)
-        .all(row -> new UserId(row.getLong(1)));
+  List<UserId> listUsers() {
+    return database.query(LIST_USERS).all(row -> new UserId(row.getLong(1)));
+  }
+
+  /** Returns the users who have used a session since they were last seen. */
+  List<UserId> listUsersWithUnrecordedUse() {
+    return database.query(LIST_USERS_WITH_UNRECORDED_USE).all(row -> new UserId(row.getLong(1)));
   }
 
   List<Activity> listSessionUses(List<UserId> users) {

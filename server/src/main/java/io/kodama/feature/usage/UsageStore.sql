@@ -2,7 +2,13 @@
 SELECT pg_advisory_xact_lock(hashtext('usage statistics'), 0)
 
 -- name: list_users
-SELECT user_id FROM users WHERE user_id > :after AND NOT former AND NOT is_bot ORDER BY user_id LIMIT :limit
+-- All users except bots, from the index of roles.
+SELECT user_id FROM users WHERE {user_role_order} < '5' AND NOT former
+
+-- name: list_users_with_unrecorded_use
+SELECT user_id FROM (
+  SELECT user_id, NULL::timestamptz AS used_at, last_seen_at FROM user_activity UNION ALL SELECT *, NULL FROM ({session_uses}) s) facts
+GROUP BY user_id HAVING max(used_at) > coalesce(max(last_seen_at), '-infinity') ORDER BY user_id
 
 -- name: list_session_uses
 -- The last sign-in or token refresh of each user and day that is not recorded yet.

@@ -2,6 +2,7 @@ package io.kodama.feature.users;
 
 import static io.kodama.core.rest.Permission.WRITE;
 
+import io.kodama.core.api.CoreStores;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
@@ -52,17 +53,19 @@ public final class AvatarRoutes implements Routes {
           "Cross-Origin-Resource-Policy", "cross-origin");
 
   private final ProfileStore profiles;
+  private final OwnProfiles own;
   private final UploadPolicy uploads;
   private final ApiRateLimits limits;
   private final TeamSettingsService teamSettings;
   private final AvatarProcessor resizer = new AvatarProcessor(RESIZE_TIMEOUT);
 
   public AvatarRoutes(
-      ProfileStore profiles,
+      CoreStores stores,
       UploadPolicy uploads,
       ApiRateLimits limits,
       TeamSettingsService teamSettings) {
-    this.profiles = profiles;
+    this.profiles = stores.profiles();
+    this.own = new OwnProfiles(stores.guard());
     this.uploads = uploads;
     this.limits = limits;
     this.teamSettings = teamSettings;
@@ -79,6 +82,7 @@ public final class AvatarRoutes implements Routes {
   }
 
   private ApiResponse put(ApiRequest request) {
+    own.requireEditable(request);
     limits.checkProfileChange(request.userId());
     byte[] image = request.body().getBytes();
     uploads.requireUploadable(image);
@@ -110,6 +114,7 @@ public final class AvatarRoutes implements Routes {
   }
 
   private ApiResponse delete(ApiRequest request) {
+    own.requireEditable(request);
     limits.checkProfileChange(request.userId());
     return replace(request, null);
   }
@@ -119,7 +124,8 @@ public final class AvatarRoutes implements Routes {
         SelfView.of(
             profiles.setAvatar(request.userId(), avatar).orElseThrow(ApiException::userDeleted),
             request.requireUser(),
-            teamSettings));
+            teamSettings,
+            own));
   }
 
   private ApiResponse get(ApiRequest request) {

@@ -4,6 +4,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.ProfileField;
 import io.kodama.model.Normalization;
 import io.kodama.model.ReactionText;
 import io.kodama.model.VisibleText;
@@ -15,14 +16,16 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Validates profile fields, in the manner of {@link RequestFields}. */
-final class ProfileFields {
+public final class ProfileFields {
 
   private static final int MAX_READING_CODE_POINTS = 64;
 
@@ -58,6 +61,30 @@ final class ProfileFields {
           .withField("reading");
     }
     return reading;
+  }
+
+  /** Validates the fields that are not null. An empty string in the result clears a field. */
+  public static Map<ProfileField, String> details(
+      @Nullable String jobTitle, @Nullable String department, @Nullable String phone) {
+    Map<ProfileField, String> details = new EnumMap<>(ProfileField.class);
+    put(details, ProfileField.JOB_TITLE, jobTitle);
+    put(details, ProfileField.DEPARTMENT, department);
+    put(details, ProfileField.PHONE, phone);
+    return details;
+  }
+
+  private static void put(
+      Map<ProfileField, String> details, ProfileField field, @Nullable String text) {
+    if (text == null) {
+      return;
+    }
+    if (!isSingleLine(text.strip(), field.maxLength())) {
+      throw ApiException.invalid(
+              "%s must be one line of up to %d characters"
+                  .formatted(field.key(), field.maxLength()))
+          .withField(field.key());
+    }
+    details.put(field, field.sanitize(text));
   }
 
   static Status status(StatusFields fields, Instant now) {

@@ -15,9 +15,11 @@ record SelfView(
     boolean offlineStorage,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) int serverRetentionDays,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean userManager,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
     List<String> permissions) {
 
-  static SelfView of(UserProfile user, Caller.Person caller, TeamSettingsService settings) {
+  static SelfView of(
+      UserProfile user, Caller.Person caller, TeamSettingsService settings, OwnProfiles own) {
     TeamConfig team = settings.current();
     List<String> permissions =
         settings.permissions().of(caller.grantee(), team).stream()
@@ -29,6 +31,7 @@ record SelfView(
         team.offlineStorage(),
         team.retentionDays(),
         caller.userManager(),
+        own.isManaged(user),
         permissions);
   }
 }

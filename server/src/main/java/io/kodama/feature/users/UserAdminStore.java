@@ -6,17 +6,22 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.ParticipationErasure;
+import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.ProfileDetailsStore;
 import io.kodama.core.user.StatusChange;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.users.UserSummary.AccountRole;
+import io.kodama.model.ApplicationFields;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -61,7 +66,10 @@ public record UserAdminStore(ChatDatabase database) {
         SqlValues.instantOrNull(row, "last_used_at"),
         row.getBoolean("is_bot"),
         AccountAccess.read(row),
-        row.getBoolean("is_user_manager"));
+        row.getBoolean("is_user_manager"),
+        ProfileDetailsStore.read(row),
+        row.getBoolean("is_managed"),
+        Rows.applicationFields(row));
   }
 
   /** Returns the status of each of these lowercase email addresses that is in use. */
@@ -143,6 +151,13 @@ public record UserAdminStore(ChatDatabase database) {
     write(connection, user, email, admin, userManager, sources, access);
     if (change.displayName().isPresent()) {
       UserStore.rename(connection, user, change.displayName().get());
+    }
+    List<ProfileField> edited = new ProfileDetailsStore(connection).edit(user, change.details());
+    if (!edited.isEmpty()) {
+      new AuditLogWriter(connection, by, now)
+          .add(
+              ProfileDetailsStore.withChanges(Action.USER_CHANGED.on(user), edited)
+                  .withDetail("profile"));
     }
     if (deactivated != before.deactivated()) {
       // Also on reactivation, so that credentials issued in between do not become valid.
@@ -327,7 +342,10 @@ public record UserAdminStore(ChatDatabase database) {
       @Nullable Instant lastUsedAt,
       boolean bot,
       AccountAccess access,
-      boolean userManager) {
+      boolean userManager,
+      ProfileDetails details,
+      boolean managed,
+      ApplicationFields application) {
 
     public boolean deactivated() {
       return !deactivatedBy.isEmpty();
@@ -351,7 +369,20 @@ public record UserAdminStore(ChatDatabase database) {
       Optional<StatusChange> status,
       Optional<Boolean> guest,
       Optional<Expiry> expiry,
-      Optional<Boolean> userManager) {
+      Optional<Boolean> userManager,
+      Map<ProfileField, String> details) {
+
+    /** An update that keeps the job title, department and phone number. */
+    public Update(
+        Optional<String> displayName,
+        Optional<String> email,
+        Optional<Boolean> admin,
+        Optional<StatusChange> status,
+        Optional<Boolean> guest,
+        Optional<Expiry> expiry,
+        Optional<Boolean> userManager) {
+      this(displayName, email, admin, status, guest, expiry, userManager, Map.of());
+    }
 
     /** An update that keeps the user manager role. */
     public Update(

@@ -1,7 +1,8 @@
 -- name: find_users
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated, u.deactivated_by,
-  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
-FROM users u JOIN user_summaries s USING (user_id)
+  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source, {profile_details},
+  u.is_managed, p.data, (SELECT external_id FROM external_ids WHERE kind = 'user' AND id = u.user_id) AS external_id
+FROM users u JOIN user_summaries s USING (user_id) LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = u.user_id OFFSET 0) p ON true
 WHERE u.user_id = ANY (:user_ids) AND NOT u.former ORDER BY array_position(:user_ids, u.user_id)
 
 -- name: find_email_statuses
@@ -15,13 +16,15 @@ ORDER BY 2
 
 -- name: lock_user_details
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at, u.email, u.deactivated, u.deactivated_by,
-  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source
-FROM users u JOIN user_summaries s USING (user_id) WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
+  s.last_used_at, u.is_bot, u.is_guest, u.expires_at, u.is_user_manager, s.role, s.two_factor, s.source, {profile_details},
+  u.is_managed, p.data, (SELECT external_id FROM external_ids WHERE kind = 'user' AND id = u.user_id) AS external_id
+FROM users u JOIN user_summaries s USING (user_id) LEFT JOIN LATERAL (SELECT * FROM profiles WHERE user_id = u.user_id OFFSET 0) p ON true
+WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
 -- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.
 UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated, deactivated_by = CASE WHEN :deactivated THEN :sources::text[] END,
-  is_guest = :is_guest, expires_at = :expires_at, is_user_manager = :is_user_manager,
+  is_guest = :is_guest, is_managed = is_managed AND :is_guest, expires_at = :expires_at, is_user_manager = :is_user_manager,
   standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
   shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END
 WHERE user_id = :user_id

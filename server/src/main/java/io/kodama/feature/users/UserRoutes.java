@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ public final class UserRoutes implements Routes {
 
   private final UserVisibility visibility;
   private final ProfileStore profiles;
+  private final OwnProfiles own;
   private final UsernameChanges usernames;
   private final Predicate<UserId> isManaged;
   private final Presence presence;
@@ -64,6 +66,7 @@ public final class UserRoutes implements Routes {
       InstantSource clock) {
     this.visibility = stores.visibility();
     this.profiles = stores.profiles();
+    this.own = new OwnProfiles(stores.guard());
     this.usernames = usernames;
     this.isManaged = isManaged;
     this.presence = presence;
@@ -96,7 +99,10 @@ public final class UserRoutes implements Routes {
       @Nullable String displayName,
       @Nullable String reading,
       @Nullable StatusFields status,
-      @Nullable HoursFields workingHours) {
+      @Nullable HoursFields workingHours,
+      @Nullable String jobTitle,
+      @Nullable String department,
+      @Nullable String phone) {
 
     Update toChange(Instant now) {
       return new Update(
@@ -108,7 +114,8 @@ public final class UserRoutes implements Routes {
           workingHours == null
               ? null
               : RequestFields.within(
-                  "working_hours", () -> ProfileFields.workingHours(workingHours)));
+                  "working_hours", () -> ProfileFields.workingHours(workingHours)),
+          ProfileFields.details(jobTitle, department, phone));
     }
   }
 
@@ -127,12 +134,20 @@ public final class UserRoutes implements Routes {
         SelfView.of(
             findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted),
             request.requireUser(),
-            teamSettings));
+            teamSettings,
+            own));
   }
 
   private ApiResponse updateCurrentUser(ApiRequest request) {
+    own.requireEditable(request);
     UpdateProfileRequest body = request.body(UpdateProfileRequest.class);
     Update change = body.toChange(clock.instant());
+    if (!change.details().isEmpty()) {
+      new ManagedFields(isManaged)
+          .requireUnchanged(
+              findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted),
+              change.details());
+    }
     limits.checkProfileChange(request.userId());
     if (body.username() != null) {
       changeUsername(request, body.username());
@@ -141,7 +156,8 @@ public final class UserRoutes implements Routes {
         SelfView.of(
             profiles.update(request.userId(), change).orElseThrow(ApiException::userDeleted),
             request.requireUser(),
-            teamSettings));
+            teamSettings,
+            own));
   }
 
   private void changeUsername(ApiRequest request, String username) {
@@ -187,11 +203,17 @@ public final class UserRoutes implements Routes {
   }
 
   private ApiResponse search(ApiRequest request) {
-    String text = request.queryText("query");
+    String text = Objects.requireNonNullElse(request.queryText("query"), "");
+    String room = request.queryText("room_id");
     int limit = request.limit(100, 20);
+    UserId viewer = request.userId();
     return ApiResponse.ok(
         new UserList(
-            views.users(visibility.search(request.userId(), text == null ? "" : text, limit))));
+            views.users(
+                room == null
+                    ? visibility.search(viewer, text, limit)
+                    : visibility.searchMembersFirst(
+                        viewer, RequestFields.room(room, "room_id"), text, limit))));
   }
 
   private ApiResponse get(ApiRequest request) {

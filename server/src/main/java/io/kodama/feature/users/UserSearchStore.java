@@ -1,25 +1,32 @@
 package io.kodama.feature.users;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.users.UserAdminStore.UserDetails;
+import io.kodama.feature.users.UserSearch.Sort;
+import io.kodama.feature.users.UserSummary.AccountRole;
 import io.kodama.model.UserId;
-import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.db.UnknownCursorException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Filters, sorts and paginates the administrators' user list. */
 public record UserSearchStore(ChatDatabase database) {
 
-  private static final Sql SEARCH_USERS = Sql.of("search_users");
+  private static final Sql WALK_USERS = Sql.of("walk_users");
+  private static final Sql SCAN_USERS = Sql.of("scan_users");
+
+  private static final Set<Sort> INDEXED_SORTS =
+      Set.of(Sort.CREATED, Sort.NAME, Sort.USERNAME, Sort.ROLE, Sort.STATUS);
+
+  /** If fewer users than one in this many match, a scan is cheaper than following an index. */
+  private static final int WALKED_PAGES = 4;
 
   /**
    * A page of users.
@@ -29,30 +36,7 @@ public record UserSearchStore(ChatDatabase database) {
   public record Result(
       List<UserDetails> users, @Nullable String nextCursor, @Nullable Long total) {}
 
-  /**
-   * A place in the sorted list. In order of creation the key is empty, and the cursor is the ID.
-   */
-  private record Position(long userId, String key) {
-
-    static Position parse(String cursor) {
-      String[] parts = cursor.split("\\.", 2);
-      long userId = KeysetPagination.upperBound(parts[0]);
-      try {
-        String key =
-            parts.length == 1 ? "" : new String(Base64.getUrlDecoder().decode(parts[1]), UTF_8);
-        return new Position(userId, key.replace("\0", ""));
-      } catch (IllegalArgumentException e) {
-        throw new UnknownCursorException();
-      }
-    }
-
-    String cursor() {
-      String encoded = Base64.getUrlEncoder().withoutPadding().encodeToString(key.getBytes(UTF_8));
-      return userId + (key.isEmpty() ? "" : "." + encoded);
-    }
-  }
-
-  private record Match(Position position, long total) {}
+  private record Scan(List<UserPosition> page, long total) {}
 
   /**
    * Returns a page of the matching users.
@@ -60,32 +44,89 @@ public record UserSearchStore(ChatDatabase database) {
    * @throws UnknownCursorException if the cursor is malformed
    */
   public Result search(UserSearch search, @Nullable String cursor, int limit) {
-    Position after = cursor == null ? new Position(Long.MAX_VALUE, "") : Position.parse(cursor);
-    List<Match> matches =
-        database
-            .read(SEARCH_USERS)
+    UserPosition after = cursor == null ? null : UserPosition.parse(cursor);
+    List<UserPosition> found = isIndexed(search) ? walk(search, after, limit + 1) : List.of();
+    boolean isFull = found.size() > limit;
+    Long total = null;
+    if (after == null || !isFull) {
+      Scan scan = scan(search, after, isFull ? 0 : limit + 1);
+      found = isFull ? found : scan.page();
+      total = after == null ? scan.total() : null;
+    }
+    List<UserId> page = found.stream().limit(limit).map(each -> new UserId(each.userId())).toList();
+    return new Result(
+        new UserAdminStore(database).find(page),
+        found.size() > limit ? found.get(limit - 1).cursor() : null,
+        total);
+  }
+
+  /** Returns whether the order has an index, and the filters need no other table or index. */
+  private static boolean isIndexed(UserSearch search) {
+    return INDEXED_SORTS.contains(search.sort())
+        && SqlValues.nameKey(search.text()).isEmpty()
+        && search.twoFactor() == null
+        && search.source() == null
+        && search.activeSince() == null
+        && search.inactiveSince() == null;
+  }
+
+  /** Follows an index for a few pages' worth of users, so the result may be incomplete. */
+  private List<UserPosition> walk(UserSearch search, @Nullable UserPosition after, int limit) {
+    return query(WALK_USERS, search, after, limit)
+        .set("order", filter(search.sort()) + (search.descending() ? " desc" : " asc"))
+        .set("max_rows", WALKED_PAGES * limit)
+        .all(row -> new UserPosition(row.getLong(1), row.getString(2)));
+  }
+
+  private Scan scan(UserSearch search, @Nullable UserPosition after, int limit) {
+    record Row(@Nullable UserPosition position, long total) {}
+    List<Row> rows =
+        query(SCAN_USERS, search, after, limit)
             .set("part", SqlValues.nameKey(search.text()))
             .set("folded", NameSearchKey.normalizeQuery(search.text()))
-            .set("role", filter(search.role()))
-            .set("status", filter(search.status()))
             .set("two_factor", filter(search.twoFactor()))
             .set("source", filter(search.source()))
             .set("active_since", search.activeSince())
             .set("inactive_since", search.inactiveSince())
             .set("sort", search.sort())
             .set("descending", search.descending())
-            .set("is_first", cursor == null)
-            .set("after_key", after.key())
-            .set("after_id", after.userId())
-            .set("limit", limit + 1)
-            .all(row -> new Match(new Position(row.getLong(1), row.getString(2)), row.getLong(3)));
-    List<UserId> page =
-        matches.stream().limit(limit).map(match -> new UserId(match.position().userId())).toList();
-    long total = matches.isEmpty() ? 0 : matches.getFirst().total();
-    return new Result(
-        new UserAdminStore(database).find(page),
-        matches.size() > limit ? matches.get(limit - 1).position().cursor() : null,
-        cursor == null ? total : null);
+            .set(
+                "needs_names",
+                limit > 0 && (search.sort() == Sort.NAME || search.sort() == Sort.USERNAME))
+            .all(
+                row -> {
+                  String key = row.getString(2);
+                  return new Row(
+                      key == null ? null : new UserPosition(row.getLong(1), key), row.getLong(3));
+                });
+    return new Scan(
+        rows.stream().map(Row::position).filter(Objects::nonNull).toList(),
+        rows.getFirst().total());
+  }
+
+  private PooledQuery query(Sql sql, UserSearch search, @Nullable UserPosition after, int limit) {
+    AccountRole role = search.role();
+    AccountRole last =
+        SqlValues.nameKey(search.text()).isEmpty() ? AccountRole.GUEST : AccountRole.BOT;
+    return database
+        .read(sql)
+        .set("first_role", sortKey(role == null ? AccountRole.ADMIN : role))
+        .set("last_role", sortKey(role == null ? last : role))
+        .set("status", filter(search.status()))
+        .set("after_key", after == null ? null : after.key())
+        .set("after_id", after != null ? after.userId() : search.descending() ? Long.MAX_VALUE : 0)
+        .set("limit", limit);
+  }
+
+  /** The same as the SQL fragment {@code user_role_order}. */
+  private static String sortKey(AccountRole role) {
+    return switch (role) {
+      case ADMIN -> "1";
+      case USER_MANAGER -> "2";
+      case MEMBER -> "3";
+      case GUEST -> "4";
+      case BOT -> "5";
+    };
   }
 
   private static String filter(@Nullable Object value) {

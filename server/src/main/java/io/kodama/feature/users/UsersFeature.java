@@ -58,8 +58,13 @@ public record UsersFeature(CoreServices core) implements Feature {
             core.teamSettings(),
             core.clock()));
     api.add(
-        new AvatarRoutes(
-            core.stores().profiles(), UploadPolicy.of(core), api.limits(), core.teamSettings()));
+        new DirectoryRoutes(
+            new DirectoryStore(core.database()),
+            core.stores().visibility(),
+            new ManagedFields(api::isManaged),
+            core.clock()));
+    api.add(
+        new AvatarRoutes(core.stores(), UploadPolicy.of(core), api.limits(), core.teamSettings()));
     api.add(
         new ReconnectRoutes(
             api.api().parts(),

@@ -50,6 +50,7 @@ public enum TextKey {
   SUMMARY_FORWARDED("summary.forwarded", "text"),
   SUMMARY_FILE("summary.file", "name"),
   SUMMARY_FILES("summary.files", "names"),
+  SUMMARY_VOICE("summary.voice", "duration"),
   SUMMARY_WRITING("summary.writing"),
   SUMMARY_DELETED("summary.deleted"),
   NETWORK_TITLE("network.title"),
@@ -106,6 +107,8 @@ public enum TextKey {
   HEALTH_REQUIREMENT_UNMET_REMEDY("health.requirementUnmet.remedy"),
   HEALTH_SCANNER_UNAVAILABLE_SUMMARY("health.scannerUnavailable.summary"),
   HEALTH_SCANNER_UNAVAILABLE_REMEDY("health.scannerUnavailable.remedy"),
+  HEALTH_SEARCH_INDEX_FULL_SUMMARY("health.searchIndexFull.summary"),
+  HEALTH_SEARCH_INDEX_FULL_REMEDY("health.searchIndexFull.remedy"),
   HEALTH_SEARCH_UNAVAILABLE_SUMMARY("health.searchUnavailable.summary"),
   HEALTH_SEARCH_UNAVAILABLE_REMEDY("health.searchUnavailable.remedy");
 

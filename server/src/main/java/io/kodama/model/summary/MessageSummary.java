@@ -13,13 +13,15 @@ import io.kodama.model.UserId;
 import io.kodama.model.i18n.TextKey;
 import io.kodama.model.i18n.Translator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Describes a message in one line of plain text: its text, poll, forwarded text and file names. The
- * web app's {@code content/summary.ts} implements the same rules, and {@code
+ * Describes a message in one line of plain text: its text, poll, forwarded text, voice messages and
+ * file names. The web app's {@code content/summary.ts} implements the same rules, and {@code
  * docs/wire/summary.json} holds both to the same results. Thread-safe.
  *
  * @param displayNames the mentioned users that the reader may see
@@ -74,10 +76,20 @@ public record MessageSummary(
                 message.ownText())
             : "";
     String options = pollOptions(message).map(this::plain).collect(joining(" / "));
-    List<String> files = message.allFiles().stream().map(Attachment::name).toList();
+    String voiceMessages =
+        message.allFiles().stream()
+            .filter(Attachment::isVoiceMessage)
+            .map(file -> language.text(TextKey.SUMMARY_VOICE, durationOf(file)))
+            .collect(joining(" · "));
+    List<String> files =
+        message.allFiles().stream()
+            .filter(file -> !file.isVoiceMessage())
+            .map(Attachment::name)
+            .toList();
     return join(
         options.isEmpty() ? text : labelled(language, TextKey.SUMMARY_POLL, join(text, options)),
         labelled(language, TextKey.SUMMARY_FORWARDED, plain(extras.forwardedText())),
+        voiceMessages,
         labelled(
             language,
             files.size() == 1 ? TextKey.SUMMARY_FILE : TextKey.SUMMARY_FILES,
@@ -92,6 +104,12 @@ public record MessageSummary(
   private static Stream<String> pollOptions(Message message) {
     Poll poll = message.extras().poll();
     return poll == null ? Stream.empty() : poll.options().stream().map(Poll.Option::text);
+  }
+
+  /** Formats minutes and seconds, such as {@code 1:05}, but never {@code 0:00}. */
+  private static String durationOf(Attachment voiceMessage) {
+    long seconds = Math.max(1, (Objects.requireNonNull(voiceMessage.durationMs()) + 500) / 1000);
+    return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
   }
 
   private static String labelled(Translator language, TextKey label, String text) {

@@ -53,6 +53,11 @@ public record Config(
     return new ServiceLogins(fixed).redisUrl();
   }
 
+  /** Like {@link #redisUrl}, for the optional Redis Cluster of the live events. */
+  public String redisLiveUrl() {
+    return new ServiceLogins(fixed).redisLiveUrl();
+  }
+
   /** Returns the Sentinels' credentials, whose password may be empty. Reads the secret files. */
   public ServiceCredentials redisSentinel() {
     return new ServiceLogins(fixed).redisSentinel();

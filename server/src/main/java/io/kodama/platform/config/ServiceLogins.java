@@ -7,6 +7,7 @@ import static io.kodama.platform.config.ServiceSettings.DB_USER;
 import static io.kodama.platform.config.ServiceSettings.RABBIT_PASSWORD;
 import static io.kodama.platform.config.ServiceSettings.RABBIT_URLS;
 import static io.kodama.platform.config.ServiceSettings.RABBIT_USER;
+import static io.kodama.platform.config.ServiceSettings.REDIS_LIVE_URL;
 import static io.kodama.platform.config.ServiceSettings.REDIS_PASSWORD;
 import static io.kodama.platform.config.ServiceSettings.REDIS_SENTINEL_PASSWORD;
 import static io.kodama.platform.config.ServiceSettings.REDIS_SENTINEL_USER;
@@ -34,6 +35,7 @@ record ServiceLogins(SettingValues values) {
     }
     if (composition == Composition.CLUSTER) {
       check(this::redisUrl);
+      check(this::redisLiveUrl);
       check(this::rabbitUrls);
     }
   }
@@ -108,6 +110,15 @@ record ServiceLogins(SettingValues values) {
             REDIS_URL,
             "redis://USER:PASSWORD@HOST:PORT, or rediss:// for TLS",
             text -> text.isEmpty() ? text : ServiceUrl.redis(text));
+    return credentials(REDIS_USER, REDIS_PASSWORD).addTo(url);
+  }
+
+  String redisLiveUrl() {
+    String url =
+        url(
+            REDIS_LIVE_URL,
+            "redis://USER:PASSWORD@HOST:PORT,HOST:PORT, or rediss:// for TLS",
+            text -> text.isEmpty() ? text : ServiceUrl.redisCluster(text));
     return credentials(REDIS_USER, REDIS_PASSWORD).addTo(url);
   }
 

@@ -65,8 +65,16 @@ public final class ServiceSettings {
               "",
               "The URL of the cluster's Redis, version 7 or newer: redis://host:port, or"
                   + " redis-sentinel://host:port,host:port,…#name for Sentinel. All data in Redis"
-                  + " can be rebuilt. Redis Cluster (cluster mode) is not supported. Use rediss://"
+                  + " can be rebuilt. It must not run in cluster mode. Use rediss://"
                   + " for TLS. valkey:// and valkeys:// are aliases."));
+  static final Setting<String> REDIS_LIVE_URL =
+      SECTION.clusterOnly(
+          SECTION.secret(
+              "redis.live-url",
+              "",
+              "The URL of a Redis Cluster (cluster mode) for live events, with one or more of its"
+                  + " nodes: redis://host:port,host:port. Without it, live events use redis.url."
+                  + " All gateways and API servers must use the same Redis Cluster."));
   static final Setting<String> REDIS_USER =
       SECTION.add(
           "redis.user",

@@ -85,6 +85,16 @@ public record ServiceUrl(
     return url.format(scheme, url.rest);
   }
 
+  /** Returns the URL of a Redis Cluster, with one or more nodes. */
+  static String redisCluster(String text) {
+    String normalized = redis(text);
+    ServiceUrl url = parse(normalized);
+    require(url.scheme.matches("rediss?"), "the scheme is not redis or rediss");
+    require(!url.hosts.matches("[,:].*|.*,(?:[,:].*)?"), "a host is missing");
+    require(url.rest.matches("(/0?)?([?#].*)?"), "a Redis Cluster has only database 0");
+    return normalized;
+  }
+
   /** Returns an AMQP URL in the form that the client library reads. */
   static String amqp(String text) {
     ServiceUrl url = parse(text);

@@ -27,8 +27,9 @@ public final class DatabasePreflight {
    * The outcome of the checks.
    *
    * @param isNew whether the database has none of Kodama's tables yet
+   * @param connectionLimit the connections that the server, the database and the role allow
    */
-  public record Result(boolean isNew, List<UnmetRequirement> unmet) {}
+  public record Result(boolean isNew, List<UnmetRequirement> unmet, int connectionLimit) {}
 
   record ServerFacts(
       int version,
@@ -96,7 +97,7 @@ public final class DatabasePreflight {
     } else {
       checkTables(connection);
     }
-    return new Result(isNew, List.copyOf(unmet));
+    return new Result(isNew, List.copyOf(unmet), server.connectionLimit());
   }
 
   private void checkServer(ServerFacts server) {

@@ -94,6 +94,10 @@ public final class ReadCache<K, V> {
     active.get(this).synchronous().put(key, value);
   }
 
+  public void remove(K key) {
+    active.get(this).synchronous().invalidate(key);
+  }
+
   /**
    * Runs a comparison of a hit with the store, for an {@code assert}. It uses another thread, so
    * that its statements are not attributed to the request. A failed read proves nothing.

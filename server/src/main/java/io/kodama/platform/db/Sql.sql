@@ -5,7 +5,7 @@
 SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
 FROM room_members m CROSS JOIN LATERAL (
   SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-    admins_only, equal_rights, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
+    admins_only, managed, data, equal_rights, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
     direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
   FROM rooms WHERE room_id = m.room_id OFFSET 0) r
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -13,14 +13,17 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL
 -- name: room_summary
 -- The columns that RoomListReader reads, for a row "r" of {member_rooms}.
 r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived, r.role, r.read_seq, r.activity,
-{skipped} AS skipped, r.events_from, r.notify, r.muted_until,
-CASE WHEN r.room_id IN (SELECT room_id FROM thread_followers WHERE user_id = :user_id AND unread_replies > 0)
+r.own_unread_until, r.events_from, r.notify, r.muted_until,
+CASE WHEN EXISTS (SELECT FROM outdated_threads) AND EXISTS (SELECT FROM outdated_threads WHERE room_id = r.room_id)
+  THEN cardinality(unread_threads(r.room_id, r.user_id))
+WHEN r.room_id IN (SELECT room_id FROM thread_followers WHERE user_id = :user_id AND unread_replies > 0)
   THEN (SELECT count(*) FROM thread_followers WHERE user_id = r.user_id AND room_id = r.room_id AND unread_replies > 0) ELSE 0 END AS unread_threads,
 CASE WHEN r.has_details AND EXISTS (
   SELECT FROM mentions WHERE room_id = r.room_id AND user_id IN (0, r.user_id) AND is_on
     AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
 THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END AS unread_mentions,
 (SELECT days FROM room_retention WHERE room_id = r.room_id) AS retention_days, peer.*, r.slow_mode_s, r.topic, r.admins_only,
+r.managed, r.data, CASE WHEN r.managed THEN {room_external_id} END AS external_id,
 {equal_rights} AS equal_rights, r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 
 -- name: room_summary_joins
@@ -28,6 +31,10 @@ THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END AS unread_mentions
 LEFT JOIN LATERAL (
   SELECT {profile}, u.username, u.display_name, u.is_admin, u.created_at AS peer_created_at
   FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id WHERE r.peer_id IS NOT NULL AND u.user_id = r.peer_id OFFSET 0) peer ON true
+
+-- name: room_external_id
+-- The application's ID of the room "r".
+(SELECT external_id FROM external_ids WHERE kind = 'room' AND id = r.room_id)
 
 -- name: notification_type
 -- The room type whose notification rules apply to the room "r". Programs also create large unnamed groups, which are no direct messages.
@@ -62,6 +69,37 @@ coalesce(s.snapshot -> 'responses', '[]') AS responses
 -- name: snapshot_details
 -- The join that those columns need.
 LEFT JOIN LATERAL jsonb_populate_record(NULL::message_changes, s.snapshot -> 'details') c ON true
+
+-- name: timeline_page
+-- Selects the messages at the positions page.seqs, as RoomMessageRow reads them. If there are none, returns one row without a message.
+-- For a message in the external store, returns only its position. A full join is never planned as a nested loop.
+SELECT r.room_id, s.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
+FROM page r
+LEFT JOIN LATERAL (SELECT {seq_ranges} FROM unnest(r.seqs) AS seq) ranges ON true
+LEFT JOIN (
+  LATERAL generate_series(lower(ranges.seqs), upper(ranges.seqs) - 1) AS s (seq)
+  FULL JOIN LATERAL (SELECT * FROM messages WHERE room_id = r.room_id AND {in_seq_range}) m ON m.seq = s.seq
+  FULL JOIN LATERAL (SELECT * FROM message_changes WHERE r.has_details AND room_id = r.room_id AND {in_seq_range}) c ON c.seq = s.seq) ON true
+
+-- name: thread_page
+-- The same for the room "r" and the rows "c" of message_changes.
+SELECT r.room_id, c.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at,
+       {selected_details}, r.last_rev, r.last_seq, {is_large}
+FROM r LEFT JOIN (c FULL JOIN {messages_of_changes} m ON m.seq = c.seq) ON true
+
+-- name: messages_of_changes
+-- The messages of the rows "c" of message_changes.
+(SELECT m.* FROM (SELECT {seq_ranges} FROM c) ranges CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = :room_id AND {in_seq_range}) m)
+
+-- name: seq_ranges
+-- Groups a column seq into ranges of consecutive values, one index scan each. For seq = ANY (...), PostgreSQL 16 and earlier
+-- scan the whole room if the average room is small.
+unnest(range_agg(int8range(seq, seq + 1))) AS seqs
+
+-- name: in_seq_range
+-- Selects the rows in one of those ranges. The limit keeps the subquery from becoming a join.
+seq >= lower(ranges.seqs) AND seq < upper(ranges.seqs) ORDER BY seq LIMIT :limit
 
 -- name: details
 -- The columns of a message_changes row "c", in the order that Rows reads them.
@@ -145,15 +183,69 @@ coalesce((SELECT accepted_at FROM messages WHERE room_id = r.room_id AND seq = r
 
 -- name: profile
 -- The profile of a users row "u" and its profiles row "p", which ProfileStore reads. An expired status is omitted.
-u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id,
+u.user_id, p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id, {profile_details},
 CASE WHEN p.status_until IS NULL OR p.status_until > now() THEN p.status_emoji END AS status_emoji,
 CASE WHEN p.status_until IS NULL OR p.status_until > now() THEN p.status_text END AS status_text,
 p.status_until, u.is_bot, u.deactivated AND NOT u.former AS deactivated, u.is_guest AND NOT u.former AS is_guest
+
+-- name: profile_details
+-- The columns of a profiles row "p" that ProfileDetailsStore reads.
+p.job_title, p.department, p.phone, p.job_title_source, p.department_source, p.phone_source
 
 -- name: user_visible
 -- Whether :viewer may see the users row "u". See UserVisibility.
 (NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
   OR EXISTS (SELECT FROM room_peers WHERE viewer_id = :viewer AND user_id = u.user_id))
+
+-- name: user_name_order
+-- The sort keys of a users row in the administrators' list. Each is the expression of an index. Keys are truncated to keep cursors short.
+-- The first line of a search key is the folded display name, which sorts É with E in every database locale.
+left(coalesce(split_part(search_key, E'\n', 2), display_key), 40)
+
+-- name: in_directory
+-- Whether the users row "u" matches a search of the directory. Each of :terms must occur in a name, the job title or the department.
+NOT u.former AND CASE WHEN cardinality(:terms::text[]) = 0 THEN NOT u.is_bot AND NOT u.deactivated ELSE NOT EXISTS (
+  SELECT FROM unnest(:terms::text[]) AS t (term) WHERE CASE WHEN strpos(u.search_key, term) > 0 THEN false
+    ELSE NOT EXISTS (SELECT FROM profiles WHERE user_id = u.user_id AND strpos(job_key, term) > 0 OFFSET 0) END) END
+
+-- name: directory_visible
+-- Like user_visible, for a long scan that stops early. OFFSET keeps the planner from loading all of a guest's peers first.
+(NOT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest)
+  OR EXISTS (SELECT FROM room_peers WHERE viewer_id = :viewer AND user_id = u.user_id OFFSET 0))
+
+-- name: directory_order
+-- The sort key of a users row in the directory, and the expression of an index. A name that starts with a Han character is sorted by the
+-- last line of its search key, which is the phonetic name or else the username.
+left(coalesce(split_part(search_key, E'\n', CASE WHEN ascii(substr(search_key, 2)) BETWEEN 13312 AND 40959 THEN -2 ELSE 2 END), display_key), 40)
+
+-- name: user_role_order
+-- The user's highest role, from 1 for an administrator to 5 for a bot.
+(CASE WHEN is_bot THEN '5' WHEN is_admin THEN '1' WHEN is_user_manager THEN '2' WHEN is_guest THEN '4' ELSE '3' END)
+
+-- name: user_account_parts
+-- The expression of the index users_account_texts.
+name_parts(username_key || display_key || coalesce(lower(email), ''))
+
+-- name: session_uses
+-- Selects the user and the time of the last use of every session. ORDER BY makes the planner read the indexes, which are smaller than the tables.
+SELECT user_id, greatest(created_at, used_at)
+FROM (SELECT family_id, user_id, created_at FROM refresh_families ORDER BY family_id) f
+LEFT JOIN (SELECT family_id, max(used_at) AS used_at FROM (SELECT family_id, used_at FROM refresh_tokens ORDER BY family_id, used_at) u
+           GROUP BY family_id) t USING (family_id)
+WHERE NOT {has_long_sessions}
+UNION ALL
+SELECT user_id, greatest(created_at, (SELECT max(used_at) FROM refresh_tokens WHERE family_id = f.family_id)) FROM refresh_families f
+WHERE {has_long_sessions}
+
+-- name: has_long_sessions
+-- A session keeps its used refresh tokens. If sessions have many, a lookup per session is cheaper than a pass over the tokens.
+(SELECT t.reltuples > 10 * greatest(f.reltuples, 1) FROM pg_class t, pg_class f
+ WHERE t.oid = 'refresh_tokens'::regclass AND f.oid = 'refresh_families'::regclass)
+
+-- name: room_name_contains
+-- Whether the name of the room "r" contains the folded text :part, which must not be empty. Uses the index rooms_names.
+(r.room_type <> 'direct' AND name_parts(coalesce(r.search_key, E'\n' || r.name_key || E'\n')) @> name_parts(:part)
+  AND strpos(coalesce(r.search_key, E'\n' || r.name_key || E'\n'), :part) > 0)
 
 -- name: user_is_author
 -- Whether the users row "u" wrote in one of the rooms of :viewer. OFFSET keeps the subqueries index lookups.

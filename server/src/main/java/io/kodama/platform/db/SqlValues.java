@@ -6,10 +6,13 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between column values and Java values. */
 public final class SqlValues {
+
+  private static final long POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z").getEpochSecond();
 
   private SqlValues() {}
 
@@ -23,7 +26,7 @@ public final class SqlValues {
   }
 
   public static Instant instant(ResultSet row, int column) throws SQLException {
-    return row.getObject(column, OffsetDateTime.class).toInstant();
+    return Objects.requireNonNull(instantOrNull(row, column));
   }
 
   public static Instant instant(ResultSet row, String label) throws SQLException {
@@ -31,8 +34,20 @@ public final class SqlValues {
   }
 
   public static @Nullable Instant instantOrNull(ResultSet row, int column) throws SQLException {
-    OffsetDateTime time = row.getObject(column, OffsetDateTime.class);
-    return time == null ? null : time.toInstant();
+    byte[] value = row.getBytes(column);
+    if (value == null) {
+      return null;
+    }
+    // The driver creates five objects to convert a time. A prepared statement returns it in binary,
+    // whose first byte is 0 from 2000 to 4283. No text starts with that byte.
+    if (value.length != Long.BYTES || value[0] != 0) {
+      return row.getObject(column, OffsetDateTime.class).toInstant();
+    }
+    long micros = 0;
+    for (byte part : value) {
+      micros = (micros << Byte.SIZE) | Byte.toUnsignedInt(part);
+    }
+    return Instant.ofEpochSecond(POSTGRES_EPOCH + micros / 1_000_000, micros % 1_000_000 * 1000);
   }
 
   public static @Nullable Instant instantOrNull(ResultSet row, String label) throws SQLException {

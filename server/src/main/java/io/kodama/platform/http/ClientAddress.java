@@ -69,10 +69,11 @@ public final class ClientAddress {
    */
   public String serverOrigin(HttpServerRequest request) {
     SocketAddress remote = request.remoteAddress();
-    boolean proxied = remote != null && trustedProxy.test(String.valueOf(remote.hostAddress()));
     boolean secure =
         request.isSSL()
-            || (proxied && "https".equalsIgnoreCase(request.getHeader("X-Forwarded-Proto")));
+            || ("https".equalsIgnoreCase(request.getHeader("X-Forwarded-Proto"))
+                && remote != null
+                && trustedProxy.test(String.valueOf(remote.hostAddress())));
     return (secure ? "https://" : "http://") + request.getHeader("Host");
   }
 
@@ -82,7 +83,8 @@ public final class ClientAddress {
    *     header line instead of extending the existing one
    */
   List<String> candidates(String peer, List<String> forwardedFor, @Nullable String realIp) {
-    List<String> forwarded = trustedProxy.test(peer) ? forwarded(forwardedFor, realIp) : List.of();
+    boolean isForwarded = (!forwardedFor.isEmpty() || realIp != null) && trustedProxy.test(peer);
+    List<String> forwarded = isForwarded ? forwarded(forwardedFor, realIp) : List.of();
     return forwarded.isEmpty() ? List.of(peer) : forwarded;
   }
 

@@ -6,8 +6,8 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 
 /**
- * Routes the requests of the API role to the HTTP API or, for all other paths, to the web app.
- * Callable from any event loop.
+ * Routes the requests of the API role to the HTTP API, the manual or, for all other paths, the web
+ * app. Callable from any event loop.
  */
 public final class SiteRouter implements Handler<HttpServerRequest> {
 
@@ -24,19 +24,23 @@ public final class SiteRouter implements Handler<HttpServerRequest> {
 
   private final Handler<HttpServerRequest> api;
   private final WebUi ui;
+  private final Handler<HttpServerRequest> manual;
 
-  public SiteRouter(Handler<HttpServerRequest> api, WebUi ui) {
+  public SiteRouter(Handler<HttpServerRequest> api, WebUi ui, Handler<HttpServerRequest> manual) {
     this.api = api;
     this.ui = ui;
+    this.manual = manual;
   }
 
   @Override
   public void handle(HttpServerRequest request) {
     String path = request.path();
-    if (isRead(request) && path != null && !isApi(path)) {
-      ui.handle(request);
-    } else {
+    if (!isRead(request) || path == null || isApi(path)) {
       api.handle(request);
+    } else if (Manual.serves(path)) {
+      manual.handle(request);
+    } else {
+      ui.handle(request);
     }
   }
 

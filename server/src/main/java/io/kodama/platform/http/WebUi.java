@@ -41,7 +41,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
         "img-src 'self' data: blob:" + files,
         "font-src 'self'",
         "connect-src 'self'",
-        "media-src 'self'" + files,
+        "media-src 'self' blob:" + files,
         "manifest-src 'self'",
         "worker-src 'self'",
         "base-uri 'none'",
@@ -54,6 +54,9 @@ public final class WebUi implements Handler<HttpServerRequest> {
 
   /** Resources that other sites embed: scripts, and a room in an iframe. */
   private static final String EMBED = "/embed/";
+
+  /** Like {@link #ASSETS}, these names contain a hash of the content. */
+  private static final String EMBED_ASSETS = "/embed/assets/";
 
   /**
    * The OAuth consent page and the single sign-on callback that leads to it. Clients open them in a
@@ -137,7 +140,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
           .putHeader("Cache-Control", "no-store")
           .end("Not found.\n");
     } else {
-      send(request, file, path.startsWith(ASSETS));
+      send(request, file, path.startsWith(ASSETS) || path.startsWith(EMBED_ASSETS));
     }
   }
 
@@ -150,7 +153,7 @@ public final class WebUi implements Handler<HttpServerRequest> {
             && headerContains(request, "Accept", "text/html"));
   }
 
-  private static void send(HttpServerRequest request, StaticFile file, boolean immutable) {
+  static void send(HttpServerRequest request, StaticFile file, boolean immutable) {
     HttpServerResponse response = request.response();
 
     response

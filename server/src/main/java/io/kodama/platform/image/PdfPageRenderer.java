@@ -21,7 +21,7 @@ final class PdfPageRenderer {
   private static final String SIGNATURE = "%PDF-";
 
   /** Taller pages, such as receipts or unpaginated lists, are rendered narrower. */
-  private static final float MAX_HEIGHT = 2f * ThumbnailGenerator.MAX_WIDTH;
+  private static final float MAX_HEIGHT = 2f * ThumbnailRenderer.MAX_WIDTH;
 
   private PdfPageRenderer() {}
 
@@ -36,7 +36,7 @@ final class PdfPageRenderer {
       boolean isRotated = page.getRotation() % 180 != 0;
       float width = isRotated ? cropBox.getHeight() : cropBox.getWidth();
       float height = isRotated ? cropBox.getWidth() : cropBox.getHeight();
-      float scale = Math.min(ThumbnailGenerator.MAX_WIDTH / width, MAX_HEIGHT / height);
+      float scale = Math.min(ThumbnailRenderer.MAX_WIDTH / width, MAX_HEIGHT / height);
       if (!(width * scale >= 1 && height * scale >= 1)) {
         return Optional.empty(); // the page has no usable area
       }

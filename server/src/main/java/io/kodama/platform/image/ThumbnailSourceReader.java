@@ -46,7 +46,7 @@ final class ThumbnailSourceReader {
         return Optional.empty();
       }
       // Subsample so that each pixel of the widest thumbnail still averages four.
-      int step = Math.max(1, Math.min(width, height) / (2 * ThumbnailGenerator.MAX_WIDTH));
+      int step = Math.max(1, Math.min(width, height) / (2 * ThumbnailRenderer.MAX_WIDTH));
       ImageReadParam readParam = reader.getDefaultReadParam();
       readParam.setSourceSubsampling(step, step, 0, 0);
       nativeImageType(reader).ifPresent(readParam::setDestinationType);
@@ -64,14 +64,14 @@ final class ThumbnailSourceReader {
     int width = image.getWidth();
     int height = image.getHeight();
     int displayWidth = swapsDimensions ? height : width;
-    return displayWidth <= ThumbnailGenerator.MAX_WIDTH
+    return displayWidth <= ThumbnailRenderer.MAX_WIDTH
         ? image
         : ImageDownscaler.downscale(
             image, scaledSide(width, displayWidth), scaledSide(height, displayWidth));
   }
 
   private static int scaledSide(int side, int displayWidth) {
-    return Math.max(1, Math.round((float) side * ThumbnailGenerator.MAX_WIDTH / displayWidth));
+    return Math.max(1, Math.round((float) side * ThumbnailRenderer.MAX_WIDTH / displayWidth));
   }
 
   /**

@@ -2,7 +2,13 @@ package io.kodama.platform.media;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -12,15 +18,19 @@ import org.apache.tika.mime.MediaType;
 import org.apache.tika.mime.MimeTypes;
 import org.jspecify.annotations.Nullable;
 
-/** Detects media types from a file's first bytes. Thread-safe. */
+/** Detects media types from a file's content. Thread-safe. */
 public final class ContentType {
 
   /** The number of leading bytes used for detection. */
   public static final int SNIFF_LENGTH = 64 * 1024;
 
-  /** Containers for several audio and video formats, which only the file name distinguishes. */
+  /** Containers for several audio and video formats, which their signature does not distinguish. */
   private static final Set<String> CONTAINERS =
       Set.of("application/x-matroska", "application/ogg", "application/mp4", "video/quicktime");
+
+  /** The types that a signature or name suggests for a file that may have only audio tracks. */
+  private static final Set<String> VIDEO_CONTAINERS =
+      Set.of("video/webm", "video/x-matroska", "video/ogg", "video/mp4", "video/x-m4v");
 
   private static final Set<String> DOCUMENTS = Set.of("application/pdf", "text/plain");
 
@@ -38,6 +48,25 @@ public final class ContentType {
   private static final String SVG = "image/svg+xml";
 
   private ContentType() {}
+
+  /**
+   * Like {@link #of(byte[], String)}, but a WebM, Matroska, Ogg or MP4 file without a video track
+   * is audio. Blocking.
+   */
+  public static String of(Path file, String name) throws IOException {
+    String type;
+    try (InputStream in = Files.newInputStream(file)) {
+      type = of(in.readNBytes(SNIFF_LENGTH), name);
+    }
+    if (!CONTAINERS.contains(type) && !VIDEO_CONTAINERS.contains(type)) {
+      return type;
+    }
+    try (Arena arena = Arena.ofConfined();
+        FileChannel channel = FileChannel.open(file)) {
+      MediaBytes bytes = new MediaBytes(channel.map(MapMode.READ_ONLY, 0, channel.size(), arena));
+      return AudioTracks.audioOnlyType(bytes).orElse(type);
+    }
+  }
 
   /**
    * Detects the media type of a file. The name distinguishes formats with the same signature, such
@@ -58,6 +87,9 @@ public final class ContentType {
 
   /** Returns the media type that the last extension of a file name claims. */
   public static String ofExtension(String name) {
+    if (name.toLowerCase(Locale.ROOT).endsWith(".weba")) {
+      return "audio/webm"; // Tika does not know this extension.
+    }
     int dot = name.lastIndexOf('.');
     String type = detect(new byte[0], dot < 0 ? null : "file" + name.substring(dot));
     return BROWSER_ALIASES.getOrDefault(type, type);

@@ -51,7 +51,7 @@ final class MediaDurations {
       return (double) (file.bigEndian(start + 21, 5) & 0xF_FFFF_FFFFL) / flacRate(file, start);
     } else if (file.matches(0, "OggS")) {
       return ogg(file);
-    } else if (file.matches(0, MatroskaDuration.SIGNATURE)) {
+    } else if (file.matches(0, EbmlElement.SIGNATURE)) {
       return MatroskaDuration.seconds(file);
     }
     return AudioFrameDuration.seconds(file, start);
@@ -160,8 +160,8 @@ final class MediaDurations {
   /** The first pages start one stream each. The duration is that of the first audio stream. */
   private static double ogg(MediaBytes file) {
     long page = 0;
-    for (int i = 0; i < MAX_OGG_STREAMS; i++, page = nextPage(file, page)) {
-      long packet = page + OGG_HEADER + file.byteAt(page + 26);
+    for (int i = 0; i < MAX_OGG_STREAMS; i++, page = nextOggPage(file, page)) {
+      long packet = firstOggPacket(file, page);
       if (file.matches(packet, "OpusHead")) {
         return (lastPosition(file, page) - file.littleEndian(packet + 10, 2)) / 48_000;
       } else if (file.matches(packet, "\1vorbis")) {
@@ -179,7 +179,7 @@ final class MediaDurations {
   private static double lastPosition(MediaBytes file, long first) {
     long stream = file.littleEndian(first + 14, 4);
     long position = 0;
-    for (long page = first; isWholePage(file, page); page = nextPage(file, page)) {
+    for (long page = first; isWholePage(file, page); page = nextOggPage(file, page)) {
       if (file.littleEndian(page + 14, 4) == stream) {
         position = Math.max(position, file.littleEndian(page + 6, 8));
       }
@@ -190,11 +190,15 @@ final class MediaDurations {
   private static boolean isWholePage(MediaBytes file, long page) {
     return page + OGG_HEADER <= file.size()
         && file.matches(page, "OggS")
-        && page + OGG_HEADER + file.byteAt(page + 26) <= file.size()
-        && nextPage(file, page) <= file.size();
+        && firstOggPacket(file, page) <= file.size()
+        && nextOggPage(file, page) <= file.size();
   }
 
-  private static long nextPage(MediaBytes file, long page) {
+  static long firstOggPacket(MediaBytes file, long page) {
+    return page + OGG_HEADER + file.byteAt(page + 26);
+  }
+
+  static long nextOggPage(MediaBytes file, long page) {
     int segments = file.byteAt(page + 26);
     long next = page + OGG_HEADER + segments;
     for (int i = 0; i < segments; i++) {

@@ -3,6 +3,7 @@ package io.kodama.platform.media;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
@@ -30,6 +31,14 @@ final class Mp4Boxes {
 
   /** Real files nest these containers three deep. */
   private static final int MAX_DEPTH = 8;
+
+  /** The position of the handler type in a {@code hdlr} box. */
+  private static final int HANDLER_TYPE = 16;
+
+  enum Track {
+    AUDIO,
+    VIDEO
+  }
 
   private Mp4Boxes() {}
 
@@ -69,6 +78,24 @@ final class Mp4Boxes {
         ? film
         : new VideoMetadata(
             film.width(), film.height(), MediaDurations.millis(fragments.seconds()));
+  }
+
+  /** Returns the kinds of the file's tracks, without others such as subtitles. */
+  static Set<Track> readTracks(MediaBytes file) {
+    Set<Track> tracks = EnumSet.noneOf(Track.class);
+    BiPredicate<ByteBuffer, String> reader =
+        (atom, name) -> {
+          if (name.equals("hdlr") && atom.limit() >= HANDLER_TYPE + 4) {
+            switch (fourLetters(atom, HANDLER_TYPE)) {
+              case "soun" -> tracks.add(Track.AUDIO);
+              case "vide" -> tracks.add(Track.VIDEO);
+              default -> {}
+            }
+          }
+          return false;
+        };
+    visitMetadataBoxes(file, box -> visitBoxes(box, 0, box.limit(), 0, reader));
+    return tracks;
   }
 
   /** Visits the top-level metadata boxes. Returns whether the visitor changed one. */
@@ -137,8 +164,12 @@ final class Mp4Boxes {
   }
 
   private static String name(ByteBuffer atoms, int at) {
-    byte[] name = new byte[4];
-    atoms.get(at + 4, name);
-    return new String(name, ISO_8859_1);
+    return fourLetters(atoms, at + 4);
+  }
+
+  private static String fourLetters(ByteBuffer atoms, int at) {
+    byte[] letters = new byte[4];
+    atoms.get(at, letters);
+    return new String(letters, ISO_8859_1);
   }
 }

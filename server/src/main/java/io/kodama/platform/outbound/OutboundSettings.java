@@ -49,7 +49,7 @@ public final class OutboundSettings {
                   OutboundProxy::parseUrl)),
           "The HTTP proxy for all HTTP and HTTPS requests of the server and its commands. The proxy"
               + " resolves host names, so it must block private addresses. See"
-              + " docs/admin/outbound-proxy.md.");
+              + " docs/admin/firewall.md.");
 
   private static final Setting<ProxyExceptions> PROXY_EXCEPTIONS =
       PROXY.add(

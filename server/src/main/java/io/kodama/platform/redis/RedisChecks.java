@@ -34,7 +34,8 @@ final class RedisChecks {
         throw new ConfigException(
             "redis.url: this Redis runs in cluster mode, which Kodama does not support because its"
                 + " scripts use keys of several hash slots. Use a single Redis, Sentinel, or a"
-                + " managed Redis with cluster mode disabled",
+                + " managed Redis with cluster mode disabled. For live events on a Redis Cluster,"
+                + " set redis.live-url",
             e);
       }
       // Other errors, such as LOADING, are temporary and do not prevent the start.
@@ -52,6 +53,25 @@ final class RedisChecks {
       throw new ConfigException(
           "redis.sentinel-password: the Sentinels rejected the connection (%s). Set redis.sentinel-password, and redis.sentinel-user if they use an ACL user"
               .formatted(error.get()),
+          failure);
+    }
+  }
+
+  /**
+   * Explains a failed connection to a Redis Cluster if its nodes have refused it.
+   *
+   * @throws ConfigException if they have
+   */
+  static void rejectUnusableCluster(RedisException failure) {
+    if (messages(failure).anyMatch(message -> message.contains("cluster support disabled"))) {
+      throw new ConfigException(
+          "redis.live-url: this Redis does not run in cluster mode. Start its nodes with cluster-enabled yes, or remove the setting to keep live events on redis.url",
+          failure);
+    }
+    if (messages(failure)
+        .anyMatch(message -> message.matches("(?s).*(NOAUTH|WRONGPASS|NOPERM).*"))) {
+      throw new ConfigException(
+          "redis.live-url: the Redis Cluster rejected the user or one of its commands. Check the credentials, and grant the commands in deploy/redis/start.sh",
           failure);
     }
   }

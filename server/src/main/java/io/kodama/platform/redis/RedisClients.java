@@ -10,8 +10,6 @@ import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisException;
-import io.lettuce.core.RedisNoScriptException;
-import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.SocketOptions.KeepAliveOptions;
 import io.lettuce.core.SocketOptions.TcpUserTimeoutOptions;
@@ -32,8 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -58,9 +56,9 @@ public final class RedisClients implements AutoCloseable {
   /** The maximum wait for a response. */
   public static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
 
-  private static final RedisCodec<String, byte[]> CODEC =
+  static final RedisCodec<String, byte[]> CODEC =
       RedisCodec.of(StringCodec.UTF8, ByteArrayCodec.INSTANCE);
-  private static final StartupRetry STARTUP_RETRY =
+  static final StartupRetry STARTUP_RETRY =
       new StartupRetry(System::nanoTime, LockSupport::parkNanos);
   private static final Duration TCP_USER_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_QUEUED_COMMANDS = 100_000;
@@ -70,6 +68,7 @@ public final class RedisClients implements AutoCloseable {
   private final RedisFailoverMonitor monitor;
   private final StatefulRedisConnection<String, byte[]> connection;
   private final RedisTiming timing;
+  private final IoThread ioThread;
   private final BackgroundJob timerJob = new BackgroundJob("redis-timer");
   private volatile boolean closed;
   private volatile String channelPrefix = "kodama:";
@@ -80,8 +79,10 @@ public final class RedisClients implements AutoCloseable {
       boolean hasSentinels,
       RedisFailoverMonitor monitor,
       RedisTiming timing,
+      IoThread ioThread,
       boolean waits) {
     this.resources = resources;
+    this.ioThread = ioThread;
     this.timing = timing;
     this.client = client;
     this.monitor = monitor;
@@ -156,34 +157,45 @@ public final class RedisClients implements AutoCloseable {
       boolean waits) {
     RedisEndpoint endpoint = new RedisEndpoint(url, sentinels, timing.commandTimeout());
     RedisFailoverMonitor monitor = new RedisFailoverMonitor(endpoint, timing::nanoTime);
+    IoThread ioThread = new IoThread();
     ClientResources resources =
         RedisResources.create(
             channel -> {
               monitor.addSocket(channel);
+              ioThread.onConnection(channel);
               timing.onConnection(channel.eventLoop());
             });
     RedisClient client = endpoint.createClient(resources);
-    SslOptions.Builder tls = SslOptions.builder();
-    if (endpoint.usesTls()) {
-      tls.trustManager(TrustStore.trustManagers());
-    }
-    client.setOptions(
-        ClientOptions.builder()
-            .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-            .sslOptions(tls.build())
-            .requestQueueSize(MAX_QUEUED_COMMANDS)
-            .replayFilter(command -> true)
-            .timeoutOptions(timeoutOptions(timing))
-            .socketOptions(socketOptions(timing.commandTimeout()))
-            .build());
+    client.setOptions(options(timing, endpoint.usesTls()));
     try {
-      return new RedisClients(resources, client, endpoint.hasSentinels(), monitor, timing, waits);
+      return new RedisClients(
+          resources, client, endpoint.hasSentinels(), monitor, timing, ioThread, waits);
     } catch (RuntimeException e) {
       timing.close();
       client.shutdown();
       RedisResources.shutdown(resources, COMMAND_TIMEOUT);
       throw e;
     }
+  }
+
+  /** Returns the options of this client, for one that connects to another Redis. */
+  ClientOptions options(boolean usesTls) {
+    return options(timing, usesTls);
+  }
+
+  private static ClientOptions options(RedisTiming timing, boolean usesTls) {
+    SslOptions.Builder tls = SslOptions.builder();
+    if (usesTls) {
+      tls.trustManager(TrustStore.trustManagers());
+    }
+    return ClientOptions.builder()
+        .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
+        .sslOptions(tls.build())
+        .requestQueueSize(MAX_QUEUED_COMMANDS)
+        .replayFilter(command -> true)
+        .timeoutOptions(timeoutOptions(timing))
+        .socketOptions(socketOptions(timing.commandTimeout()))
+        .build();
   }
 
   private static TimeoutOptions timeoutOptions(RedisTiming timing) {
@@ -253,34 +265,7 @@ public final class RedisClients implements AutoCloseable {
    * @param args strings, numbers and {@code byte[]}
    */
   public CompletableFuture<List<Object>> run(LuaScript script, List<String> keys, List<?> args) {
-    String[] keyArray = keys.toArray(String[]::new);
-    byte[][] argArray = args.stream().map(RedisClients::bytes).toArray(byte[][]::new);
-    CompletableFuture<List<Object>> cachedRun =
-        send(
-            redis ->
-                redis.<List<Object>>evalsha(
-                    script.sha1(), ScriptOutputType.MULTI, keyArray, argArray));
-    return cachedRun.exceptionallyCompose(
-        failure ->
-            cause(failure) instanceof RedisNoScriptException
-                ? send(
-                    redis ->
-                        redis.<List<Object>>eval(
-                            script.text(), ScriptOutputType.MULTI, keyArray, argArray))
-                : CompletableFuture.failedFuture(cause(failure)));
-  }
-
-  /**
-   * Like {@link #run}, but always sends the script text, which preserves a thread's command order
-   * even if Redis has evicted the script.
-   */
-  public CompletableFuture<List<Object>> runInOrder(
-      LuaScript script, List<String> keys, List<?> args) {
-    String[] keyArray = keys.toArray(String[]::new);
-    byte[][] argArray = args.stream().map(RedisClients::bytes).toArray(byte[][]::new);
-    return send(
-        redis ->
-            redis.<List<Object>>eval(script.text(), ScriptOutputType.MULTI, keyArray, argArray));
+    return script.run(command -> send(command::apply), keys, args);
   }
 
   /**
@@ -313,6 +298,11 @@ public final class RedisClients implements AutoCloseable {
    */
   public Future<?> every(Duration period, Runnable task) {
     return timing.every(period, timerJob.guard(task));
+  }
+
+  /** Returns the thread that receives all replies and messages. Tasks must not block it. */
+  public Executor ioThread() {
+    return ioThread;
   }
 
   /** Returns the monotonic time on the clock that drives {@link #every}. */
@@ -358,14 +348,5 @@ public final class RedisClients implements AutoCloseable {
   /** Decodes a bulk string reply. */
   public static String text(Object reply) {
     return new String((byte[]) reply, StandardCharsets.UTF_8);
-  }
-
-  private static byte[] bytes(Object arg) {
-    return arg instanceof byte[] raw ? raw : arg.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static Throwable cause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 }

@@ -50,6 +50,11 @@ public enum GatedFeature {
   RUNTIME_SETTINGS(V0_4_0, "Storing a runtime setting", "Uses only its configuration file."),
   SSO_EMAIL_LINKS(
       Release.V0_5_0, "Linking single sign-on by email address", "Creates a second account."),
+  MANAGED_ROOMS(
+      Release.V0_5_0,
+      "Creating a managed room or user",
+      "Lets users leave the room, edit the profile and open direct rooms."),
+  MESSAGE_DATA(Release.V0_5_0, "Sending or scheduling a message with data", "Drops the data."),
   OFFLINE_STORAGE(V0_4_0, "Turning off offline storage", "Lets browsers store messages."),
   SLACK_APPS(
       V0_4_0,

@@ -42,6 +42,7 @@ import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiSettings;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.room.PostgresRoomStore;
+import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
@@ -98,11 +99,11 @@ import io.kodama.platform.config.IpNetwork;
 import io.kodama.platform.config.PresenceConfig;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
-import io.kodama.platform.image.ThumbnailGenerator;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.mail.MailTransport;
@@ -192,7 +193,7 @@ public final class ApiFixture {
   private final JobRunner jobs = new JobRunner(metrics, CLOCK);
   private final Vertx vertx = Vertx.vertx();
   private final ExecutorService virtualThreads = Executors.newVirtualThreadPerTaskExecutor();
-  public final ChatDatabase database = TestPostgres.migrated();
+  public final ChatDatabase database;
   private final IdGenerator ids = new IdGenerator(NodeNumber.fixed(1), CLOCK);
   private final TokenStore tokenStore = new TokenStore(database);
   private final MemoryDelivery delivery = new MemoryDelivery("test");
@@ -224,12 +225,11 @@ public final class ApiFixture {
       new MemoryLiveEventBus(1_000, 256 * 1024, System::nanoTime);
   public final MemoryPresence presence =
       new MemoryPresence(new PresenceConfig(Duration.ofHours(1), Duration.ZERO), 20, CLOCK);
-  public final RecordingDeliveryReceiver deliveries = new RecordingDeliveryReceiver();
+  public final RecordingDeliveryReceiver deliveries = new RecordingDeliveryReceiver(delivery);
   private final Path fileFolder = TestFolders.untilExit("kodama-files");
   public final FolderBlobStore blobStore = createBlobStore(fileFolder);
   private final UploadPartStore parts = parts(blobStore);
-  private final ThumbnailGenerator previews =
-      new ThumbnailGenerator(List.of("heif-dec", "heif-convert"));
+  private final FileWorker previews = new FileWorker(List.of("heif-dec", "heif-convert"));
   private final SystemSampler samples =
       new SystemSampler(
           new ProcessSample.Identity("test", "here", List.of("api"), "test", CLOCK.instant()),
@@ -257,6 +257,12 @@ public final class ApiFixture {
   private final SearchService searchService = createSearchService();
 
   public ApiFixture() {
+    this(TestPostgres.migrated());
+  }
+
+  public ApiFixture(ChatDatabase database) {
+    this.database = database;
+    super();
     Options defaults = new Options();
     Features features = features(core(defaults), defaults);
     registrations = features.get(SignInFeature.class).registrations();
@@ -462,6 +468,7 @@ public final class ApiFixture {
             SettingsCatalog.sources().flags(options.config).load(), database, CLOCK);
     settings.onUpdate(() -> runtimeSettings.forEach(RuntimeSettings::refresh));
     runtimeSettings.add(settings);
+    stores.sendingRules().configure(settings.get(BackendSettings.GROUP), LOOPBACK);
     return new CoreServices(
         settings,
         stores,

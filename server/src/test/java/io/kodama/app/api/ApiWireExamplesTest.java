@@ -95,9 +95,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that the server parses the example requests in {@code docs/wire}, and that every
- * documented body has an example. {@link ValidatingApiClient} validates responses against the
- * specification in every API test.
+ * Checks that the server parses the example requests in {@code docs/wire}, and that the examples
+ * match the specification. The tests of each hand-written client require an example of its
+ * operations. {@link ValidatingApiClient} validates responses against the specification in every
+ * API test.
  */
 class ApiWireExamplesTest {
 
@@ -112,12 +113,6 @@ class ApiWireExamplesTest {
    * with its replacement.
    */
   private static final List<Operation> OPERATIONS = withoutReplacements(new OpenApiValidator());
-
-  /** Fields that only replies have. A thread root is never a reply. */
-  private static final Set<String> REPLY_FIELDS = Set.of("thread_seq", "in_room");
-
-  /** Bots and deleted users are never listed as readers. */
-  private static final Set<String> NON_READER_FIELDS = Set.of("bot", "former");
 
   /** The type that each request body is parsed into, by {@code operationId}. */
   private static final Map<String, Class<?>> REQUEST_TYPES =
@@ -273,8 +268,17 @@ class ApiWireExamplesTest {
     return exchanges().filter(example -> example.has("request"));
   }
 
-  static List<Operation> operations() {
-    return OPERATIONS;
+  /** Returns the operations that have a JSON request body and an example. */
+  static List<Operation> operationsWithRequests() {
+    return exchanges()
+        .map(ApiWireExamplesTest::operation)
+        .distinct()
+        .filter(operation -> !requestSchema(operation).isMissingNode())
+        .toList();
+  }
+
+  private static JsonNode requestSchema(Operation operation) {
+    return DESCRIPTION.at(operation.pointer() + "/requestBody" + JSON_CONTENT);
   }
 
   private static String id(Operation operation) {
@@ -283,7 +287,7 @@ class ApiWireExamplesTest {
 
   private static Operation operation(JsonNode example) {
     String id = example.get("operation").textValue();
-    return operations().stream().filter(o -> id(o).equals(id)).findFirst().orElseThrow();
+    return OPERATIONS.stream().filter(o -> id(o).equals(id)).findFirst().orElseThrow();
   }
 
   @ParameterizedTest
@@ -344,67 +348,23 @@ class ApiWireExamplesTest {
     }
   }
 
-  /** Returns the body schemas of an operation, excluding error responses. */
-  private static List<JsonNode> bodySchemas(Operation operation) {
-    List<JsonNode> schemas = new ArrayList<>();
-    schemas.add(DESCRIPTION.at(operation.pointer() + "/requestBody" + JSON_CONTENT));
-    for (var response : DESCRIPTION.at(operation.pointer() + "/responses").properties()) {
-      if (response.getKey().startsWith("2")) {
-        schemas.add(DESCRIPTION.resolve(response.getValue()).at(JSON_CONTENT));
-      }
-    }
-    schemas.removeIf(JsonNode::isMissingNode);
-    return schemas;
-  }
-
+  /** A response field needs no example, because the clients' types are generated. */
   @ParameterizedTest
-  @MethodSource("operations")
-  void shouldHaveExampleForEachDocumentedField(Operation operation) {
-    List<JsonNode> bodies =
-        exchanges()
-            .flatMap(example -> Stream.of(example.path("request"), example.path("answer")))
-            .filter(JsonNode::isObject)
-            .toList();
-    for (JsonNode schema : bodySchemas(operation)) {
-      Set<String> shown = new TreeSet<>();
-      bodies.stream()
-          .filter(body -> DESCRIPTION.validate(schema, body).isEmpty())
-          .forEach(body -> shown.addAll(WireExamples.fields(body)));
+  @MethodSource("operationsWithRequests")
+  void shouldHaveExampleForEachRequestField(Operation operation) {
+    JsonNode schema = requestSchema(operation);
+    Set<String> shown = new TreeSet<>();
+    exchanges()
+        .flatMap(example -> Stream.of(example.path("request"), example.path("answer")))
+        .filter(body -> body.isObject() && DESCRIPTION.validate(schema, body).isEmpty())
+        .forEach(body -> shown.addAll(WireExamples.fields(body)));
 
-      Set<String> described = new TreeSet<>(DESCRIPTION.fields(schema));
-      if (!DESCRIPTION
-          .at(operation.pointer() + "/parameters")
-          .findValuesAsText("name")
-          .contains("include")) {
-        described.remove("included");
-      }
-      if (id(operation).equals("listThreads")) {
-        described.removeAll(REPLY_FIELDS);
-      } else if (id(operation).equals("listReaders")) {
-        described.removeAll(NON_READER_FIELDS);
-      }
-      assertThat(shown).as(schema.toString()).containsAll(described);
-    }
+    assertThat(shown).as(schema.toString()).containsAll(DESCRIPTION.fields(schema));
   }
 
   @Test
-  void shouldHaveAnExampleOfEachOperationWithABody() {
-    assertThat(exchanges().map(example -> example.get("operation").textValue()))
-        .containsAll(
-            operations().stream()
-                .filter(o -> !bodySchemas(o).isEmpty())
-                .map(ApiWireExamplesTest::id)
-                .toList());
-  }
-
-  @Test
-  void shouldMapEveryDocumentedRequestToType() {
-    assertThat(operations())
-        .filteredOn(
-            operation ->
-                !DESCRIPTION
-                    .at(operation.pointer() + "/requestBody" + JSON_CONTENT)
-                    .isMissingNode())
+  void shouldMapEveryExampleRequestToType() {
+    assertThat(operationsWithRequests())
         .extracting(ApiWireExamplesTest::id)
         .containsExactlyInAnyOrderElementsOf(REQUEST_TYPES.keySet());
   }

@@ -93,6 +93,8 @@ final class AuthorizationTables {
       GET     /users                         | 200 200 200 403
       GET     /users/{user_id}               | 200 200 200 403
       GET     /users/{user_id}/presence      | 200 200 200 403
+      GET     /users/{user_id}/profile       | 200 200 200 403
+      GET     /directory                     | 200 200 200 403
       POST    /invites                       | 201 404 404 403
       GET     /invites                       | 200 200 200 403
       POST    /invites/emails                | 201 404 404 403
@@ -424,6 +426,7 @@ final class AuthorizationTables {
       GET /groups/{group_id}/members | 403
       GET /users/{user_id} | 404
       GET /users/{user_id}/presence | 404
+      GET /users/{user_id}/profile | 404
       PUT /blocks/{user_id} | 404
       DELETE /blocks/{user_id} | 404
       PUT /members/STRANGER member | 403

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,26 @@ class IgnoredFieldsIT {
   private static String warning(Response response) {
     response.requireSuccess();
     return response.headers().firstValue("Kodama-Warning").orElse("");
+  }
+
+  @Test
+  void shouldSendAMessageWithoutItsUnusableData() {
+    String room = ann.post("/rooms", Map.of("room_type", "group")).text("room_id");
+    List<String> paths = List.of("/rooms/" + room + "/messages", "/scheduled");
+    for (String data :
+        List.of("'marker'", "{'marker':'\\u0000'}", "{'marker':'" + "x".repeat(4096) + "'}")) {
+      for (String path : paths) {
+        String body =
+            "{'client_id':'%s','room_id':'%s','send_at':'%s','content':'Paid','data':%s}"
+                .formatted(UUID.randomUUID(), room, ApiFixture.now().plusSeconds(3600), data);
+        assertThat(warning(send(ann, "POST", path, body)))
+            .startsWith("ignored_fields: data; data must be a JSON object");
+      }
+    }
+
+    assertThat(paths)
+        .allSatisfy(
+            path -> assertThat(ann.get(path).body()).contains("Paid").doesNotContain("marker"));
   }
 
   @Test

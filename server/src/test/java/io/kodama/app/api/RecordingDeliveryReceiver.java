@@ -8,6 +8,7 @@ import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.delivery.memory.MemoryDelivery;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -19,18 +20,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Records the notifications that the gateways would have received. Thread-safe. */
+/**
+ * Records the notifications that the gateways would have received. Each query includes all that
+ * were published before it. Thread-safe.
+ */
 public final class RecordingDeliveryReceiver implements DeliveryInbox.Receiver {
 
   private final List<RoomChange> changes = new CopyOnWriteArrayList<>();
   private final List<RoomSignal> signals = new CopyOnWriteArrayList<>();
   private final List<StateChange> states = new CopyOnWriteArrayList<>();
+  private final MemoryDelivery delivery;
+
+  RecordingDeliveryReceiver(MemoryDelivery delivery) {
+    this.delivery = delivery;
+  }
+
+  /** Another thread delivers the hints in order, so a new hint arrives after all earlier ones. */
+  private void awaitQueuedHints() {
+    delivery
+        .sendDirective(delivery.gatewayId(), new ConnectionDirective.Replaced(0))
+        .toCompletableFuture()
+        .join();
+  }
 
   public List<StateChange> stateChangesOf(UserId user) {
+    awaitQueuedHints();
     return states.stream().filter(change -> change.userId().equals(user)).toList();
   }
 
   public List<RoomChange> changesOf(RoomId room) {
+    awaitQueuedHints();
     return changes.stream().filter(change -> change.roomId().equals(room)).toList();
   }
 
@@ -42,6 +61,7 @@ public final class RecordingDeliveryReceiver implements DeliveryInbox.Receiver {
   }
 
   public List<RoomSignal> signalsOf(RoomId room) {
+    awaitQueuedHints();
     return signals.stream().filter(signal -> signal.roomId().equals(room)).toList();
   }
 

@@ -148,6 +148,44 @@ class VersionGatingIT {
                 "email");
         yield List.of(() -> admin.patch("/admin/config", Map.of("values", provider)));
       }
+      case MANAGED_ROOMS ->
+          List.of(
+              () ->
+                  admin.post(
+                      "/admin/users",
+                      Map.of(
+                          "users",
+                          List.of(Map.of("username", api.newUsername(), "managed", true)))),
+              () ->
+                  admin.post(
+                      "/admin/rooms",
+                      Map.of(
+                          "rooms",
+                          List.of(
+                              Map.of(
+                                  "room_type",
+                                  "group",
+                                  "managed",
+                                  true,
+                                  "member_ids",
+                                  List.of(ann.id()))))));
+      case MESSAGE_DATA ->
+          List.of(
+              () -> send(ann, "data", Map.of("price", 1)),
+              () ->
+                  ann.post(
+                      "/scheduled",
+                      Map.of(
+                          "room_id",
+                          room.toString(),
+                          "client_id",
+                          UUID.randomUUID(),
+                          "content",
+                          "?",
+                          "data",
+                          Map.of("price", 1),
+                          "send_at",
+                          ApiFixture.now().plusSeconds(86_400).toString())));
       case OFFLINE_STORAGE ->
           List.of(() -> admin.patch("/admin/settings", Map.of("offline_storage", false)));
       default -> {
@@ -223,7 +261,7 @@ class VersionGatingIT {
                         name.matches("(POST|PUT|PATCH|DELETE) .*")
                             && !released.contains(name)
                             && !SAFE_NEW_ROUTES.contains(name)))
-        .as("See \"Gate a feature\" in CONTRIBUTING.md")
+        .as("See docs/contribute/recipes.md#gate-a-feature")
         .isSubsetOf(GatedRoutes.FEATURES.keySet());
   }
 }

@@ -62,6 +62,6 @@ class SearchCommandIT {
       Files.delete(search);
       assertThat(rebuild(server)).isZero();
     }
-    assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-3-*");
+    assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-4-*");
   }
 }

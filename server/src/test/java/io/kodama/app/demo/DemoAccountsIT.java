@@ -38,6 +38,7 @@ class DemoAccountsIT {
     String issued;
     String room;
     try (Server server = demo()) {
+      assertThat(serverInfo(server)).contains(DemoSeeder.PASSWORD, "aiko");
       aiko = TestServers.api(server).login("aiko", DemoSeeder.PASSWORD);
       KodamaApi administrator = TestServers.api(server).as(aiko.accessToken());
       issued =
@@ -56,6 +57,7 @@ class DemoAccountsIT {
     }
 
     try (Server server = TestServers.start(folder)) {
+      assertThat(serverInfo(server)).doesNotContain("demo", "aiko");
       KodamaApi open = TestServers.api(server);
       for (String name : List.of("aiko", "ben", "haru")) {
         assertRefused(() -> open.login(name, DemoSeeder.PASSWORD));
@@ -91,8 +93,17 @@ class DemoAccountsIT {
 
   private Server demo() throws StartupException {
     Server server = Server.startForDemo(TestServers.config(folder, Map.of()));
-    server.demo().orElseThrow().seed(DemoScript.STUDIO);
+    DemoSeeder seeder = server.demo().orElseThrow();
+    seeder.offerSignIn(seeder.seed(DemoScript.STUDIO));
     return server;
+  }
+
+  private static String serverInfo(Server server) throws Exception {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      URI uri = URI.create(server.url() + "/api/v1/server");
+      return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+          .body();
+    }
   }
 
   private static void changePassword(Server server, Session session) throws Exception {

@@ -68,7 +68,7 @@ final class Footprint {
     Path data = server.directory();
     assertThat(FileTree.list(data, "*"))
         .map(path -> path.getFileName().toString())
-        .isSubsetOf(DataGrowthPage.names("Directories"));
+        .isSubsetOf(DataGrowthPage.names("Data growth"));
     for (String directory : List.of("files", "backups")) {
       sizes.put(
           "other files in " + directory, countFiles(data.resolve(directory)) - permanentFiles);

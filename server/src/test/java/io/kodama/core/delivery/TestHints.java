@@ -48,7 +48,8 @@ public final class TestHints {
 
   public static Room room(RoomId id, @Nullable String name) {
     Instant created = Instant.ofEpochMilli(1_780_000_000_001L);
-    return new Room(id, RoomType.GROUP, name, 3, 17, 4, created, true, 300, "お茶", PostsFrom.ADMINS);
+    return new Room(
+        id, RoomType.GROUP, name, 3, 17, 4, created, true, 300, "お茶", PostsFrom.ADMINS, false);
   }
 
   /** Returns the room IDs from {@code from}, inclusive, to {@code to}, exclusive. */

@@ -68,6 +68,7 @@ class FrameAuthorisationIT {
       typing         | typing   typing   typing   not_member not_member
       focus          | bad_request bad_request bad_request bad_request bad_request
       watch_presence | presence presence presence presence   presence
+      watch_profiles | bad_request bad_request bad_request bad_request bad_request
       watch          | event    event    event    not_found  not_found
       event          | event    event    event    not_found  not_found
       signal         | not_found not_found not_found not_found not_found

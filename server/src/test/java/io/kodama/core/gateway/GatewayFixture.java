@@ -22,6 +22,7 @@ import io.kodama.core.presence.memory.MemoryPresence;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.MentionStatusStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore;
@@ -221,6 +222,7 @@ final class GatewayFixture implements AutoCloseable {
                 gatewayRooms.store(),
                 gatewayMessages.store(),
                 gatewayChanges.store(),
+                new MentionStatusStore(database),
                 new ProfileStore(database),
                 new UserVisibility(database),
                 rules,

@@ -16,6 +16,7 @@ import io.kodama.core.store.RoomStore.OpenedRoom;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.postgres.PostgresMessageChangeStore;
 import io.kodama.model.DraftBuilder;
+import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -179,7 +180,7 @@ class HeadIT {
   }
 
   @Test
-  void shouldScanALargeRoomOnlyAfterAMemberChangeOrAPossibleLoss() throws IOException {
+  void shouldScanALargeRoomOnlyAfterATopReaderLeavesOrAPossibleLoss() throws IOException {
     room = createRoom(52);
     FIXTURE.rooms.advanceReadMarkers(List.of(marker(1, 1), marker(2, 2)));
     FIXTURE.rooms.markUnread(marker(2, 1));
@@ -197,6 +198,22 @@ class HeadIT {
     FIXTURE.rooms.advanceReadMarkers(List.of(marker(4, 2)));
     FIXTURE.gateway.receiver().onPossibleLoss();
     assertThat(markers(client.open(room))).containsExactly(marker(3, 3), marker(4, 2));
+  }
+
+  @Test
+  void shouldNotScanALargeRoomAfterAJoinOrAfterAnotherMemberLeaves() throws IOException {
+    room = createRoom(53);
+    FIXTURE.rooms.advanceReadMarkers(List.of(marker(1, 1), marker(2, 2)));
+    HeadClient client = connectWith(3, "focus", "head", "state");
+    client.open(room);
+    int before = FIXTURE.gatewayRooms.calls(SCAN);
+
+    FIXTURE.rooms.removeMember(room, USERS.get(4), Instant.now());
+    assertThat(markers(client.open(room))).containsExactly(marker(2, 2), marker(1, 1));
+
+    FIXTURE.rooms.putMember(room, USERS.get(60), Role.MEMBER, Instant.now());
+    assertThat(markers(client.open(room))).containsExactly(marker(60, 3), marker(2, 2));
+    assertThat(FIXTURE.gatewayRooms.calls(SCAN)).isEqualTo(before);
   }
 
   @ParameterizedTest

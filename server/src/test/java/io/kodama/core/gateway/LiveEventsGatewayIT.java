@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.management.ThreadMXBean;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
@@ -22,12 +23,16 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -95,6 +100,49 @@ class LiveEventsGatewayIT {
     fixture.rooms.create(
         new NewRoom(id, RoomType.CHANNEL, "live " + id, owner, List.of(owner), Instant.now()));
     return id;
+  }
+
+  /**
+   * Each event has its own socket read and delivery round, which is the most expensive case. The
+   * lower quartile ignores timers, class loading and the permission query.
+   */
+  @Test
+  void shouldAllocateLittlePerEvent() throws IOException {
+    List<UserId> users = fixture.users(2);
+    RoomId room = fixture.group(users);
+    try (RawConnection publisher = fixture.connect(users.get(0));
+        RawConnection watcher = fixture.connect(users.get(1))) {
+      watch(watcher, room);
+      awaitReceived(watcher, "watchers=1");
+      long[] threads = eventLoopThreads();
+      for (String data :
+          List.of(
+              "\"" + "x".repeat(98) + "\"",
+              "{\"x\":1.5,\"y\":[2,3],\"text\":\"" + "é".repeat(35) + "\"}")) {
+        long[] bytes = new long[21];
+        for (int i = 0; i < bytes.length; i++) {
+          int frames = watcher.texts().size();
+          long before = allocatedBytes(threads);
+          publish(publisher, room, "\"name\":\"move\",\"data\":" + data);
+          await().pollInterval(Duration.ofMillis(2)).until(() -> watcher.texts().size() > frames);
+          bytes[i] = allocatedBytes(threads) - before;
+        }
+        Arrays.sort(bytes);
+        assertThat(bytes[bytes.length / 4]).as(data).isBetween(100L, 1_500L);
+      }
+    }
+  }
+
+  private static long[] eventLoopThreads() {
+    return fixture.gateway.shards().stream()
+        .map(loop -> CompletableFuture.supplyAsync(Thread::currentThread, loop))
+        .mapToLong(thread -> thread.join().threadId())
+        .toArray();
+  }
+
+  private static long allocatedBytes(long[] threads) {
+    ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    return Arrays.stream(bean.getThreadAllocatedBytes(threads)).sum();
   }
 
   @Test

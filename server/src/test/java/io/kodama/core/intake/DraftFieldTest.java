@@ -29,6 +29,7 @@ class DraftFieldTest {
       case STREAM -> "stream(Open() Ended(rev interrupted))";
       case SLACK_SOURCE -> "source linksRemoved";
       case BLOCKS -> "blocks";
+      case DATA -> "data";
     };
   }
 
@@ -51,7 +52,7 @@ class DraftFieldTest {
                 .collect(Collectors.joining(" ")));
 
     assertThat(components(Draft.class))
-        .as("See \"Gate a feature\" in CONTRIBUTING.md")
+        .as("See docs/contribute/recipes.md#gate-a-feature")
         .containsExactlyInAnyOrderElementsOf(split(declared));
   }
 

@@ -10,6 +10,7 @@ import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.store.EpochChange;
+import io.kodama.core.store.MentionStatus;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.HeadVersion;
@@ -163,6 +164,7 @@ class AsyncApiTest {
     frames.put(
         "epoch",
         List.of(EpochFrames.epoch(new EpochChange(7, false, Map.of(ROOM, RoomHead.START)))));
+    frames.put("mention", List.of(ServerFrames.mention(ROOM, 9, USER, 3L, MentionStatus.UNREAD)));
     frames.put("sidebar", List.of(ServerFrames.sidebar(3)));
     Call call =
         new Call(
@@ -253,6 +255,7 @@ class AsyncApiTest {
             "welcome",
             "state",
             "sidebar",
+            "mention",
             "head",
             "ack",
             "error",

@@ -9,9 +9,11 @@ import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.core.protocol.ServerFrames.Welcome;
 import io.kodama.core.protocol.ServerFrames.WelcomeRoom;
 import io.kodama.core.store.EpochChange;
+import io.kodama.core.store.MentionStatus;
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.HeadVersion;
 import io.kodama.core.store.RoomStore.ReadMarker;
@@ -98,6 +100,13 @@ final class ExampleFrames {
       case "head" -> head(frame);
       case "ephemeral" -> ephemeral(frame).encode();
       case "sidebar" -> ServerFrames.sidebar(number(frame, "rev"));
+      case "mention" ->
+          ServerFrames.mention(
+              room(frame),
+              number(frame, "seq"),
+              user(frame),
+              frame.has("thread_seq") ? number(frame, "thread_seq") : null,
+              MentionStatus.valueOf(text(frame, "status").toUpperCase(Locale.ROOT)));
       case "call" -> CallFrames.call(call(frame), frame.has("ring"));
       case "signal" ->
           CallFrames.signal(
@@ -189,10 +198,13 @@ final class ExampleFrames {
     if (json.get("call") instanceof ObjectNode call) {
       call.set("duration_seconds", call.remove("duration_s"));
     }
-    json.remove(List.of("group_mentions", "forwarded", "blocks"));
+    json.remove(List.of("group_mentions", "forwarded", "blocks", "data"));
     MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
     if (message.has("blocks")) {
       extras = extras.withBlocks(message.get("blocks").toString());
+    }
+    if (message.has("data")) {
+      extras = extras.withData(message.get("data").toString());
     }
     if (message.has("streaming")) {
       extras = extras.withStream(new MessageExtras.StreamState.Open());
@@ -282,6 +294,7 @@ final class ExampleFrames {
                 LocalTime.parse(text(hours, "to")),
                 ZoneId.of(text(hours, "time_zone"))),
         user.has("picture_url") ? text(user, "picture_url").replaceFirst(".*/", "") : null,
+        ProfileDetails.EMPTY.edit(ProfileDetails.collect(field -> user.path(field.key()).asText())),
         user.has("bot"),
         user.has("deactivated"),
         user.has("guest"));

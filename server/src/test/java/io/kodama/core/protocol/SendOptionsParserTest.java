@@ -25,6 +25,8 @@ class SendOptionsParserTest {
         "'poll': null",
         "'confirm': null",
         "'confirm': true",
+        "'data': 'its own meaning'",
+        "'data': {'a': 1e999}",
         "'poll': {'options': ['a', 'b'], 'multiple': null, 'unknown': 1}",
         "'forward': {'room_id': '5', 'seq': 1}"
       })

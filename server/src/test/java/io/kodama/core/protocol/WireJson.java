@@ -20,6 +20,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.kodama.core.live.RetainMode;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
@@ -155,6 +156,13 @@ final class WireJson {
       if (frame instanceof ClientFrame.Send send
           && send.options().preset().equals(MessageExtras.NONE)) {
         options.remove("preset"); // only the server sets it
+      }
+      if (frame instanceof ClientFrame.Send send && send.options().preset().data() != null) {
+        options.remove("preset");
+        options.set(
+            "data",
+            ApiJson.read(
+                send.options().preset().data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
       }
       if (options.get("poll") instanceof ObjectNode poll) {
         List<JsonNode> texts = poll.findValues("text");

@@ -234,6 +234,18 @@ class PostgresRoomStoreIT {
   }
 
   @Test
+  void shouldRankAnExactChannelBeforeAFullPageOfPrefixMatches() {
+    for (String name : List.of("okapi 3", "okapi 2", "okapi 1", "Ökapi", "an okapi")) {
+      store.rooms.create(new NewRoom(newId(), RoomType.CHANNEL, name, ann, List.of(), NOW));
+    }
+
+    assertThat(store.rooms.searchChannels(ann, "okapi", 3).stream().map(Room::name))
+        .containsExactly("Ökapi", "okapi 1", "okapi 2");
+    assertThat(store.rooms.searchChannels(ann, "okapi 1", 1).stream().map(Room::name))
+        .containsExactly("okapi 1");
+  }
+
+  @Test
   void shouldFindOwnRoomsByNameOrPeerName() {
     RoomId tea = store.group(List.of(ann, bob));
     store.rooms.rename(tea, "お茶の会", ann, NOW);

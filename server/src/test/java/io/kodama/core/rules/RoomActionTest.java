@@ -28,7 +28,8 @@ class RoomActionTest {
           "Attachment.contentType",
           "Link.url",
           "Link.imageUrl",
-          "MessageExtras.blocks");
+          "MessageExtras.blocks",
+          "MessageExtras.data");
 
   private final Set<String> filled = new HashSet<>();
 

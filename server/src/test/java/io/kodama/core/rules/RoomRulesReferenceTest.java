@@ -53,6 +53,7 @@ class RoomRulesReferenceTest {
           new Row("Start a call or a meeting", new RoomAction.StartCall()),
           new Row("Join a call", new RoomAction.JoinCall()),
           new Row("Open a direct room", new RoomAction.OpenDirect(USER)),
+          new Row("Edit your profile, status or avatar", new RoomAction.EditProfile()),
           new Row("Create a group", new RoomAction.CreateRoom(RoomType.GROUP, WORD, List.of(USER))),
           new Row(
               "Create a channel", new RoomAction.CreateRoom(RoomType.CHANNEL, WORD, List.of(USER))),
@@ -132,12 +133,27 @@ class RoomRulesReferenceTest {
         .allMatch(row -> restricts(Rule.GUEST, row.action()));
   }
 
+  @Test
+  void shouldReserveEveryActionOfRoomAdminsForTheBackendOfAManagedRoom() {
+    RoomFacts bot = factsFor(Rule.MANAGED_ROOM, ActingAs.MANAGING_BOT);
+
+    assertThat(ROWS)
+        .filteredOn(
+            row ->
+                restricts(Rule.ADMINS_ONLY, row.action())
+                    || restricts(Rule.OWNER_ONLY, row.action()))
+        .isNotEmpty()
+        .allMatch(row -> RoomPolicy.decide(row.action(), bot) == Rule.MANAGED_ROOM);
+  }
+
   private record Cell(String column, String text) {}
 
   private static Cell cellOf(Rule rule) {
     return switch (rule) {
       case DIRECT_ROOM -> new Cell("Direct room", "no");
       case EQUAL_RIGHTS -> new Cell("Equal rights", "no");
+      case MANAGED_ROOM -> new Cell("[Managed](../develop/managed-rooms.md) room", "backend");
+      case MANAGED_USER -> new Cell("Managed user", "backend");
       case ADMINS_ONLY -> new Cell("Role", "admin");
       case OWNER_ONLY -> new Cell("Role", "owner");
       case OWNER_PROTECTED -> new Cell("Role", "nobody");
@@ -170,6 +186,7 @@ class RoomRulesReferenceTest {
             ? RoomType.DIRECT
             : rule == Rule.CHANNEL_PINS ? RoomType.CHANNEL : RoomType.GROUP,
         rule == Rule.ARCHIVED,
+        rule == Rule.MANAGED_ROOM,
         new RoomRules(
             rule == Rule.BLOCKED_ROOM,
             Duration.ofSeconds(rule == Rule.SLOW_MODE ? 1 : 0),
@@ -182,7 +199,8 @@ class RoomRulesReferenceTest {
             false,
             rule == Rule.BANNED,
             false,
-            rule == Rule.EQUAL_RIGHTS),
+            rule == Rule.EQUAL_RIGHTS,
+            rule == Rule.MANAGED_USER),
         rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE,
         rule == Rule.TEAM_PERMISSION ? Set.of() : Set.of(TeamPermission.values()));
   }

@@ -53,6 +53,11 @@ public final class TestClamd implements AutoCloseable {
     return "127.0.0.1:" + port;
   }
 
+  /** Causes an outage until {@link #restart}. */
+  public void stop() {
+    close();
+  }
+
   /** Starts again, with a signature for this text. */
   public void restart(String marker) throws IOException {
     close();

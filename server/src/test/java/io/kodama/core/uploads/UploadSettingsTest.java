@@ -31,6 +31,8 @@ class UploadSettingsTest {
           "png", HexFormat.of().parseHex("89504e470d0a1a0a0000000d49484452"),
           "zip", HexFormat.of().parseHex("504b030414000000"),
           "exe", HexFormat.of().parseHex("4d5a90000300000004000000ffff0000"),
+          "webm-audio", HexFormat.of().parseHex("1a45dfa3874282847765626d1654ae6b85ae83838102"),
+          "webm-video", HexFormat.of().parseHex("1a45dfa3874282847765626d1654ae6b85ae83838101"),
           "html", "<!DOCTYPE html><html>".getBytes(UTF_8),
           "text", "a,b\n".getBytes(UTF_8),
           "shift-jis", "花見の予定".getBytes(Charset.forName("Shift_JIS")),
@@ -65,6 +67,11 @@ class UploadSettingsTest {
       image/*         | a.exe     | png       | false
       image/*         | a.png     | html      | false
       ourown, png     | a.png     | empty     | false
+      audio/*         | a.weba    | webm-audio | true
+      weba            | a.weba    | webm-audio | true
+      video/webm      | a.webm    | webm-audio | true
+      audio/*         | a.weba    | webm-video | false
+      image/*         | a.weba    | webm-audio | false
       """)
   void shouldRequireAnAllowedNameAndContent(
       String setting, String name, String content, boolean expected) throws IOException {
@@ -122,7 +129,7 @@ class UploadSettingsTest {
   private boolean allows(String setting, String name, byte[] content) throws IOException {
     AllowedTypes types = AllowedTypes.parse(setting);
     Path file = Files.write(folder.resolve("upload"), content);
-    return types.allowsName(name) && types.allowsContent(name, ContentType.of(content, name), file);
+    return types.allowsName(name) && types.allowsContent(name, ContentType.of(file, name), file);
   }
 
   @Test

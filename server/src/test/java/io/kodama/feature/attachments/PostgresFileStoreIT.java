@@ -18,7 +18,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -123,7 +123,7 @@ class PostgresFileStoreIT {
   void shouldLeaveNoAttachableFileWhenStoringBytesFails() throws IOException {
     FileId next = new FileId(store.ids.get() + 1);
     Files.createFile(folder.resolve("%02x".formatted(next.value() % 256)));
-    try (ThumbnailGenerator previews = new ThumbnailGenerator(List.of())) {
+    try (FileWorker previews = new FileWorker(List.of())) {
       StorageQuotas quotas =
           new StorageQuotas(
               new StorageUsageStore(store.database), () -> TeamConfig.DEFAULT, () -> NOW);

@@ -11,7 +11,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,7 +33,7 @@ class PostgresUploadStoreIT {
   private final StoreFixture fixture = new StoreFixture();
   private final FileStore files = new FileStore(fixture.database);
   private final UploadStore store = new UploadStore(fixture.database);
-  private final ThumbnailGenerator previews = new ThumbnailGenerator(List.of());
+  private final FileWorker previews = new FileWorker(List.of());
   private final UserId ann = fixture.user();
   private final RoomId room = fixture.group(List.of(ann));
   private Instant now = NOW;

@@ -19,7 +19,7 @@ import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.TestS3Server;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.ByteArrayInputStream;
@@ -47,12 +47,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ThumbnailRepairIT {
 
   @AutoClose
-  private static final ThumbnailGenerator WORKING =
-      new ThumbnailGenerator(List.of(), Duration.ofMinutes(1));
+  private static final FileWorker WORKING = new FileWorker(List.of(), Duration.ofMinutes(1));
 
-  @AutoClose
-  private static final ThumbnailGenerator TIMING_OUT =
-      new ThumbnailGenerator(List.of(), Duration.ZERO);
+  @AutoClose private static final FileWorker TIMING_OUT = new FileWorker(List.of(), Duration.ZERO);
 
   @AutoClose private final StoreFixture store = new StoreFixture();
   private final ThumbnailJobStore jobs = new ThumbnailJobStore(store.database);
@@ -67,7 +64,7 @@ class ThumbnailRepairIT {
     blobs = new FolderBlobStore(folder);
   }
 
-  private FileReceiver receiver(ThumbnailGenerator generator) {
+  private FileReceiver receiver(FileWorker generator) {
     var quotas =
         new StorageQuotas(
             new StorageUsageStore(store.database), () -> TeamConfig.DEFAULT, () -> now);
@@ -81,7 +78,7 @@ class ThumbnailRepairIT {
         () -> now);
   }
 
-  private Attachment upload(ThumbnailGenerator generator) throws IOException {
+  private Attachment upload(FileWorker generator) throws IOException {
     var png = new ByteArrayInputStream(FilesIT.createImage(400, 300));
     var incoming = new FileReceiver.IncomingFile(room, ann, "a.png", -1, png, null);
     return ((FileReceiver.Outcome.Stored) receiver(generator).receive(incoming, 1 << 20)).file();
@@ -92,7 +89,7 @@ class ThumbnailRepairIT {
         List.of(new DraftBuilder(room, ann, "photo", now).fileIds(List.of(file.fileId())).build()));
   }
 
-  private void retry(ThumbnailGenerator generator) {
+  private void retry(FileWorker generator) {
     now = now.plus(ThumbnailQueue.DELAYS.getLast());
     var queue =
         new ThumbnailQueue(
@@ -102,7 +99,7 @@ class ThumbnailRepairIT {
             .process(ThumbnailQueue.JOB, store.database, queue));
   }
 
-  private byte[] download(Attachment file, ThumbnailGenerator generator) throws IOException {
+  private byte[] download(Attachment file, FileWorker generator) throws IOException {
     Blob blob = receiver(generator).thumbnails().find(file, 360).orElseThrow();
     try (InputStream in = blob.read(0, blob.size())) {
       return in.readAllBytes();

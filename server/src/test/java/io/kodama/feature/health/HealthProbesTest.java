@@ -134,4 +134,11 @@ class HealthProbesTest {
                 .map(match -> match.group(1)))
         .isSubsetOf(SettingsCatalog.all().stream().map(Setting::key).toList());
   }
+
+  @Test
+  void shouldWarnBeforeTheSearchIndexIsFull() {
+    assertThat(HealthProbes.searchIndexSize(1_500_000_000)).isEmpty();
+    assertThat(HealthProbes.searchIndexSize(1_700_000_000).map(Symptom::problem))
+        .contains(HealthProblem.SEARCH_INDEX_FULL);
+  }
 }

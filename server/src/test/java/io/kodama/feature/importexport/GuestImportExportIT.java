@@ -3,6 +3,7 @@ package io.kodama.feature.importexport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +152,22 @@ class GuestImportExportIT {
             TestZips.read(team.export(OutputFormat.MATTERMOST, Scope.SERVER)).get("import.jsonl"))
         .contains("\"system_guest\"", "\"team_guest\"", "\"channel_guest\"")
         .doesNotContain("_user", "_admin");
+  }
+
+  @Test
+  void shouldOmitPhoneNumbersFromAGuestsExport() throws Exception {
+    UserId host = team.user("host", "", false);
+    UserId guest = team.user("ext", "", false);
+    team.restrict(guest, new AccountAccess(true, null));
+    team.stores
+        .profiles()
+        .fillDetails(
+            Map.of(host, Map.of(ProfileField.JOB_TITLE, "Buyer", ProfileField.PHONE, "555-0100")));
+    team.send(team.room(RoomType.GROUP, "plans", List.of(host, guest)), host, "text", "hello");
+
+    assertThat(exportAsText(OutputFormat.KODAMA, guest))
+        .contains("Buyer")
+        .doesNotContain("555-0100");
   }
 
   @Test

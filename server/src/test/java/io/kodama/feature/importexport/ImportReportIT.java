@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.InputMutator;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -169,6 +172,17 @@ class ImportReportIT {
     assertThat(team.account("ext").active()).isTrue();
     assertThat(team.account("ext").access().guest()).isTrue();
     assertThat(team.account("lou").access().guest()).isFalse();
+  }
+
+  @Test
+  void shouldFillOnlyEmptyProfileFieldsFromAUserList() throws Exception {
+    team.importFrom(file("Name,Email,Job Title\nLou,lou@team.example,Buyer\n"));
+    team.importFrom(file("Name,Email,Job Title,Phone\nLou,lou@team.example,Intern,555\n"));
+
+    assertThat(team.stores.profiles().getProfile(team.account("lou").userId()).details())
+        .isEqualTo(
+            ProfileDetails.EMPTY.edit(
+                Map.of(ProfileField.JOB_TITLE, "Buyer", ProfileField.PHONE, "555")));
   }
 
   @Test

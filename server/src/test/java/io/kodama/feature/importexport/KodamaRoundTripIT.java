@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.attachments.TestFileTexts;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
@@ -60,6 +61,24 @@ class KodamaRoundTripIT {
       assertThat(report.toJson()).isEqualTo(dryRun.toJson());
       assertThat(to.importFrom(zip).count(ImportReport.Kind.MESSAGES, Result.IMPORTED)).isZero();
       assertThat(to.snapshot()).containsExactlyElementsOf(expected);
+    }
+  }
+
+  @Test
+  void shouldQueueImportedFilesBehindEarlierUploads() throws Exception {
+    try (TestTeam from = new TestTeam(folder);
+        TestTeam to = new TestTeam(folder)) {
+      UserId ann = from.user("ann", "", false);
+      RoomId archive = from.room(RoomType.CHANNEL, "archive", List.of(ann));
+      from.send(archive, ann, "text", "old", from.file(archive, ann, "imported.txt", "old"));
+      UserId bob = to.user("bob", "", false);
+      RoomId room = to.room(RoomType.CHANNEL, "news", List.of(bob));
+      to.send(room, bob, "text", "new", to.file(room, bob, "uploaded.txt", "new"));
+
+      to.importFrom(from.export(OutputFormat.KODAMA, Scope.SERVER));
+
+      assertThat(TestFileTexts.claimNext(to.stores.database())).isEqualTo("uploaded.txt");
+      assertThat(TestFileTexts.claimNext(to.stores.database())).isEqualTo("imported.txt");
     }
   }
 

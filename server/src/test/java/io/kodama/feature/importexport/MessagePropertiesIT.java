@@ -116,6 +116,7 @@ class MessagePropertiesIT {
     team.change(poll, ben, new Change.Confirm(true));
     team.change(poll, ann, new Change.ClosePoll());
     reply(MessageExtras.NONE.withPoll(Poll.of(List.of("A", "B"), false, true)).withLinksRemoved());
+    reply(MessageExtras.NONE.withData("{\"total_Cents\":4200}"));
     reply(MessageExtras.NONE.withForwarded(Forwarded.of(root, true)));
     reply(MessageExtras.NONE.withCall(new Call(7, List.of(ann), true)));
     team.change(

@@ -5,6 +5,7 @@ import io.kodama.core.rules.SendingRuleStore;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
@@ -185,7 +186,9 @@ final class RandomTeamGenerator {
                 null,
                 maybe("よみ").orElse(null),
                 maybe(new Profile.Status("🌴", "away", until)).orElse(null),
-                maybe(hours).orElse(null)));
+                maybe(hours).orElse(null),
+                ProfileDetails.collect(
+                    field -> user.value() % field.key().length() == 0 ? "" : "my " + field.key())));
     if (oneIn(2)) {
       stores.profiles().setAvatar(user, new ProfileStore.Avatar("p" + user, jpeg(), jpeg()));
     }

@@ -11,6 +11,7 @@ import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.postgres.TestPostgres;
@@ -51,7 +52,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.image.ThumbnailGenerator;
+import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.runtime.Lifecycle;
 import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
@@ -96,8 +97,7 @@ final class TestTeam implements AutoCloseable {
         new SharedBlobStore(
             BlobStores.open(config, new Metrics(), CLOCK, lifecycle).orElseThrow().files(),
             new FileStore(stores.database()));
-    ThumbnailGenerator previews =
-        new ThumbnailGenerator(config.get(AttachmentSettings.HEIF_DECODERS));
+    FileWorker previews = new FileWorker(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     StorageQuotas quotas =
         new StorageQuotas(
@@ -318,6 +318,7 @@ final class TestTeam implements AutoCloseable {
         account.createdAt(),
         profile.bot(),
         profile.reading(),
+        Stream.of(ProfileField.values()).map(profile.details()::text).toList(),
         profile.status(),
         hours == null
             ? null

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.room.PostgresRoomStore;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.core.user.DeactivationSource;
+import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.feature.groups.GroupStore;
@@ -31,6 +34,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -74,6 +78,43 @@ class DirectorySyncIT {
     sync();
 
     assertThat(rooms.find(channel).orElseThrow().membersCount()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldSyncProfileFields() throws Exception {
+    String ann =
+        ldap.addUser(
+            "ann",
+            "title: Buyer",
+            "departmentNumber: 購買部",
+            "telephoneNumber: +81 3 5550",
+            "ou: Tokyo");
+    sync();
+    UserId user = new LdapAccountStore(database).findByUsername("ann").orElseThrow().id();
+    ProfileStore profiles = new ProfileStore(database);
+    assertThat(profiles.getProfile(user).details())
+        .isEqualTo(
+            ProfileDetails.EMPTY.sync(
+                ProfileDetails.Source.LDAP,
+                Map.of(
+                    ProfileField.JOB_TITLE,
+                    "Buyer",
+                    ProfileField.DEPARTMENT,
+                    "購買部",
+                    ProfileField.PHONE,
+                    "+81 3 5550")));
+    assertThat(sync().changes()).isEmpty();
+
+    ldap.set(ann, "title");
+    sync("ldap.users.department-attribute", "ou", "ldap.users.phone-attribute", "none");
+    assertThat(profiles.getProfile(user).details())
+        .isEqualTo(
+            ProfileDetails.EMPTY.sync(
+                ProfileDetails.Source.LDAP, Map.of(ProfileField.DEPARTMENT, "Tokyo")));
+
+    profiles.fillDetails(Map.of(user, Map.of(ProfileField.JOB_TITLE, "Own")));
+    sync();
+    assertThat(profiles.getProfile(user).details().text(ProfileField.JOB_TITLE)).isEqualTo("Own");
   }
 
   @Test

@@ -115,6 +115,10 @@ class McpResultsIT {
         .doesNotContain("Udon");
     assertThat(call(ann, "find_messages", Map.of("q", "udon")).at("/messages/0/permalink"))
         .isEqualTo(found.get("url"));
+    assertThat(call(ann, "search", Map.of("query", "lunch udno")).at("/results/0"))
+        .isEqualTo(found);
+    assertThat(call(ann, "find_messages", Map.of("q", "udno")).at("/close_matches/0/permalink"))
+        .isEqualTo(found.get("url"));
     assertThat(call(api.createGuest(), "fetch", Map.of("id", room + "/1")).path("code").asText())
         .isEqualTo("not_found");
   }

@@ -12,6 +12,7 @@ import io.kodama.feature.notifications.diagnostics.DeliveryReport;
 import io.kodama.feature.notifications.diagnostics.DeliveryReports;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushSettings;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.BadgeCounts;
 import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.DirectPushStore;
@@ -268,9 +269,7 @@ class DeliveryReportsIT {
 
   @Test
   void shouldCountUnreadRoomsForBadge() {
-    Supplier<Integer> badge =
-        () ->
-            new BadgeCounts(api.database).of(Set.of(bob.userId()), Instant.now()).get(bob.userId());
+    Supplier<Integer> badge = () -> badgeOfBob().unreadRooms();
     notifyOf("a", Map.of("quiet", true));
     assertThat(badge.get()).isZero();
     notifyOf("a");
@@ -279,6 +278,29 @@ class DeliveryReportsIT {
     assertThat(badge.get()).isZero();
     notifyOf("@all");
     assertThat(badge.get()).isOne();
+  }
+
+  @Test
+  void shouldCountDirectRoomsMentionsAndThreadsForInbox() {
+    RoomId direct = api.createDirectRoom(ann, bob);
+    notifyOf("a");
+    assertThat(badgeOfBob().inbox()).isZero();
+    send(direct, "a", Map.of());
+    assertThat(badgeOfBob().inbox()).isOne();
+    bob.put("/rooms/" + room + "/messages/1/follow", "");
+    notifyOf("reply", Map.of("thread_seq", 1));
+    assertThat(badgeOfBob().inbox()).isEqualTo(2);
+    notifyOf("@all", Map.of("thread_seq", 1));
+    assertThat(badgeOfBob().inbox()).as("a thread counts once").isEqualTo(2);
+    notifyOf("@all");
+    notifyOf("@all");
+    assertThat(badgeOfBob().inbox()).as("a room counts once").isEqualTo(3);
+    bob.put("/rooms/" + direct + "/notifications", Map.of("level", "none"));
+    assertThat(badgeOfBob().inbox()).isEqualTo(2);
+  }
+
+  private Badge badgeOfBob() {
+    return new BadgeCounts(api.database).of(Set.of(bob.userId()), Instant.now()).get(bob.userId());
   }
 
   @Test

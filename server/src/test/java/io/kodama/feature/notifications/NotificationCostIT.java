@@ -2,16 +2,21 @@ package io.kodama.feature.notifications;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.balance.RoomShare;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
+import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -145,5 +150,78 @@ class NotificationCostIT {
 
     fixture.change(EVERYONE, 1, AUTHOR, new Change.React("ok", true));
     assertThat(plan()).isLessThan(100);
+  }
+
+  @Test
+  void shouldDivideTheRoomsAmongProcessesAndTakeOverThoseOfAStoppedOne()
+      throws InterruptedException {
+    AtomicInteger processes = new AtomicInteger(4);
+    List<NotificationPlanner> planners = new ArrayList<>();
+    for (int i = 0; i < processes.get(); i++) {
+      int index = i;
+      planners.add(fixture.decider(() -> new RoomShare(index, processes.get())));
+      planners.getLast().plan();
+    }
+    List<RoomId> rooms = LongStream.range(1_000, 1_400).mapToObj(RoomId::new).toList();
+    fixture.messages.append(
+        rooms.stream()
+            .map(room -> new DraftBuilder(room, AUTHOR, "hello", fixture.now()).build())
+            .toList());
+    rooms.forEach(room -> fixture.receipts.delivered(room, new UserId(2), 1));
+
+    List<Long> rows = new ArrayList<>();
+    for (NotificationPlanner running : planners.subList(0, 3)) {
+      rows.add(plan(running));
+    }
+    assertThat(countUnplanned()).isBetween(80L, 120L);
+    long stoppedShare =
+        rows.getFirst()
+            * countUnplanned()
+            / rooms.stream().filter(new RoomShare(0, 4)::includes).count();
+    assertThat(Collections.max(rows))
+        .isLessThan((rows.stream().mapToLong(Long::longValue).sum() + stoppedShare) * 3 / 10);
+
+    processes.set(3);
+    for (NotificationPlanner running : planners.subList(0, 3)) {
+      running.plan();
+    }
+    assertThat(countUnplanned()).isZero();
+    planner.plan();
+    planner.plan();
+  }
+
+  private static long countUnplanned() {
+    return DATABASE
+        .query(
+            Sql.parse(
+                "SELECT count(*) FROM followers JOIN rooms USING (room_id) WHERE seq < last_seq"))
+        .single(row -> row.getLong(1));
+  }
+
+  @Test
+  void shouldStartFromTheDevicesIfFewMembersOfALargeRoomHaveOne() throws InterruptedException {
+    CountingDatabase database = new CountingDatabase();
+    database
+        .write(
+            Sql.parse(
+                TEAM.replace("now() FROM users;", "now() FROM users WHERE user_id % 800 = 2;")))
+        .set("users", USERS)
+        .set("members", MEMBERS)
+        .update();
+    try (NotifierFixture few = NotifierFixture.manual(database)) {
+      NotificationPlanner planning = few.decider();
+      planning.plan();
+      few.send(EVERYONE, AUTHOR, "hello");
+      database.rows.clear();
+
+      planning.plan();
+
+      assertThat(database.rows.get("PendingNotificationStore.list_unread_members")).isLessThan(300);
+      assertThat(
+              database
+                  .query(Sql.parse("SELECT user_id FROM push_notices"))
+                  .all(row -> row.getInt(1)))
+          .containsExactlyInAnyOrder(2, 802, 1602, 2402, 3202, 4002);
+    }
   }
 }

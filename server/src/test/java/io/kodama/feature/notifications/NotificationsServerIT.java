@@ -120,7 +120,7 @@ class NotificationsServerIT {
               .text("room_id");
       ann.post("/rooms/" + room + "/messages", ApiFixture.newMessage("secret"));
 
-      assertThat(nextPush()).contains("\"badge\":\"1\"", "\"seq\":\"1\"");
+      assertThat(nextPush()).contains("\"badge\":\"1\"", "\"inbox_count\":\"1\"", "\"seq\":\"1\"");
       await().until(() -> smtp.getReceivedMessages().length == 1);
       assertThat(smtp.getReceivedMessages()[0].getContent().toString())
           .contains("/r/" + room + "/1")

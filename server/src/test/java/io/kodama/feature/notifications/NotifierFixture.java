@@ -3,6 +3,7 @@ package io.kodama.feature.notifications;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.core.balance.RoomShare;
 import io.kodama.core.deliveryreceipts.memory.MemoryDeliveryReceipts;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.core.presence.Presence.Status;
@@ -53,6 +54,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A notifier with its own database and a recording push service. */
@@ -198,8 +200,16 @@ final class NotifierFixture implements AutoCloseable {
   }
 
   NotificationPlanner decider(Duration gracePeriod) {
+    return decider(gracePeriod, () -> RoomShare.ALL);
+  }
+
+  NotificationPlanner decider(Supplier<RoomShare> shares) {
+    return decider(wait, shares);
+  }
+
+  private NotificationPlanner decider(Duration gracePeriod, Supplier<RoomShare> shares) {
     return new NotificationPlanner(
-        new MessageConsumer(database, Purpose.PUSH),
+        new MessageConsumer(database, Purpose.PUSH, shares),
         new PendingNotificationStore(database),
         receipts,
         presence,

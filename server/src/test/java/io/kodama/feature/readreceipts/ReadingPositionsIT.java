@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.BadgeCounts;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
@@ -47,7 +48,7 @@ class ReadingPositionsIT {
     }
     assertThat(unread()).isEqualTo(others);
     assertThat(new BadgeCounts(api.database).of(Set.of(ann.userId()), ApiFixture.now()))
-        .containsEntry(ann.userId(), Math.min(1, others));
+        .containsEntry(ann.userId(), new Badge(Math.min(1, others), 0));
 
     assertThat(ann.delete(path + "/messages/1").status()).isEqualTo(204);
     assertThat(unread()).as("a deleted message is subtracted once").isEqualTo(others);

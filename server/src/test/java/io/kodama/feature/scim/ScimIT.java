@@ -64,6 +64,61 @@ class ScimIT {
   }
 
   @Test
+  void shouldSyncProfileFieldsAndMakeThemReadOnly() {
+    String id =
+        scim.create(
+            "/Users",
+            """
+        {'userName': '%s', 'title': 'Buyer',
+         'phoneNumbers': [{'type': 'mobile', 'value': '1'}, {'type': 'work', 'value': 'tel:+81-3'}]}
+        """
+                .formatted(login));
+    ApiUser user = signedIn(id);
+    String profile = "/users/" + id + "/profile";
+
+    assertThat(user.get(profile).text("phone")).isEqualTo("+81-3");
+    assertThat(user.get(profile).json().get("managed_fields"))
+        .hasToString("[\"job_title\",\"phone\"]");
+    assertThat(user.patch("/users/me", Map.of("job_title", "CEO")).code()).isEqualTo("managed");
+    assertThat(user.patch("/users/me", Map.of("job_title", "Buyer", "department", "Own")).status())
+        .isEqualTo(200);
+
+    scim.patch("/Users/" + id, "{'op': 'remove', 'path': 'title'}");
+    assertThat(user.get(profile).json().has("job_title")).isFalse();
+    assertThat(user.get(profile).text("department")).isEqualTo("Own");
+    assertThat(user.patch("/users/me", Map.of("job_title", "CEO")).text("job_title"))
+        .isEqualTo("CEO");
+  }
+
+  @Test
+  void shouldCopyTheAttributesThatAnEarlierReleaseStored() {
+    String id = createUser(login);
+    String attributes =
+        "{'title': 'Buyer', '%s': {'department': '%s-dept'}}"
+            .formatted(ENTERPRISE, name)
+            .replace('\'', '"');
+    api.database.autocommit(
+        "write like 0.4.0",
+        connection -> {
+          try (var update =
+              connection.prepareStatement(
+                  "UPDATE scim_users SET attributes = attributes || ?::jsonb, modified_at = now() WHERE user_id = ?")) {
+            update.setString(1, attributes);
+            update.setLong(2, Long.parseLong(id));
+            return update.executeUpdate();
+          }
+        });
+    ScimProfileCopier copier = new ScimProfileCopier(api.database);
+
+    assertThat(copier.runBatch()).isTrue();
+
+    assertThat(
+            api.admin().get("/directory?query=" + name + "-dept").fieldValues("users", "job_title"))
+        .containsExactly("Buyer");
+    assertThat(copier.runBatch()).isFalse();
+  }
+
+  @Test
   void shouldProvisionUserAsEntraDoes() {
     assertThat(scim.find("/Users", "userName eq '" + login + "'")).isEmpty();
     String id =

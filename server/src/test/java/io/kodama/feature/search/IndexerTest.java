@@ -44,7 +44,8 @@ class IndexerTest {
             null,
             null,
             Set.of(),
-            Set.of());
+            Set.of(),
+            null);
     return index.searchNewest(List.of(selection), new MessageId(Long.MAX_VALUE), null, 20).stream()
         .map(Hit::messageId)
         .map(MessageId::value)

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory store in which one user writes and reads all messages. */
@@ -29,6 +31,12 @@ final class MemorySearchStore implements SearchStore {
   static final UserId ANN = new UserId(7);
 
   final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
+
+  /** The rooms that the user is not in. */
+  final Set<RoomId> hiddenRooms = new HashSet<>();
+
+  final MemoryFileTextSource fileTexts = new MemoryFileTextSource();
+
   private final Map<RoomId, Long> revs = new HashMap<>();
   private final ChangeSignal changes = new ChangeSignal();
 
@@ -57,6 +65,14 @@ final class MemorySearchStore implements SearchStore {
             text,
             time));
     changes.signal();
+  }
+
+  /** Appends a message, and returns its position. */
+  MessagePosition append(RoomId room, String text, UnaryOperator<Message> change) {
+    append(room, text);
+    Message message = change.apply(room(room).lastEntry().getValue());
+    room(room).put(message.seq(), message);
+    return MessagePosition.of(message);
   }
 
   NavigableMap<Long, Message> room(RoomId room) {
@@ -139,7 +155,10 @@ final class MemorySearchStore implements SearchStore {
 
   @Override
   public List<NamedRoom> listRooms(UserId user, boolean isCompanyNamed) {
-    return rooms.keySet().stream().map(room -> new NamedRoom(room, "room" + room)).toList();
+    return rooms.keySet().stream()
+        .filter(room -> !hiddenRooms.contains(room))
+        .map(room -> new NamedRoom(room, "room" + room))
+        .toList();
   }
 
   @Override
@@ -148,8 +167,28 @@ final class MemorySearchStore implements SearchStore {
   }
 
   @Override
+  public FileTextSource fileTexts() {
+    return fileTexts;
+  }
+
+  @Override
+  public Set<MessagePosition> listPinned(Collection<RoomId> ids) {
+    return Set.of();
+  }
+
+  @Override
+  public Set<MessagePosition> listSaved(UserId user) {
+    return Set.of();
+  }
+
+  @Override
   public List<Message> findVisible(UserId reader, List<MessagePosition> places) {
     loaded += places.size();
+    return readAt(places);
+  }
+
+  @Override
+  public List<Message> readAt(List<MessagePosition> places) {
     return places.stream().map(place -> at(place.roomId(), place.seq())).toList();
   }
 }

@@ -7,8 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.attachments.TestFileTexts;
+import io.kodama.feature.search.FileTextSource.PassageKey;
+import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Sql;
+import io.kodama.platform.document.TestDocuments;
+import io.kodama.platform.runtime.Json;
+import java.io.IOException;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -73,6 +82,27 @@ class SearchIT {
   }
 
   @Test
+  void shouldPreviewChannelsThatChangeBetweenSearches() {
+    String name = api.newUsername();
+    String word = "preview" + name;
+    RoomId channel = api.createChannel(name, ann);
+    assertThat(found(bob, word, "&preview=true")).isEmpty();
+
+    send(ann, channel, word);
+    awaitFound(ann, word, word);
+    assertThat(found(bob, word, "&preview=true")).containsExactly(word);
+    assertThat(found(bob, word)).isEmpty();
+    assertThat(found(api.createGuest(), word, "&preview=true")).isEmpty();
+
+    ann.patch("/rooms/" + channel, Map.of("name", "renamed-" + name));
+    assertThat(found(bob, word + " in:renamed-" + name, "&preview=true")).containsExactly(word);
+
+    ann.put("/rooms/" + channel + "/bans/" + bob.id(), Map.of());
+    assertThat(found(bob, word, "&preview=true")).isEmpty();
+    assertThat(found(api.createUser(), word, "&preview=true")).containsExactly(word);
+  }
+
+  @Test
   void shouldMatchJapaneseBySubstringAndWordsByPrefix() {
     send(ann, room, "東京都の桜はまだです");
     send(bob, room, "Hello world, cherry blossoms!");
@@ -100,6 +130,101 @@ class SearchIT {
     assertThat(bob.delete("/rooms/" + room + "/members/" + bob.id()).status()).isLessThan(300);
     assertThat(found(bob, "zebra")).isEmpty();
     assertThat(found(ann, "zebra")).containsExactly("zebra three");
+  }
+
+  @Test
+  void shouldFilterOwnPinnedSavedAndThreadMessages() {
+    String messages = "/rooms/" + room + "/messages";
+    long root = send(ann, room, "hazel root");
+    long pinned = send(bob, room, "hazel pinned");
+    long saved = send(bob, room, "hazel saved");
+    bob.post(
+        messages,
+        Map.of("client_id", UUID.randomUUID(), "content", "hazel reply", "thread_seq", root));
+    bob.put(messages + "/" + pinned + "/pin", Map.of());
+    ann.put(
+        "/saved/" + ann.get(messages + "/" + saved).json().path("message_id").asText(), Map.of());
+    awaitFound(ann, "hazel is:thread", "hazel reply", "hazel root");
+
+    assertThat(found(ann, "from:me")).containsExactly("hazel root");
+    assertThat(found(ann, "is:pinned")).containsExactly("hazel pinned");
+    assertThat(found(ann, "is:saved")).containsExactly("hazel saved");
+    assertThat(found(bob, "is:saved")).isEmpty();
+    assertThat(found(ann, "hazel -is:thread -is:saved")).containsExactly("hazel pinned");
+    assertThat(found(ann, "is:thread -from:me")).containsExactly("hazel reply");
+    assertThat(found(ann, "is:pinned is:saved")).isEmpty();
+    assertThat(found(ann, "is:thread -is:thread")).isEmpty();
+  }
+
+  @Test
+  void shouldReturnCloseMatchesOnlyOnRequestAndOnlyToMembers() {
+    long root = send(ann, room, "Quarterly figures");
+    bob.post(
+        "/rooms/" + room + "/messages",
+        Map.of(
+            "client_id", UUID.randomUUID(), "content", "The invoice is late", "thread_seq", root));
+    awaitFound(bob, "invoice", "The invoice is late");
+
+    JsonNode page = search(bob, "quarter invoices", "&close=true").json();
+
+    assertThat(page.path("messages")).isEmpty();
+    assertThat(page.at("/close_matches/0/matches").toString()).isEqualTo("[[4,11]]");
+    assertThat(page.at("/threads/0/matches").toString()).isEqualTo("[[0,9]]");
+    assertThat(page.at("/threads/0/replies/count").asInt()).isOne();
+    assertThat(search(bob, "invoices").body()).isEqualTo("{\"messages\":[]}");
+    bob.delete("/rooms/" + room + "/members/" + bob.id());
+    assertThat(search(bob, "quarter invoices", "&close=true").body())
+        .doesNotContain("invoice", "Quarterly");
+  }
+
+  private String attach(String name, byte[] content) {
+    String file = ann.post("/rooms/" + room + "/files?name=" + name, content).text("file_id");
+    ann.post(
+        "/rooms/" + room + "/messages",
+        Map.of("client_id", UUID.randomUUID(), "file_ids", List.of(file)));
+    return file;
+  }
+
+  private static JsonNode closeMatches(ApiUser person, String query) {
+    return search(person, query, "&close=true").json().path("close_matches");
+  }
+
+  @Test
+  void shouldFindTextInsideAFileOnlyWhileTheFileIsAvailable() throws IOException {
+    String pdf = attach("lease.pdf", TestDocuments.pdf("Parties", "The deposit is refundable"));
+    String csv = attach("a.csv", "品名,数量\n吾輩の椅子,2".getBytes(Charset.forName("Shift_JIS")));
+    awaitFound(bob, "has:file", "a.csv", "lease.pdf");
+    TestFileTexts.extract(api);
+    await().until(() -> closeMatches(bob, "deposits").size() + closeMatches(bob, "吾輩").size() == 2);
+
+    assertThat(closeMatches(bob, "deposits").at("/0/file_matches"))
+        .isEqualTo(
+            Json.JSON.readTree(
+                """
+                [{"file_id": "%s", "excerpt": "The deposit is refundable", "matches": [[4, 11]], "page": 2}]
+                """
+                    .formatted(pdf)));
+    assertThat(found(bob, "deposit")).isEmpty();
+    api.database
+        .query(Sql.parse("UPDATE files SET created_at = '2020-01-01' WHERE file_id = " + pdf))
+        .update();
+    assertThat(new PostgresSearchStore(api.database).fileTexts().listRecentAfter(0, 10_000))
+        .map(FileTextSource.NewText::message)
+        .contains(new MessagePosition(room, 2))
+        .doesNotContain(new MessagePosition(room, 1));
+    ApiUser outsider = api.createUser();
+    api.createGroup(outsider);
+    assertThat(closeMatches(outsider, "deposit")).isEmpty();
+
+    api.database
+        .query(Sql.parse("UPDATE files SET is_clean = false WHERE file_id = " + csv))
+        .update();
+    assertThat(closeMatches(bob, "吾輩")).isEmpty();
+    var passage = new PassageKey(new FileId(Long.parseLong(csv)), 0);
+    FileTextSource withoutScanner = new PostgresSearchStore(api.database, () -> false).fileTexts();
+    assertThat(withoutScanner.readPassages(List.of(passage))).containsKey(passage);
+    ann.delete("/rooms/" + room + "/messages/1");
+    assertThat(closeMatches(bob, "deposit")).isEmpty();
   }
 
   @Test

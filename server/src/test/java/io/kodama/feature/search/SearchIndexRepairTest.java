@@ -69,7 +69,7 @@ class SearchIndexRepairTest {
   @BeforeEach
   void createIndex(@TempDir Path temporary) {
     root = temporary.resolve("search");
-    folder = root.resolve("lucene-3-0");
+    folder = root.resolve("lucene-4-0");
     store.append(ROOM, "plum");
     start();
     indexes.index();
@@ -185,7 +185,7 @@ class SearchIndexRepairTest {
               if (index.writeFailure().isPresent()) {
                 return true;
               }
-              index.add(store.room(ROOM).values());
+              index.add(store.room(ROOM).values(), store.fileTexts());
               index.refresh();
               return false;
             });
@@ -241,8 +241,8 @@ class SearchIndexRepairTest {
   @Test
   void shouldRebuildAfterRestoreAndDeleteAbandonedGenerations() throws IOException {
     indexes.close();
-    Files.move(folder, root.resolve("lucene-3-7"));
-    Files.createDirectory(root.resolve("lucene-3-8"));
+    Files.move(folder, root.resolve("lucene-4-7"));
+    Files.createDirectory(root.resolve("lucene-4-8"));
     start();
     indexes.maintain();
     indexes.maintain();

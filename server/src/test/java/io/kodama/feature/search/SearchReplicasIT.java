@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.core.store.postgres.StoreFixture;
+import io.kodama.feature.search.SearchService.ClosePage;
 import io.kodama.feature.search.SearchService.Page;
 import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.SearchQuery;
@@ -95,6 +96,12 @@ class SearchReplicasIT {
           .search(MemorySearchStore.ANN, query, order, cursor, 2);
     }
 
+    ClosePage searchClose() throws IOException {
+      SearchQuery query = SearchQueryParser.parse("pears jams", ZoneOffset.UTC, Instant.EPOCH);
+      return new SearchService(messages, indexes)
+          .searchClose(MemorySearchStore.ANN, query, SearchService.Order.NEWEST, null, true, 9);
+    }
+
     Page search() throws IOException {
       return search(SearchService.Order.NEWEST, null);
     }
@@ -157,6 +164,11 @@ class SearchReplicasIT {
         assertThat(node.search(order, null)).isEqualTo(first);
         assertThat(node.search(order, first.nextCursor())).isEqualTo(second);
       }
+    }
+    ClosePage close = nodes.getFirst().searchClose();
+    assertThat(close.close()).hasSize(2);
+    for (Node node : nodes) {
+      assertThat(node.searchClose()).isEqualTo(close);
     }
   }
 

@@ -280,11 +280,11 @@ class SearchServiceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lucene-1-0", "lucene-2-0", "lucene-2-7"})
+  @ValueSource(strings = {"lucene-1-0", "lucene-2-0", "lucene-2-7", "lucene-3-0"})
   void shouldServePreviousIndexFormatUntilRebuilt(String name) throws IOException {
     // In lower case, the identifier gets the tokens that the previous format had for it.
     withIndexed(List.of("nullpointerexception"), _ -> {});
-    Path previous = Files.move(folder.resolve("lucene-3-0"), folder.resolve(name));
+    Path previous = Files.move(folder.resolve("lucene-4-0"), folder.resolve(name));
     store.rooms.clear();
     store.append(ROOM, "NullPointerException");
 

@@ -9,15 +9,47 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.core.presence.Presence.Session;
 import io.kodama.model.DeviceId;
+import io.kodama.model.RoomId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UsersIT {
 
   private final ApiFixture api = ApiFixture.shared();
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 210})
+  void shouldRankTheMembersOfARoomFirstOnlyForItsMembers(int otherMembers) {
+    String name = api.newUsername() + "maria";
+    List<ApiUser> marias = api.createUsers(12);
+    for (int i = 0; i < marias.size(); i++) {
+      api.updateUser(marias.get(i), "username", name + (char) ('a' + i));
+    }
+    ApiUser ann = api.createUser();
+    ApiUser guest = api.createGuest();
+    List<ApiUser> members = new ArrayList<>(List.of(marias.get(11), guest));
+    if (otherMembers > 0) {
+      members.addAll(api.createUsers(otherMembers));
+    }
+    RoomId room = api.createGroup(ann, members.toArray(ApiUser[]::new));
+    String search = "/users?query=" + name + "&room_id=" + room + "&limit=";
+
+    assertThat(usernames(ann, search + 2)).containsExactly(name + "l", name + "a");
+    assertThat(usernames(ann, search + 4)).startsWith(name + "l", name + "a").hasSize(4);
+    assertThat(usernames(guest, search + 2)).containsExactly(name + "l");
+    assertThat(usernames(api.createUser(), search + 2)).containsExactly(name + "a", name + "b");
+    assertThat(usernames(api.createGuest(), search + 2)).isEmpty();
+  }
+
+  private static List<String> usernames(ApiUser caller, String path) {
+    return caller.get(path).fieldValues("users", "username");
+  }
 
   @Test
   void shouldChangeOnlyDisplayName() {

@@ -73,7 +73,7 @@ class MessageSummaryTest {
               List.of("roomId", "seq", "messageId", "userId", "clientId", "timestamp", "placement"),
           "is a response or a control for one", List.of("revision", "buttons", "confirmations"),
           "is already in the content",
-              List.of("groupMentions", "links", "linksRemoved", "source", "blocks"));
+              List.of("groupMentions", "links", "linksRemoved", "source", "blocks", "data"));
 
   private int state = 1;
 
@@ -214,8 +214,17 @@ class MessageSummaryTest {
   }
 
   private static List<Attachment> files(JsonNode owner) {
-    return owner.path("files").findValuesAsText("name").stream()
-        .map(name -> new Attachment(new FileId(1), name, "text/plain", 1, null, null, List.of()))
-        .toList();
+    return owner.path("files").valueStream().map(MessageSummaryTest::file).toList();
+  }
+
+  private static Attachment file(JsonNode json) {
+    return new Attachment(
+        new FileId(1),
+        json.get("name").asText(),
+        json.path("contentType").asText("text/plain"),
+        1,
+        null,
+        json.has("durationMs") ? json.get("durationMs").asLong() : null,
+        List.of());
   }
 }

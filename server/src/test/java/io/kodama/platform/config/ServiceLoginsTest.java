@@ -1,6 +1,7 @@
 package io.kodama.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.LogCapture;
 import io.kodama.SeededProperty;
@@ -241,6 +242,17 @@ class ServiceLoginsTest {
       assertThat(log.fullText())
           .containsOnlyOnce("previous value of KODAMA_DB_URL_FILE")
           .doesNotContain(MARKER);
+    }
+  }
+
+  @Test
+  void shouldReadTheNodesOfARedisCluster() {
+    assertThat(load("REDIS_LIVE_URL", "valkeys://a:1,b:2", "REDIS_PASSWORD", "p").redisLiveUrl())
+        .isEqualTo("rediss://kodama:p@a:1,b:2");
+    assertThat(load("REDIS_PASSWORD", "p").redisLiveUrl()).isEmpty();
+    for (String url :
+        List.of("redis://a:1/2", "redis-sentinel://a:1#main", "redis://a:1,", "a:1")) {
+      assertThatThrownBy(() -> load("REDIS_LIVE_URL", url)).hasMessageContaining("redis.live-url");
     }
   }
 }

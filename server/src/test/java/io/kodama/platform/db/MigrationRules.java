@@ -25,7 +25,7 @@ final class MigrationRules {
           "|",
           "(CREATE( OR REPLACE)?|ALTER|DROP) (FUNCTION|PROCEDURE|(CONSTRAINT )?TRIGGER|VIEW|SEQUENCE) .*",
           "(COMMENT ON|DROP TABLE|LOCK TABLE) .*",
-          "ALTER INDEX \\w+ (SET \\(|RENAME ).*");
+          "ALTER INDEX \\w+ (SET \\(|RENAME |ALTER COLUMN \\d+ SET STATISTICS ).*");
   private static final String CATALOG_ONLY_ACTION =
       String.join(
           "|",

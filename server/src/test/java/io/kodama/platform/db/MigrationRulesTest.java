@@ -36,9 +36,7 @@ class MigrationRulesTest {
     }
 
     assertThat(MigrationRules.violations(Files.readString(script), isOnline))
-        .as(
-            "%s can block writes or cannot resume. See \"Write a migration\" in CONTRIBUTING.md.",
-            name)
+        .as("%s can block writes or cannot resume. See docs/contribute/migrations.md.", name)
         .isEmpty();
   }
 

@@ -66,6 +66,7 @@ class WebUiIT {
                 Map.entry("odd", bytes("?")),
                 Map.entry("api-docs/index.html", bytes("the reference")),
                 Map.entry("embed/room.html", bytes("a room")),
+                Map.entry("embed/assets/room-1a2b3c.js", bytes("a chunk")),
                 Map.entry("assets/large.js", bytes(SCRIPT.repeat(1_000))),
                 Map.entry("data.gz", bytes("a file that is compressed by itself"))),
             new ClientAddress("127.0.0.1"::equals),
@@ -73,7 +74,10 @@ class WebUiIT {
             new AllowedOrigins(List.of("https://shop.example")),
             "");
     SiteRouter site =
-        new SiteRouter(request -> request.response().setStatusCode(418).end("api"), ui);
+        new SiteRouter(
+            request -> request.response().setStatusCode(418).end("api"),
+            ui,
+            request -> request.response().end("manual"));
     port =
         vertx
             .createHttpServer()
@@ -112,7 +116,7 @@ class WebUiIT {
     assertThat(header(page, "Referrer-Policy")).isEqualTo("no-referrer");
     assertThat(header(page, "Content-Security-Policy"))
         .contains("default-src 'none'", "script-src 'self'", "frame-ancestors 'none'")
-        .contains("media-src 'self' https://files.example;")
+        .contains("media-src 'self' blob: https://files.example;")
         .doesNotContain("unsafe");
   }
 
@@ -134,6 +138,8 @@ class WebUiIT {
   void shouldCacheHashedAssetsAndRevalidateOthers() throws Exception {
     assertThat(header(get("/assets/app-1a2b3c.js"), "Cache-Control"))
         .isEqualTo("public, max-age=31536000, immutable");
+    assertThat(header(get("/embed/assets/room-1a2b3c.js"), "Cache-Control")).endsWith("immutable");
+    assertThat(header(get("/embed/room.html"), "Cache-Control")).isEqualTo("no-cache");
     assertThat(header(get("/sw.js"), "Cache-Control")).isEqualTo("no-cache");
 
     String tag = header(get("/sw.js"), "ETag");
@@ -190,7 +196,7 @@ class WebUiIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/rooms/123", "/login", "/apixyz", "/a/b/c?d=e"})
+  @ValueSource(strings = {"/rooms/123", "/login", "/apixyz", "/manuals", "/a/b/c?d=e"})
   void shouldServeIndexForClientSideRoutes(String path) throws Exception {
     HttpResponse<String> page = get(path, "Accept", "text/html,application/xhtml+xml,*/*;q=0.8");
 
@@ -247,6 +253,12 @@ class WebUiIT {
   @ValueSource(strings = {"/api", "/api/v1/users/me", "/api/none", "/openapi.yaml"})
   void shouldPassApiPathsToApi(String path) throws Exception {
     assertThat(get(path, "Accept", "text/html").statusCode()).isEqualTo(418);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/manual", "/manual/", "/manual/admin/backup.html"})
+  void shouldPassManualPathsToManual(String path) throws Exception {
+    assertThat(get(path, "Accept", "text/html").body()).isEqualTo("manual");
   }
 
   @Test

@@ -40,7 +40,7 @@ class PollingCostIT {
 
   /** Their work is the messages. */
   private static final Set<String> ROOM_CONSUMERS =
-      Set.of("delivery-reconciliation", "search-indexing");
+      Set.of("delivery-reconciliation", "push-planning", "search-indexing");
 
   @Test
   void shouldNotPollTablesThatDidNotChange(@TempDir Path folder) throws Exception {

@@ -34,7 +34,7 @@ class MediaDurationsTest {
     byte[] flac = join("fLaC", number(4, 34), new byte[10], number(8, (44_100L << 44) | 66_150));
     byte[] mp3 = join(number(4, 0xFFFB9400L), new byte[380]); // 128 kbit/s, 48 kHz: 24 ms
     byte[] aac = join(number(7, 0xFFF16C40021FFCL), new byte[9]); // 8 kHz: 128 ms
-    byte[] webm = join(MatroskaDuration.SIGNATURE, number(1, 0x80), number(5, 0x18538067FFL));
+    byte[] webm = join(EbmlElement.SIGNATURE, number(1, 0x80), number(5, 0x18538067FFL));
     byte[] cluster =
         join(number(5, 0x1F43B675FFL), number(4, 0xE78203E8L), number(6, 0xA3848101F480L));
     byte[] aiff =

@@ -106,7 +106,7 @@ class OutboundProxyIT {
   }
 
   private void writeFiles() throws IOException {
-    String manual = Files.readString(Path.of("../docs/admin/outbound-proxy.md"));
+    String manual = Files.readString(Path.of("../docs/admin/firewall.md"));
     write("squid/squid.conf", manual.replaceFirst("(?s).*```squid\n(.*?)```.*", "$1"));
     write(
         "kodama.yaml",

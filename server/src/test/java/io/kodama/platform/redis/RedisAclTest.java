@@ -48,7 +48,8 @@ class RedisAclTest {
     String adapters = String.join("\n", texts(CODE, ".java"));
     Set<String> called = new TreeSet<>(used);
     COMMAND.matcher(adapters).results().map(call -> call.group(1)).forEach(called::add);
-    called.addAll(Set.of("ping", "select", "eval", "evalsha"));
+    // Lettuce sends these automatically.
+    called.addAll(Set.of("ping", "select", "asking", "cluster|nodes", "cluster|myid"));
     assertThat(granted).as("deploy/redis/start.sh must grant no more").isSubsetOf(called);
   }
 

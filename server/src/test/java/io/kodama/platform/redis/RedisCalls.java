@@ -1,5 +1,6 @@
 package io.kodama.platform.redis;
 
+import io.kodama.local.RedisServer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,5 +18,17 @@ public final class RedisCalls {
         Pattern.compile("cmdstat_" + command + ":calls=(\\d+)")
             .matcher(admin.send(commands -> commands.info("commandstats")).join());
     return calls.find() ? Long.parseLong(calls.group(1)) : 0;
+  }
+
+  /**
+   * Returns the calls of all commands since the reset, except those of tests and of Redis itself.
+   */
+  public static long total(RedisServer server) {
+    return Pattern.compile(
+            "cmdstat_(?!ping|auth|quit|hello|echo|info|config|client|cluster|replconf)\\S+?:calls=(\\d+)")
+        .matcher(server.execute("INFO commandstats", 100_000))
+        .results()
+        .mapToLong(calls -> Long.parseLong(calls.group(1)))
+        .sum();
   }
 }

@@ -10,14 +10,15 @@ import java.util.Map;
  * Checks that the live events that one connection publishes in a room reach every other connection
  * in order. Events may be missing. A connection that watches a room again receives its retained
  * values again, which may be older than the last event it received. So may a per-connection value
- * that a gateway restores after a fault.
+ * that a gateway restores after a fault or after the value's removal. An overloaded gateway can
+ * lose Redis without an injected fault, and its values are then removed and restored.
  */
 final class LiveEventOrderCheck implements GuaranteeCheck {
 
   private record Last(long n, long line) {}
 
-  /** A value, and how often a fault had started or ended when it was received. */
-  private record Version(long n, int faultEvents) {}
+  /** A value, and the number of faults and of its slot's removals before it was received. */
+  private record Version(long n, int interruptions) {}
 
   private record Origin(int from, int room) {}
 
@@ -34,13 +35,11 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
     /** The latest received version of each per-connection value. */
     final Map<Slot, Version> connectionValues = new HashMap<>();
 
-    /**
-     * Records a value, and returns whether a fault since the slot's last value explains a repeat.
-     */
+    /** Records a value, and returns whether a fault or a removal explains a repeat. */
     boolean isRestoredValue(Slot slot, Version version) {
       Version previous = slot.conn() == Event.HTTP ? null : connectionValues.put(slot, version);
       return previous != null
-          && previous.faultEvents() < version.faultEvents()
+          && previous.interruptions() < version.interruptions()
           && previous.n() <= version.n();
     }
 
@@ -57,6 +56,10 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
 
   private final ViolationCollector findings = new ViolationCollector("Live event order");
   private final Map<Integer, ReceiverState> receivers = new HashMap<>();
+
+  /** Counted over all receivers, because a slow one skips a removal that a value follows. */
+  private final Map<Slot, Integer> removals = new HashMap<>();
+
   private final LiveEventIndex values;
   private long missed;
   private int faultEvents;
@@ -75,6 +78,9 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
         Published value = values.find(received.n());
         if (value != null) {
           onReceived(received, value, line);
+        } else if (received.owner() != Event.HTTP) {
+          removals.merge(
+              new Slot(received.room(), received.name(), received.owner()), 1, Integer::sum);
         }
       }
       case Event.Fault _ -> faultEvents++;
@@ -89,7 +95,8 @@ final class LiveEventOrderCheck implements GuaranteeCheck {
     Origin origin = new Origin(value.event.conn(), received.room());
     Last last = receiver.last.get(origin);
     boolean isOutOfOrder = last != null && received.n() <= last.n();
-    if (receiver.isRestoredValue(value.slot(), new Version(received.n(), faultEvents))
+    int interruptions = faultEvents + removals.getOrDefault(value.slot(), 0);
+    if (receiver.isRestoredValue(value.slot(), new Version(received.n(), interruptions))
         && isOutOfOrder) {
       return;
     }

@@ -86,7 +86,7 @@ public final class ClusterRun {
                 RABBIT_NODES,
                 GATEWAYS,
                 plan.cassandraNodes(),
-                TestServerSettings.of(key),
+                TestServerSettings.of(key, plan),
                 links)) {
       CleanupHook hook =
           CleanupHook.register(

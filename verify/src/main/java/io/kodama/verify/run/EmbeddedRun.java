@@ -43,7 +43,7 @@ public final class EmbeddedRun {
   public RunResult run(Path folder) throws IOException, InterruptedException {
     String key = TestServerSettings.newApiKey();
     try (KodamaProcess server =
-        KodamaProcess.embedded(folder, plan.program(), TestServerSettings.of(key))) {
+        KodamaProcess.embedded(folder, plan.program(), TestServerSettings.of(key, plan))) {
       CleanupHook hook = CleanupHook.register(server::close);
       server.start();
       URI uri = URI.create(server.url().orElseThrow());

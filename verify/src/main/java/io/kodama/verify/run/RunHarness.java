@@ -16,6 +16,7 @@ import io.kodama.verify.workload.GuestWorkload;
 import io.kodama.verify.workload.HttpWorkload;
 import io.kodama.verify.workload.Intensity;
 import io.kodama.verify.workload.LiveEventWorkload;
+import io.kodama.verify.workload.ManagedRooms;
 import io.kodama.verify.workload.MessageChangeWorkload;
 import io.kodama.verify.workload.MessageNumbers;
 import io.kodama.verify.workload.MessageWorkload;
@@ -88,7 +89,13 @@ final class RunHarness implements AutoCloseable {
     String name = "v" + run.toString().substring(0, 8);
     this.population =
         Population.create(
-            api.as(apiKey).admin(), world, name, plan.users(), entries.size(), random.split());
+            api.as(apiKey).admin(),
+            plan.checkUrl() == null ? null : new ManagedRooms(server, apiKey),
+            world,
+            name,
+            plan.users(),
+            entries.size(),
+            random.split());
     Map<Integer, List<SimulatedDevice>> byUser = population.devices(world, entries);
     byUser.values().forEach(userDevices::addAll);
     devices.addAll(userDevices);

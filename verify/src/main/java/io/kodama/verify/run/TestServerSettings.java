@@ -1,5 +1,7 @@
 package io.kodama.verify.run;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -38,6 +40,19 @@ final class TestServerSettings {
   static Map<String, String> of(String apiKey) {
     Map<String, String> settings = new TreeMap<>(OVERRIDES);
     settings.put("api-key", apiKey);
+    return settings;
+  }
+
+  static Map<String, String> of(String apiKey, RunConfig plan) {
+    Map<String, String> settings = of(apiKey);
+    if (plan.checkUrl() != null) {
+      settings.put("backend.check-url", plan.checkUrl());
+      settings.put(
+          "backend.secret",
+          "whsec_"
+              + Base64.getEncoder().encodeToString(newApiKey().getBytes(StandardCharsets.UTF_8)));
+      settings.put("outbound.allowed-networks", "127.0.0.1/32");
+    }
     return settings;
   }
 }

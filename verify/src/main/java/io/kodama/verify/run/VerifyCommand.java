@@ -93,6 +93,12 @@ public final class VerifyCommand implements Callable<Integer> {
   private boolean embedded;
 
   @Option(
+      names = "--message-check",
+      description =
+          "Make most groups managed rooms, whose messages a slow and unreliable backend checks.")
+  private boolean messageCheck;
+
+  @Option(
       names = "--upgrade-from",
       paramLabel = "VERSION",
       description =
@@ -122,12 +128,24 @@ public final class VerifyCommand implements Callable<Integer> {
     }
     RunConfig plan = plan();
     try (RunDataDirectory data = RunDataDirectory.create(plan.out().resolve("servers"))) {
-      RunResult result = run(plan, data.path());
+      RunResult result = messageCheck ? runWithCheck(plan, data.path()) : run(plan, data.path());
       new RunReport(plan, result)
           .write(plan.out().resolve("log.jsonl"), command(plan), machine())
           .forEach(writer::println);
       writer.flush();
       return result.passed() ? 0 : 1;
+    }
+  }
+
+  private RunResult runWithCheck(RunConfig plan, Path folder)
+      throws IOException, InterruptedException {
+    try (CheckingBackend backend = new CheckingBackend()) {
+      RunResult result = run(plan.withCheck(backend.url()), folder);
+      if (backend.requests() == 0) {
+        throw new IOException("The server never called backend.check-url.");
+      }
+      printProgress("the backend received %d checks".formatted(backend.requests()));
+      return result;
     }
   }
 
@@ -162,6 +180,9 @@ public final class VerifyCommand implements Callable<Integer> {
   private RunConfig plan() {
     if (upgradeFrom != null) {
       applyUpgradeOptions(upgradeFrom);
+    }
+    if (messageCheck && upgradeFrom != null) {
+      throw usage("--message-check cannot be used with --upgrade-from.");
     }
     if (haproxy && (embedded || upgradeFrom != null)) {
       throw usage("--haproxy cannot be used with --embedded or --upgrade-from.");
@@ -225,7 +246,7 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private String command(RunConfig plan) {
-    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s%s%s"
+    return "./kodama verify --seconds %d --rate %.0f --users %d --seed %d%s%s%s%s%s%s"
         .formatted(
             plan.seconds(),
             plan.rate(),
@@ -237,6 +258,7 @@ public final class VerifyCommand implements Callable<Integer> {
             faults.isEmpty() ? "" : " --faults " + String.join(",", faults),
             haproxy ? " --haproxy" : "",
             embedded ? " --embedded" : "",
+            messageCheck ? " --message-check" : "",
             upgradeFrom == null ? "" : " --upgrade-from " + upgradeFrom);
   }
 

@@ -34,6 +34,7 @@ enum MessageKind {
   GROUP_MENTION(SampleScripts::groupMention, "0.3.0", Before.SKIPPED),
   LINK_PREVIEW(SampleScripts::linkPreview, "0.3.0", Before.SKIPPED),
   SLACK_BLOCKS(SampleScripts::slackBlocks, "0.4.0", Before.SKIPPED),
+  DATA(s -> s.send("data: {total_Cents: 42}", "data: {total_Cents: 42}"), "0.5.0", Before.GATED),
   MEMBERSHIP_SOURCE(
       s -> s.inRoom(s.room.author, "PUT", "/direct-members/" + s.room.reader.userId(), ""),
       "0.4.0",

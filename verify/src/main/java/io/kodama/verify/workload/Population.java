@@ -10,11 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The users and rooms created for a run: direct rooms, small and larger groups, and one room with
@@ -58,10 +61,12 @@ public record Population(
   /**
    * Creates the users and rooms.
    *
+   * @param managed creates the groups whose members never change; null for ordinary rooms
    * @param users the number of users, including guests; at least 8
    */
   public static Population create(
       AdminApi api,
+      @Nullable ManagedRooms managed,
       RunContext world,
       String name,
       int users,
@@ -85,20 +90,29 @@ public record Population(
     specs.add(
         new RoomSpec(
             RoomType.GROUP, IntStream.range(users, users + canaries).boxed().toList(), false));
-    List<String> ids =
+    Predicate<RoomSpec> isManaged =
+        spec -> managed != null && spec.type() == RoomType.GROUP && !spec.guests();
+    Iterator<String> ids =
         api.createRooms(
-            specs.stream()
-                .map(
-                    spec ->
-                        new NewRoom(
-                            spec.type(),
-                            spec.type() == RoomType.DIRECT ? null : name,
-                            spec.members().stream().map(i -> people.get(i).userId()).toList()))
-                .toList());
+                specs.stream()
+                    .filter(isManaged.negate())
+                    .map(
+                        spec ->
+                            new NewRoom(
+                                spec.type(),
+                                spec.type() == RoomType.DIRECT ? null : name,
+                                spec.members().stream().map(i -> people.get(i).userId()).toList()))
+                    .toList())
+            .iterator();
     List<Room> rooms = new ArrayList<>();
     List<Room> guestRooms = new ArrayList<>();
     for (int i = 0; i < specs.size(); i++) {
-      Room room = new Room(i, ids.get(i), specs.get(i).members(), specs.get(i).guests());
+      String id =
+          managed != null && isManaged.test(specs.get(i))
+              ? managed.create(
+                  name, specs.get(i).members().stream().map(n -> people.get(n).userId()).toList())
+              : ids.next();
+      Room room = new Room(i, id, specs.get(i).members(), specs.get(i).guests());
       world.register(room.number(), room.id(), room.members());
       rooms.add(room);
       if (specs.get(i).guests()) {

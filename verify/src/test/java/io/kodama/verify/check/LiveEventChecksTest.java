@@ -119,6 +119,19 @@ class LiveEventChecksTest {
   }
 
   @ForEachSeed
+  void shouldAllowConnectionValueOnceMoreAfterItsRemoval(long seed) {
+    HistoryScenario scenario = HistoryScenario.of(seed);
+    receiveOnAll(scenario, Event.FOREIGN, LiveEventScenario.CURSOR);
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_CURSOR, LiveEventScenario.CURSOR);
+
+    assertThat(scenario.violatedGuarantees()).isEmpty();
+
+    receiveOnAll(scenario, LiveEventScenario.NEWEST_CURSOR, LiveEventScenario.CURSOR);
+
+    assertThat(scenario.violatedGuarantees()).containsExactly(IN_ORDER);
+  }
+
+  @ForEachSeed
   void shouldDetectOutdatedConnectionValueAfterFault(long seed) {
     HistoryScenario scenario = HistoryScenario.of(seed);
     publish(scenario, LiveEventScenario.FIRST, 9_100, LiveEventScenario.CURSOR, "here");

@@ -31,7 +31,7 @@ final class HelmRelease {
 
   void createRolesAndSecrets() throws IOException, InterruptedException {
     cluster.run("cp passwords/owner owner.txt; cp passwords/db servers.txt");
-    cluster.run(INSTALL.command("roles.sql"));
+    cluster.run(INSTALL.command("roles.sql").replace("db.example.org", "localhost"));
     cluster.run(
         INSTALL
             .block("keys add")

@@ -88,7 +88,7 @@ public class FanoutBenchmark {
 
   @SuppressWarnings("NullAway") // there are no gaps, so the stores are never queried
   private RoomFeeds feeds() {
-    return new RoomFeeds(delivery, null, null, null, Duration.ZERO, Runnable::run, metrics);
+    return new RoomFeeds(delivery, null, null, null, null, Duration.ZERO, Runnable::run, metrics);
   }
 
   @SuppressWarnings("NullAway") // the benchmark does not join, send or read history
@@ -99,6 +99,7 @@ public class FanoutBenchmark {
         metrics,
         connections,
         feeds,
+        null,
         null,
         null,
         null,

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Serves history pages from a cache that is never invalidated. The room's version is part of the
- * key, so a change that any process commits leads to a new key. Thread-safe.
+ * key, so a change that any process commits leads to a new key for the pages that it affects.
+ * Thread-safe.
  *
  * <p>A page is read after its version. It can be newer than its key, but never older.
  */
@@ -40,6 +41,7 @@ public final class HistoryPages {
   private final ReadCache<PageKey, EncodedPage> cache = new ReadCache<>(EncodedPage::sizeBytes);
   private final PageLoader loader;
   private final PageLoader shadowLoader;
+  private final RecentChanges recentChanges;
   private final RoomStore rooms;
   private final MessageChangeStore changes;
   private final Metrics metrics;
@@ -47,6 +49,7 @@ public final class HistoryPages {
   public HistoryPages(
       RoomStore rooms, MessageStore messages, MessageChangeStore changes, Metrics metrics) {
     PageLoader.Reader store = PageLoader.readerOf(messages);
+    this.recentChanges = new RecentChanges(changes);
     this.loader = new PageLoader(new RecentMessages(store, rooms), changes);
     this.shadowLoader = new PageLoader(store, changes);
     this.rooms = rooms;
@@ -69,13 +72,20 @@ public final class HistoryPages {
     }
     query.requireMessages(member.version().lastSeq());
     Supplier<EncodedPage> load = () -> loader.load(member, viewer, query, acceptsGzip);
-    Lookup<EncodedPage> found = lookUp(PageKey.of(member, query, acceptsGzip), viewer, load);
+    PageKey key = PageKey.of(member, query, recentChanges.known(member), acceptsGzip);
+    Lookup<EncodedPage> found = lookUp(key, viewer, load);
+    if (found.isHit() && found.value().rev() < member.version().lastRev()) {
+      // The changes are read only if there is a page to keep.
+      PageKey current = PageKey.of(member, query, recentChanges.current(member), acceptsGzip);
+      found = current.equals(key) ? found : lookUp(current, viewer, load);
+    }
+    EncodedPage page = found.value().atLeastAt(member.version().lastRev());
     metrics.increment(found.isHit() ? CacheResult.HIT : CacheResult.MISS);
     assert !found.isHit()
             || matchesStore(
-                found.value(), member, () -> shadowLoader.load(member, viewer, query, acceptsGzip))
+                page, member, () -> shadowLoader.load(member, viewer, query, acceptsGzip))
         : "stale cached response in room " + member.room().roomId() + " for " + query;
-    return found.value();
+    return page;
   }
 
   /**
@@ -98,7 +108,13 @@ public final class HistoryPages {
   }
 
   private boolean matchesStore(EncodedPage cached, Membership member, Supplier<EncodedPage> load) {
-    return RoomCache.matchesStore(
-        rooms, member, () -> Arrays.equals(load.get().body().bytes(), cached.body().bytes()));
+    return RoomCache.matchesStore(rooms, member, () -> isEqual(load.get(), cached));
+  }
+
+  /** A longer {@code rev} can lift a new page above the minimum size for compression. */
+  private static boolean isEqual(EncodedPage stored, EncodedPage cached) {
+    return stored.body().gzipped() != cached.body().gzipped()
+        ? stored.rev() == cached.rev()
+        : Arrays.equals(stored.body().bytes(), cached.body().bytes());
   }
 }

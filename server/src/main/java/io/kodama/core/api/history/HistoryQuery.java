@@ -91,6 +91,19 @@ public record HistoryQuery(
     };
   }
 
+  /** Returns a position at or before the page's first message. */
+  long firstRelevantSeq(long lastSeq) {
+    if (selection != null) {
+      return 0;
+    }
+    return switch (range) {
+      case PageRange.After(long after) -> after;
+      case PageRange.Between(long after, _) -> after;
+      case PageRange.Before _, PageRange.Newest _ ->
+          (aroundSeq == null ? lastRelevantSeq(lastSeq) : aroundSeq) - limit;
+    };
+  }
+
   /** A selection can skip any number of messages. */
   private long lastRelevantAfter(long seq, long lastSeq) {
     return selection == null && lastSeq - seq > limit ? seq + limit + 1 : lastSeq;

@@ -8,9 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything that determines the bytes of a page. See {@link RoomVersion}.
+ * Everything that determines the bytes of a page, apart from its {@code rev}. See {@link
+ * RoomVersion}.
  *
  * @param lastSeq the newest message that affects the page, so that older pages outlive new messages
+ * @param lastRev a revision after which none of the page's messages has changed
  * @param variant null for the page of the first viewer; otherwise a hash of other {@code mine}
  *     flags
  */
@@ -24,13 +26,15 @@ record PageKey(
     boolean acceptsGzip,
     @Nullable Integer variant) {
 
-  static PageKey of(Membership member, HistoryQuery query, boolean acceptsGzip) {
+  static PageKey of(
+      Membership member, HistoryQuery query, RecentChanges.Log changes, boolean acceptsGzip) {
     RoomVersion version = member.version();
+    long lastSeq = query.lastRelevantSeq(version.lastSeq());
     return new PageKey(
         member.room().roomId(),
         query,
-        query.lastRelevantSeq(version.lastSeq()),
-        version.lastRev(),
+        lastSeq,
+        changes.lastRevOf(query.firstRelevantSeq(version.lastSeq()), lastSeq),
         version.expiredSeq(),
         version.databaseInstance(),
         acceptsGzip,

@@ -1,9 +1,9 @@
 package io.kodama.core.api.history;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.kodama.core.protocol.MessagePageLimit;
 import io.kodama.core.rest.ApiJson;
-import io.kodama.core.rest.EncodedJson;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
@@ -13,6 +13,8 @@ import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
+import io.kodama.model.UserId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,18 +29,20 @@ record PageLoader(Reader messages, MessageChangeStore changes) {
   }
 
   /**
-   * @param rev the room's message revision at the time of the read
+   * @param rev the room's message revision at the time of the read. It must be the last field; see
+   *     {@link EncodedPage#tail}.
    * @param hasBefore set only for a page around a message, like {@code hasAfter}
    */
+  @JsonPropertyOrder({"messages", "hasMore", "hasBefore", "hasAfter", "rev"})
   record HistoryResponse(
       List<Message> messages,
       boolean hasMore,
-      long rev,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean hasBefore,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean hasAfter) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean hasAfter,
+      long rev) {
 
     HistoryResponse withMessages(List<Message> visible) {
-      return new HistoryResponse(visible, hasMore, rev, hasBefore, hasAfter);
+      return new HistoryResponse(visible, hasMore, hasBefore, hasAfter, rev);
     }
   }
 
@@ -51,9 +55,22 @@ record PageLoader(Reader messages, MessageChangeStore changes) {
             : pageAround(source, query.aroundSeq(), query.limit());
     List<Message> visible = changes.withOwnReactions(viewer, history.messages());
     return new EncodedPage(
-        EncodedJson.of(ApiJson.write(history.withMessages(visible)), acceptsGzip),
-        visible.stream().map(Message::userId).distinct().toList(),
+        ApiJson.encode(
+            history.withMessages(visible), EncodedPage.tail(history.rev()).length, acceptsGzip),
+        history.rev(),
+        authorsOf(visible),
         visible.stream().filter(PageLoader::dependsOnViewer).toList());
+  }
+
+  /** A page is short, so a search costs less than a hash set. */
+  private static List<UserId> authorsOf(List<Message> messages) {
+    List<UserId> authors = new ArrayList<>();
+    for (Message message : messages) {
+      if (!authors.contains(message.userId())) {
+        authors.add(message.userId());
+      }
+    }
+    return List.copyOf(authors);
   }
 
   private static boolean dependsOnViewer(Message message) {
@@ -72,7 +89,7 @@ record PageLoader(Reader messages, MessageChangeStore changes) {
               MessagePageLimit.last(page.messages(), MessagePageLimit.MAX_BYTES);
         };
     boolean hasMore = page.hasMore() || fitting.size() < page.messages().size();
-    return new HistoryResponse(fitting, hasMore, page.rev(), null, null);
+    return new HistoryResponse(fitting, hasMore, null, null, page.rev());
   }
 
   /** Returns half a page before the message, followed by the message and its successors. */
@@ -88,9 +105,9 @@ record PageLoader(Reader messages, MessageChangeStore changes) {
     return new HistoryResponse(
         Stream.concat(older.stream(), newer.stream()).toList(),
         hasAfter,
-        Math.min(before.rev(), after.rev()),
         before.hasMore() || older.size() < before.messages().size(),
-        hasAfter);
+        hasAfter,
+        Math.min(before.rev(), after.rev()));
   }
 
   private MessagePage read(PageSource source, PageRange range, int limit) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Tracks workers by heartbeats in Redis, using the Redis clock. Each heartbeat renews this worker
  * and fetches the others in one round trip. A worker expires after three missed heartbeats.
  *
- * <p>{@code kodama:workers} is a sorted set of workers, scored by expiry time in milliseconds. It
+ * <p>{@code kodama:<group>} is a sorted set of workers, scored by expiry time in milliseconds. It
  * has one entry of about 120 bytes per worker. Any worker's heartbeat removes expired entries.
  *
  * <p>If Redis has lost this worker's entry, it has lost the others too, or all workers were
@@ -33,10 +33,11 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisWorkerRegistry.class);
   private static final LuaScript HEARTBEAT_SCRIPT = LuaScript.load("worker_beat");
-  private static final String WORKERS_KEY = "kodama:workers";
   private static final int MAX_MISSED_HEARTBEATS = 3;
 
   private final RedisClients redis;
+  private final String group;
+  private final String key;
   private final String workerId;
   private final Duration heartbeat;
   private volatile @Nullable List<String> live;
@@ -48,13 +49,19 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
 
   private long rememberedUntilNanos;
   private boolean closed;
+  private boolean wasReady;
+  private volatile Runnable onChange = () -> {};
 
   /**
    * @param redis not closed by this class
+   * @param group the processes that share work, such as {@code workers}
    * @param workerId unique per start
    * @param heartbeat the heartbeat interval; each worker's expiry is based on its own
    */
-  public RedisWorkerRegistry(RedisClients redis, String workerId, Duration heartbeat) {
+  public RedisWorkerRegistry(
+      RedisClients redis, String group, String workerId, Duration heartbeat) {
+    this.group = group;
+    this.key = "kodama:" + group;
     this.redis = redis;
     this.workerId = workerId;
     this.heartbeat = heartbeat;
@@ -75,12 +82,16 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
 
   /** Only one heartbeat is in flight at a time, so heartbeats are skipped while Redis is slow. */
   private synchronized void sendHeartbeat() {
+    if (wasReady != isReady()) {
+      wasReady = !wasReady;
+      onChange.run();
+    }
     if (!closed && pendingHeartbeat.isDone()) {
       pendingHeartbeat =
           redis
               .run(
                   HEARTBEAT_SCRIPT,
-                  List.of(WORKERS_KEY),
+                  List.of(key),
                   List.of(workerId, heartbeat.multipliedBy(MAX_MISSED_HEARTBEATS).toMillis()))
               .thenAccept(this::onHeartbeatReply);
     }
@@ -104,10 +115,16 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
       now.add(RedisClients.text(worker));
     }
     List<String> after = List.copyOf(new ArrayList<>(now));
-    if (!after.equals(before)) {
-      LOG.atInfo().addKeyValue("workers", after).log("Active workers: {}", after.size());
-    }
     live = after;
+    if (!after.equals(before)) {
+      LOG.atInfo().addKeyValue("workers", after).log("Active {}: {}", group, after.size());
+      onChange.run();
+    }
+  }
+
+  @Override
+  public void onChange(Runnable action) {
+    onChange = action;
   }
 
   @Override
@@ -147,7 +164,6 @@ public final class RedisWorkerRegistry implements WorkerRegistry {
         .thenCompose(
             done ->
                 redis.send(
-                    commands ->
-                        commands.zrem(WORKERS_KEY, workerId.getBytes(StandardCharsets.UTF_8))));
+                    commands -> commands.zrem(key, workerId.getBytes(StandardCharsets.UTF_8))));
   }
 }

@@ -103,7 +103,11 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   private static long estimateBytes(Message message) {
     MessageExtras extras = message.extras();
     return HINT_OVERHEAD_BYTES
-        + 2L * (message.content().length() + length(extras.source()) + length(extras.blocks()));
+        + 2L
+            * (message.content().length()
+                + length(extras.source())
+                + length(extras.blocks())
+                + length(extras.data()));
   }
 
   private static int length(@Nullable String text) {

@@ -143,7 +143,8 @@ final class HintDecoder {
             in.hasMore() && in.octet() == 1,
             in.hasMore() ? (int) in.varint() : 0,
             in.hasMore() ? in.text() : "",
-            PostsFrom.of(in.hasMore() && in.octet() == 1))
+            PostsFrom.of(in.hasMore() && in.octet() == 1),
+            in.hasMore() && in.octet() == 1)
         : room;
   }
 

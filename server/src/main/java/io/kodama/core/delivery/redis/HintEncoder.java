@@ -191,11 +191,12 @@ final class HintEncoder {
 
   /** Writes the fields that earlier versions do not read, which must come last. */
   private static WireWriter writeTrailingFields(WireWriter out, Room room) {
-    return out.varint(room.lastRev())
+    out.varint(room.lastRev())
         .octet(room.archived() ? 1 : 0)
         .varint(room.slowModeSeconds())
         .text(room.topic())
         .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
+    return room.managed() ? out.octet(1) : out;
   }
 
   static void write(WireWriter out, List<UserId> users) {

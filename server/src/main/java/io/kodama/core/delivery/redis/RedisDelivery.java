@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * entry, renewed twice a second; an expired entry is removed by the next routing call</td>
  * <td>about 100 bytes per gateway</td></tr>
  * <tr><td>{@code room:<id>}</td><td>integer set of the addresses of the gateways that hold the
- * room</td> <td>30 min, extended every 10 min by each gateway that holds the room; an entry without
+ * room</td> <td>6 h, extended every 2 h by each gateway that holds the room; an entry without
  * a lease is removed when a hint for the room is routed</td> <td>about 180 bytes per room, plus 8
  * per gateway</td></tr>
  * <tr><td>{@code to:<address>}</td><td>a gateway's channel: {@link HintEnvelope}s of up to about 1
@@ -149,8 +149,10 @@ public final class RedisDelivery implements Delivery {
 
   @Override
   public CompletionStage<Void> publishStateChange(StateChange change) {
-    return send(
-        new OutgoingHint.Broadcast(HintEncoder.stateChanged(change), new CompletableFuture<>()));
+    OutgoingHint hint =
+        new OutgoingHint.Broadcast(HintEncoder.stateChanged(change), new CompletableFuture<>());
+    publisher.sendSoon(hint);
+    return hint.done().copy();
   }
 
   @Override

@@ -24,10 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes hints in sequential rounds. Each round takes the queued hints, asks Redis once which
- * gateways hold their rooms, and publishes each gateway's hints in arrival order. While there are
- * few gateways, room hints are broadcast without the lookup, because most gateways would receive
- * them anyway and it saves a round trip. Hints for every gateway that need no reply are always
- * broadcast.
+ * gateways hold their rooms, and publishes each gateway's hints in arrival order. A small round,
+ * and any round for few gateways, is broadcast without the lookup, which is cheaper for Redis and
+ * saves a round trip. Hints for every gateway that need no reply are always broadcast.
  *
  * <p>The next round fills while one is in flight, so rounds grow under load and nothing waits for a
  * timer. A single connection keeps envelopes in order. Thread-safe; rounds run on the Redis I/O
@@ -53,7 +52,13 @@ public final class RedisHintPublisher implements AutoCloseable {
   /** With up to this many gateways, room hints are broadcast. */
   private static final int MAX_BROADCAST_GATEWAYS = 4;
 
-  private record Round(List<OutgoingHint> hints, SequencedSet<RoomId> rooms) {
+  /**
+   * With more gateways, a round is broadcast if all its copies have at most this size. Redis makes
+   * them faster than it routes the round and publishes to each gateway.
+   */
+  static final int MAX_BROADCAST_BYTES = 128 << 10;
+
+  private record Round(List<OutgoingHint> hints, SequencedSet<RoomId> rooms, long bytes) {
 
     boolean canBroadcast(long gateways) {
       for (OutgoingHint hint : hints) {
@@ -63,7 +68,9 @@ public final class RedisHintPublisher implements AutoCloseable {
       }
       return !hints.isEmpty()
           && gateways > 0
-          && (rooms.isEmpty() || gateways <= MAX_BROADCAST_GATEWAYS);
+          && (rooms.isEmpty()
+              || gateways <= MAX_BROADCAST_GATEWAYS
+              || bytes * gateways <= MAX_BROADCAST_BYTES);
     }
   }
 
@@ -109,6 +116,18 @@ public final class RedisHintPublisher implements AutoCloseable {
 
   /** Queues or rejects a hint. */
   void send(OutgoingHint hint) {
+    enqueue(hint, true);
+  }
+
+  /**
+   * Like {@link #send}, but with many gateways the hint waits for the next round or {@link #tick}.
+   * Each broadcast costs Redis one socket write per gateway.
+   */
+  void sendSoon(OutgoingHint hint) {
+    enqueue(hint, gatewayCount <= MAX_BROADCAST_GATEWAYS);
+  }
+
+  private void enqueue(OutgoingHint hint, boolean startsRound) {
     int bytes = hint.bytes();
     String rejection = null;
     boolean isFirst = false;
@@ -121,8 +140,8 @@ public final class RedisHintPublisher implements AutoCloseable {
       } else {
         queue.add(hint);
         queuedBytes += bytes;
-        isFirst = !roundInFlight;
-        roundInFlight = true;
+        isFirst = startsRound && !roundInFlight;
+        roundInFlight |= startsRound;
       }
     }
     if (rejection != null) {
@@ -132,15 +151,20 @@ public final class RedisHintPublisher implements AutoCloseable {
     }
   }
 
-  /** Runs an empty round if a loss must be reported or the live gateways are requested. */
+  /**
+   * Publishes waiting hints. Routes a round if a loss must be reported or the live gateways are
+   * requested.
+   */
   void tick(boolean checkLiveness) {
+    boolean needsRouting;
     synchronized (this) {
-      if (closed || roundInFlight || !(lossPending || checkLiveness)) {
+      needsRouting = lossPending || checkLiveness;
+      if (closed || roundInFlight || (!needsRouting && queue.isEmpty())) {
         return;
       }
       roundInFlight = true;
     }
-    publish(new Round(List.of(), new LinkedHashSet<>()));
+    publish(needsRouting ? new Round(List.of(), new LinkedHashSet<>(), 0) : takeRound());
   }
 
   /** Fails the queued hints. Hints in flight complete normally. */
@@ -173,7 +197,7 @@ public final class RedisHintPublisher implements AutoCloseable {
     }
     queuedBytes -= bytes;
     roundInFlight = !hints.isEmpty();
-    return roundInFlight ? new Round(hints, rooms) : null;
+    return roundInFlight ? new Round(hints, rooms, bytes) : null;
   }
 
   /**

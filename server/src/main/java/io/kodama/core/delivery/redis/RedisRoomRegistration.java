@@ -31,8 +31,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Whenever Redis may differ from the local set (a command failed, the subscription broke or the
  * lease was lost), all rooms are registered again and the owner is notified afterwards. In
- * addition, each room is gradually refreshed every ten minutes, because an entry expires after
- * thirty.
+ * addition, each room is gradually refreshed every two hours, because an entry expires after six.
  */
 public final class RedisRoomRegistration {
 
@@ -44,10 +43,13 @@ public final class RedisRoomRegistration {
    */
   private static final int BATCH_SIZE = 1_000;
 
-  private static final Duration ROOM_TTL = Duration.ofMinutes(30);
+  private static final Duration ROOM_TTL = Duration.ofHours(6);
 
   /** Each room is refreshed once in this many calls of {@link #refresh}. */
-  private static final int REFRESH_CYCLE_CALLS = 1_200;
+  private static final int REFRESH_CYCLE_CALLS = 14_400;
+
+  /** Ten minutes. A gateway before 0.5.0 shortens the lifetime of its rooms' keys to thirty. */
+  private static final int FAST_CYCLE_CALLS = 1_200;
 
   /** This many calls share one command. */
   private static final int CALLS_PER_REFRESH = 10;
@@ -80,6 +82,7 @@ public final class RedisRoomRegistration {
   private final List<Waiter> waiters = new ArrayList<>();
   private long lastTicket;
   private int callsSinceRefresh;
+  private int remainingFastCalls;
 
   /** Incremented on each invalidation. Replies to commands of an earlier generation are ignored. */
   private long generation;
@@ -202,8 +205,10 @@ public final class RedisRoomRegistration {
   }
 
   /** Refreshes the next few rooms. Called twice a second. */
-  void refresh() {
+  void refresh(boolean hasOldServers) {
     synchronized (this) {
+      remainingFastCalls =
+          hasOldServers ? 2 * FAST_CYCLE_CALLS : Math.max(0, remainingFastCalls - 1);
       callsSinceRefresh++;
       if (callsSinceRefresh < CALLS_PER_REFRESH
           || invalidated
@@ -216,7 +221,8 @@ public final class RedisRoomRegistration {
         refreshCursor = held.iterator();
       }
       List<RoomId> due = new ArrayList<>();
-      for (int left = Math.ceilDiv(held.size(), REFRESH_CYCLE_CALLS / CALLS_PER_REFRESH);
+      int cycleCalls = remainingFastCalls > 0 ? FAST_CYCLE_CALLS : REFRESH_CYCLE_CALLS;
+      for (int left = Math.ceilDiv(held.size(), cycleCalls / CALLS_PER_REFRESH);
           left > 0 && refreshCursor.hasNext();
           left--) {
         due.add(refreshCursor.next());

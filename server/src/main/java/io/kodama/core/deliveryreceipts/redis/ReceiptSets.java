@@ -75,7 +75,7 @@ final class ReceiptSets<M> {
           args.add(pairs.size() / 2);
           args.addAll(pairs);
         });
-    redis.runInOrder(ADD, keys, args);
+    redis.run(ADD, keys, args);
   }
 
   CompletableFuture<List<Long>> read(String prefix, RoomId room, List<M> members) {

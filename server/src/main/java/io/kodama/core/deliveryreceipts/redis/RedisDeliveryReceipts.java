@@ -4,102 +4,227 @@ import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Stores delivery receipts in Redis. Thread-safe.
+ * Delivery receipts in a cluster. A post has dozens of them, so Redis only passes them on, packed.
+ * Thread-safe; only the constructor and {@link #close} block.
  *
- * <p>{@code kodama:delivered:<room>} has user ids as members and is written every 200 ms. {@code
- * kodama:received:<period>:<room>} has {@code <user>:<device>} and is written every 5 s. Each
- * period starts a new set, so that former devices do not accumulate in an active room.
+ * <ul>
+ *   <li>Each gateway publishes its receipts every 200 ms, and each push process keeps them in
+ *       memory. When it subscribes, it asks the gateways for their latest ones.
+ *   <li>Receipts by device serve only delivery reports. Gateways store them rarely, so a report
+ *       also asks the gateways.
+ * </ul>
+ *
+ * <table>
+ * <caption>Keys and channels, all prefixed with {@code kodama:receipts:}</caption>
+ * <tr><th>key</th><th>content</th><th>TTL</th><th>size</th></tr>
+ * <tr><td>{@code feed}</td><td>channel: {@link ReceiptBatch}es</td><td>not stored</td>
+ * <td>about 11 bytes per receipt</td></tr>
+ * <tr><td>{@code requests}, {@code re:<process>}</td><td>channels: {@link GatewayQueries}</td>
+ * <td>not stored</td><td></td></tr>
+ * <tr><td>{@code user:<id>}</td><td>{@link DeviceReceipts}</td><td>three days</td>
+ * <td>20 bytes per device and room</td></tr>
+ * </table>
  */
 public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoCloseable {
-  private static final String PREFIX = "kodama:delivered:";
-  private static final Duration FLUSH_INTERVAL = Duration.ofMillis(200);
-  private static final Duration DEVICE_FLUSH_INTERVAL = Duration.ofSeconds(5);
 
-  private record UserDevice(UserId user, DeviceId device) {
-    @Override
-    public String toString() {
-      return user + ":" + device;
-    }
-  }
+  private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
-  private final InstantSource clock;
-  private final ReceiptSets<UserId> ofUsers;
-  private final ReceiptSets<UserDevice> ofDevices;
-  private final List<Future<?>> flushTasks;
+  /** The receipts in a push process take at most this fraction of its heap. */
+  private static final int HEAP_DIVISOR = 8;
+
+  /** A report waits for a hung gateway for this fraction of the command timeout. */
+  private static final int REPORT_TIMEOUT_DIVISOR = 4;
+
+  private final RedisClients redis;
+  private final boolean followsFeed;
+  private final BooleanSupplier hasOldServers;
+  private final OldFormatReceipts oldFormat;
+  private final String feedChannel;
+  private final ReceiptPublisher publisher;
+  private final DeviceReceiptStore devices;
+  private final GatewayQueries queries;
+  private final ReceiptTable table;
+  private final RedisChannelSubscription subscription;
+  private final Future<?> tickTask;
+  private final CompletableFuture<Void> firstSubscription = new CompletableFuture<>();
+  private volatile CompletableFuture<Void> replay = CompletableFuture.completedFuture(null);
 
   /**
+   * Blocks until subscribed, like {@link RedisClients#openPubSubConnection}.
+   *
    * @param redis not closed by this object
+   * @param instance unique per process start
+   * @param roles only a gateway may record receipts, and only a push process may read those of
+   *     users
+   * @param hasOldServers whether a server before 0.5.0 is running
    */
-  public RedisDeliveryReceipts(RedisClients redis, InstantSource clock) {
-    this.clock = clock;
-    ofUsers = new ReceiptSets<>(redis, RETENTION);
-    ofDevices = new ReceiptSets<>(redis, DEVICE_RETENTION);
-    flushTasks =
-        List.of(
-            redis.every(FLUSH_INTERVAL, () -> ofUsers.flush(PREFIX)),
-            redis.every(DEVICE_FLUSH_INTERVAL, () -> ofDevices.flush(devicePrefix(0))));
+  public RedisDeliveryReceipts(
+      RedisClients redis,
+      String instance,
+      Set<ServerRole> roles,
+      InstantSource clock,
+      BooleanSupplier hasOldServers) {
+    this.redis = redis;
+    this.hasOldServers = hasOldServers;
+    followsFeed = roles.contains(ServerRole.PUSH);
+    oldFormat = new OldFormatReceipts(redis, clock);
+    feedChannel = redis.channel("receipts:feed");
+    publisher = new ReceiptPublisher(redis, feedChannel);
+    devices = new DeviceReceiptStore(redis, clock);
+    queries = new GatewayQueries(redis, instance);
+    table = new ReceiptTable(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, redis::nanoTime);
+    List<String> channels = new ArrayList<>(List.of(queries.replyChannel()));
+    if (roles.contains(ServerRole.GATEWAY)) {
+      channels.add(queries.requestChannel());
+    }
+    if (followsFeed) {
+      channels.add(feedChannel);
+    }
+    subscription =
+        new RedisChannelSubscription(redis, new ChannelListener(), channels.toArray(String[]::new));
+    tickTask = redis.every(TICK_INTERVAL, this::tick);
+    await(firstSubscription);
   }
 
-  private String devicePrefix(int periodsAgo) {
-    return "kodama:received:" + (clock.millis() / DEVICE_RETENTION.toMillis() - periodsAgo) + ":";
+  private final class ChannelListener implements RedisChannelSubscription.Listener {
+
+    @Override
+    public void onMessage(String channel, byte[] message) {
+      if (channel.equals(feedChannel)) {
+        table.addAll(ByteBuffer.wrap(message));
+      } else if (channel.equals(queries.requestChannel())) {
+        queries.answer(
+            message,
+            user ->
+                user == GatewayQueries.ALL_USERS
+                    ? publisher.replay()
+                    : devices.packUnstored(new UserId(user)));
+      } else {
+        queries.onReply(message);
+      }
+    }
+
+    @Override
+    public void onConfirmed() {
+      if (followsFeed) {
+        replay =
+            queries.ask(
+                GatewayQueries.ALL_USERS,
+                redis.commandTimeout(),
+                batch -> table.addAll(ByteBuffer.wrap(batch)));
+      }
+      firstSubscription.complete(null);
+    }
+
+    @Override
+    public void onBroken() {}
+  }
+
+  private void tick() {
+    subscription.repair();
+    publisher.flush();
+    devices.storeDue();
   }
 
   @Override
   public void delivered(RoomId room, UserId user, long seq) {
-    ofUsers.add(room, user, seq);
+    publisher.add(room, user, seq);
+    if (hasOldServers.getAsBoolean()) {
+      oldFormat.delivered(room, user, seq);
+    }
   }
 
   @Override
   public void delivered(RoomId room, UserId user, DeviceId device, long seq) {
-    delivered(room, user, seq);
-    ofDevices.add(room, new UserDevice(user, device), seq);
+    publisher.add(room, user, seq);
+    devices.add(room, user, device, seq);
+    if (hasOldServers.getAsBoolean()) {
+      oldFormat.delivered(room, user, device, seq);
+    }
+  }
+
+  @Override
+  public void onDisconnected(UserId user) {
+    devices.onDisconnected(user);
   }
 
   @Override
   public CompletionStage<Map<RoomId, List<Long>>> delivered(Map<RoomId, List<UserId>> members) {
-    Map<RoomId, CompletableFuture<List<Long>>> responses = new HashMap<>();
-    members.forEach((room, users) -> responses.put(room, ofUsers.read(PREFIX, room, users)));
-    return CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            _ -> {
-              Map<RoomId, List<Long>> delivered = new HashMap<>();
-              responses.forEach((room, response) -> delivered.put(room, response.join()));
-              return delivered;
-            });
+    CompletionStage<Map<RoomId, List<Long>>> old =
+        hasOldServers.getAsBoolean()
+            ? oldFormat.delivered(members)
+            : CompletableFuture.completedFuture(Map.of());
+    return replay.thenCombine(
+        old,
+        (_, oldSeqs) -> {
+          Map<RoomId, List<Long>> seqs = new HashMap<>(oldSeqs);
+          members.forEach(
+              (room, users) ->
+                  seqs.merge(room, table.get(room, users), RedisDeliveryReceipts::max));
+          return seqs;
+        });
   }
 
+  /** Asks the gateways first, so that a receipt that is being stored is found in either place. */
   @Override
   public CompletionStage<List<Long>> deliveredToDevices(
-      RoomId room, UserId user, List<DeviceId> devices) {
-    List<UserDevice> members =
-        devices.stream().map(device -> new UserDevice(user, device)).toList();
-    return ofDevices
-        .read(devicePrefix(0), room, members)
-        .thenCombine(
-            ofDevices.read(devicePrefix(1), room, members),
-            (newer, older) ->
-                IntStream.range(0, members.size())
-                    .mapToObj(i -> Math.max(newer.get(i), older.get(i)))
-                    .toList());
+      RoomId room, UserId user, List<DeviceId> ids) {
+    Queue<byte[]> replies = new ConcurrentLinkedQueue<>();
+    return queries
+        .ask(user.value(), redis.commandTimeout().dividedBy(REPORT_TIMEOUT_DIVISOR), replies::add)
+        .thenCompose(_ -> redis.send(commands -> commands.get(DeviceReceiptStore.key(user))))
+        .thenApply(
+            stored -> {
+              DeviceReceipts all = new DeviceReceipts();
+              all.addPacked(stored);
+              replies.forEach(all::addPacked);
+              return ids.stream().map(device -> all.seqOf(device, room)).toList();
+            })
+        .thenCombine(oldFormat.deliveredToDevices(room, user, ids), RedisDeliveryReceipts::max);
   }
 
-  /** Flushes the pending receipts. */
+  private static List<Long> max(List<Long> first, List<Long> second) {
+    return IntStream.range(0, first.size())
+        .mapToObj(i -> Math.max(first.get(i), second.get(i)))
+        .toList();
+  }
+
+  /** Publishes and stores the pending receipts, waiting at most for one command timeout. */
   @Override
   public void close() {
-    flushTasks.forEach(task -> task.cancel(false));
-    ofUsers.flush(PREFIX);
-    ofDevices.flush(devicePrefix(0));
+    tickTask.cancel(false);
+    publisher.flush();
+    oldFormat.close();
+    await(devices.storeAll());
+    subscription.close();
+  }
+
+  private void await(CompletableFuture<Void> result) {
+    result
+        .copy()
+        .orTimeout(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(_ -> null)
+        .join();
   }
 }

@@ -7,18 +7,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The two highest read markers of a large room. They show whether any member other than its author
- * has read a message, so clients need no others. They are loaded once per version of the member
- * list, and read signals keep them current. Thread-safe.
+ * has read a message, so clients need no others. Loading them reads all members, so read signals
+ * keep them current, and they survive a change of the members unless one of their two users has
+ * left. Thread-safe.
  */
 public final class LargeRoomMarkers {
 
   /** Limits the effect of a signal that was lost unnoticed. */
   static final Duration MAX_AGE = Duration.ofMinutes(5);
 
-  private final long stateRev;
   private final Instant expiresAt;
   private final List<ReadMarker> highest = new ArrayList<>(3);
 
@@ -28,6 +29,7 @@ public final class LargeRoomMarkers {
    */
   private final List<ReadMarker> signaled = new ArrayList<>(3);
 
+  private long stateRev;
   private int membersCount;
   private boolean loaded;
   private boolean missedSignals;
@@ -46,10 +48,39 @@ public final class LargeRoomMarkers {
 
   /** Returns whether {@link #highest} is valid for this state of the room. */
   public synchronized boolean isCurrent(OpenedRoom room, Instant now) {
-    return loaded
-        && !missedSignals
-        && stateRev == room.versions().stateRev()
-        && now.isBefore(expiresAt);
+    return isUsable(now) && stateRev == room.versions().stateRev();
+  }
+
+  private synchronized boolean isUsable(Instant now) {
+    return loaded && !missedSignals && now.isBefore(expiresAt);
+  }
+
+  /**
+   * Tries to make the markers valid for this state of the room, and returns whether they are.
+   *
+   * @param lookup returns the markers of those users who are still members, and of the newest
+   *     members; may block
+   */
+  public boolean refresh(
+      OpenedRoom room, Instant now, Function<List<UserId>, List<ReadMarker>> lookup) {
+    if (isCurrent(room, now)) {
+      return true;
+    }
+    if (!isUsable(now)) {
+      return false;
+    }
+    List<UserId> readers = highest().stream().map(ReadMarker::userId).toList();
+    List<ReadMarker> stored = lookup.apply(readers);
+    if (!stored.stream().map(ReadMarker::userId).toList().containsAll(readers)) {
+      return false;
+    }
+    synchronized (this) {
+      load(stored);
+      signaled.clear(); // its users may have left without a signal
+      stateRev = room.versions().stateRev();
+      membersCount = room.membersCount();
+    }
+    return true;
   }
 
   /** Returns at most two markers, the highest first. */

@@ -1,11 +1,10 @@
 package io.kodama.core.gateway.live;
 
 import io.netty.channel.EventLoop;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -47,8 +46,10 @@ final class LiveEventScheduler {
   private final LongConsumer delivered;
   private final LongSupplier nanoTime;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final Runnable taskRunner = this::runTasks;
+  private final Runnable roundRunner = this::runRound;
   private final AtomicBoolean tasksScheduled = new AtomicBoolean();
-  private final Set<LiveFanout> pendingFanouts = new LinkedHashSet<>();
+  private final Queue<LiveFanout> pendingFanouts = new ArrayDeque<>();
   private List<LiveEventWriter> unflushed = new ArrayList<>();
   private List<LiveEventWriter> flushing = new ArrayList<>();
   private int flushed;
@@ -81,13 +82,15 @@ final class LiveEventScheduler {
   void execute(Runnable task) {
     tasks.add(task);
     if (tasksScheduled.compareAndSet(false, true)) {
-      schedule(this::runTasks, 0);
+      schedule(taskRunner, 0);
     }
   }
 
   /** Schedules delivery of the pending events. */
   void markPending(LiveFanout fanout) {
-    pendingFanouts.add(fanout);
+    if (fanout.setScheduled(true)) {
+      pendingFanouts.add(fanout);
+    }
     scheduleRound();
   }
 
@@ -106,7 +109,7 @@ final class LiveEventScheduler {
   private void scheduleRound() {
     if (!inRound) {
       inRound = true;
-      schedule(this::runRound, nextRoundNanos - nanoTime.getAsLong());
+      schedule(roundRunner, nextRoundNanos - nanoTime.getAsLong());
     }
   }
 
@@ -114,13 +117,13 @@ final class LiveEventScheduler {
     long now = nanoTime.getAsLong();
     roundNanos = 0;
     if (!pendingFanouts.isEmpty()) {
-      List<LiveFanout> fanouts = List.copyOf(pendingFanouts);
-      pendingFanouts.clear();
       long copies = 0;
-      for (LiveFanout fanout : fanouts) {
+      for (int left = pendingFanouts.size(); left > 0; left--) {
+        LiveFanout fanout = pendingFanouts.remove();
+        fanout.setScheduled(false);
         copies += fanout.deliver(now);
         if (fanout.hasPending()) {
-          pendingFanouts.add(fanout); // the rest is delivered in the next round
+          markPending(fanout); // the rest is delivered in the next round
         }
       }
       delivered.accept(copies);

@@ -6,6 +6,7 @@ import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
+import io.kodama.platform.config.Rate;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
@@ -147,17 +148,14 @@ public final class LiveEventService {
    * Charges one event to the room's rate limit. Returns null if the event is allowed, or else the
    * time until it would be.
    */
-  @Nullable Duration acquireRoomPermit(RoomId room) {
-    long now = System.nanoTime();
-    TokenBucket bucket =
-        rates.computeIfAbsent(
-            room,
-            _ ->
-                new TokenBucket(
-                    limits.roomEvents().permits(),
-                    limits.roomEvents().per(),
-                    limits.roomEvents().burst(),
-                    now));
+  @Nullable Duration acquireRoomPermit(RoomId room, long now) {
+    TokenBucket bucket = rates.get(room);
+    if (bucket == null) {
+      Rate rate = limits.roomEvents();
+      bucket =
+          rates.computeIfAbsent(
+              room, _ -> new TokenBucket(rate.permits(), rate.per(), rate.burst(), now));
+    }
     synchronized (bucket) {
       return bucket.tryAcquire(1, now) ? null : bucket.timeUntilAvailable(1, now);
     }

@@ -34,6 +34,7 @@ public final class LiveFanout {
   private final List<LiveSubscription> subscriptions = new ArrayList<>(2);
   private final Deque<LiveEvent> queue = new ArrayDeque<>();
   private int queuedBytes;
+  private boolean scheduled;
 
   /**
    * @param maxCopies the copies per second, also used as the burst size
@@ -65,6 +66,13 @@ public final class LiveFanout {
       queuedBytes = 0;
       backlog.clear();
     }
+  }
+
+  /** Records whether the next round includes this fanout. Returns true if that is a change. */
+  boolean setScheduled(boolean isScheduled) {
+    boolean isChange = scheduled != isScheduled;
+    scheduled = isScheduled;
+    return isChange;
   }
 
   boolean hasPending() {
@@ -112,7 +120,7 @@ public final class LiveFanout {
     if (events.isEmpty() || subscriptions.isEmpty()) {
       return 0;
     }
-    List<LiveEvent> publicEvents = events.stream().filter(event -> !event.isForMembers()).toList();
+    List<LiveEvent> publicEvents = withoutMemberEvents(events);
     boolean allPublic = publicEvents.size() == events.size();
     ByteBuf frames = encode(subscriptions.getFirst().writer().allocator(), events);
     try {
@@ -130,9 +138,18 @@ public final class LiveFanout {
     return (long) events.size() * subscriptions.size();
   }
 
+  private static List<LiveEvent> withoutMemberEvents(List<LiveEvent> events) {
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i).isForMembers()) {
+        return events.stream().filter(event -> !event.isForMembers()).toList();
+      }
+    }
+    return events;
+  }
+
   private List<LiveEvent> pollWithinBudget(long now) {
     int cost = Math.clamp(room.localSubscribers(), 1, maxCopies);
-    List<LiveEvent> batch = new ArrayList<>();
+    List<LiveEvent> batch = new ArrayList<>(Math.min(queue.size(), 16));
     int bytes = 0;
     while (hasPending() && bytes < ROUND_BYTES) {
       if (!copies.tryAcquire(cost, now)) {
@@ -148,13 +165,14 @@ public final class LiveFanout {
 
   private static ByteBuf encode(ByteBufAllocator allocator, List<LiveEvent> events) {
     int bytes = 0;
-    for (LiveEvent event : events) {
-      bytes += WebSocketFrames.MAX_HEADER_BYTES + event.frame().length;
+    for (int i = 0; i < events.size(); i++) {
+      bytes += WebSocketFrames.MAX_HEADER_BYTES + events.get(i).frame().length;
     }
     ByteBuf frames = allocator.ioBuffer(bytes);
-    for (LiveEvent event : events) {
-      WebSocketFrames.writeTextHeader(frames, event.frame().length);
-      frames.writeBytes(event.frame());
+    for (int i = 0; i < events.size(); i++) {
+      byte[] frame = events.get(i).frame();
+      WebSocketFrames.writeTextHeader(frames, frame.length);
+      frames.writeBytes(frame);
     }
     return frames;
   }

@@ -66,9 +66,9 @@ public final class LivePermissions {
     changedAt.values().removeIf(at -> now - at > 2 * TTL_NANOS);
   }
 
-  boolean isValid(RoomId room, PermissionResult result) {
+  boolean isValid(RoomId room, PermissionResult result, long now) {
     Long change = changedAt.get(room);
-    return System.nanoTime() - result.sinceNanos() < TTL_NANOS
+    return now - result.sinceNanos() < TTL_NANOS
         && (change == null || change - result.sinceNanos() < 0);
   }
 

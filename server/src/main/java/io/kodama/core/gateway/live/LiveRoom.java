@@ -9,7 +9,6 @@ import io.kodama.model.RoomId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ public final class LiveRoom {
 
   private final RoomId roomId;
   private final RetainedValues retained;
-  private final Map<LiveEventScheduler, LiveFanout> fanouts = new HashMap<>(4);
+  private final List<LiveInbox> inboxes = new ArrayList<>(2);
   private final Supplier<LiveFanout> fanoutFactory;
 
   /** Guarded by the lock of the map of all rooms. */
@@ -65,9 +64,10 @@ public final class LiveRoom {
   /** Adds a subscription and sends it the room's current state. */
   synchronized void subscribe(LiveSubscription subscription, LiveEventScheduler loop) {
     localSubscribers++;
-    LiveFanout fanout = fanouts.computeIfAbsent(loop, l -> fanoutFactory.get());
+    LiveInbox inbox = inbox(loop);
+    LiveFanout fanout = inbox.fanout();
     List<LiveEvent> state = state();
-    loop.execute(
+    inbox.execute(
         () -> {
           if (!subscription.isCancelled()) {
             catchUp(fanout);
@@ -79,11 +79,12 @@ public final class LiveRoom {
 
   /** Sends the current state again to an existing subscriber. */
   synchronized void resendState(LiveSubscription subscription, LiveEventScheduler loop) {
-    LiveFanout fanout = fanouts.get(loop);
+    LiveInbox inbox = inbox(loop);
+    LiveFanout fanout = inbox.fanout();
     List<LiveEvent> state = state();
-    loop.execute(
+    inbox.execute(
         () -> {
-          if (fanout != null && !subscription.isCancelled()) {
+          if (!subscription.isCancelled()) {
             catchUp(fanout);
             subscription.writer().send(state);
           }
@@ -104,10 +105,17 @@ public final class LiveRoom {
   /** Runs on the connection's event loop. */
   synchronized void unsubscribe(LiveSubscription subscription, LiveEventScheduler loop) {
     localSubscribers--;
-    LiveFanout fanout = fanouts.get(loop);
-    if (fanout != null) {
-      fanout.remove(subscription);
+    inbox(loop).fanout().remove(subscription);
+  }
+
+  private LiveInbox inbox(LiveEventScheduler loop) {
+    for (LiveInbox inbox : inboxes) {
+      if (inbox.loop() == loop) {
+        return inbox;
+      }
     }
+    inboxes.add(new LiveInbox(loop, fanoutFactory.get()));
+    return inboxes.getLast();
   }
 
   synchronized void onEvent(LiveEvent event) {
@@ -117,14 +125,16 @@ public final class LiveRoom {
     if (event.keep() == RetainMode.HERE && retained.contains(event)) {
       return; // its server has restored a value that this one had kept
     }
-    retained.apply(event, System.nanoTime());
-    fanouts.forEach(
-        (loop, fanout) ->
-            loop.execute(
-                () -> {
-                  fanout.enqueue(event);
-                  loop.markPending(fanout);
-                }));
+    if (event.keep() != RetainMode.NO) {
+      retained.apply(event, System.nanoTime());
+    }
+    dispatch(event);
+  }
+
+  private void dispatch(LiveEvent event) {
+    for (int i = 0; i < inboxes.size(); i++) {
+      inboxes.get(i).add(event);
+    }
   }
 
   /** Replaces the room's state and sends the differences to local subscribers. */
@@ -161,14 +171,7 @@ public final class LiveRoom {
 
   private void sendCount() {
     sentCount = localSubscribers + remoteSubscribers;
-    LiveEvent event = LiveEventFrames.watchers(roomId, sentCount);
-    fanouts.forEach(
-        (loop, fanout) ->
-            loop.execute(
-                () -> {
-                  fanout.enqueue(event);
-                  loop.markPending(fanout);
-                }));
+    dispatch(LiveEventFrames.watchers(roomId, sentCount));
   }
 
   private List<LiveEvent> state() {

@@ -95,7 +95,8 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
 
   @Override
   public void onEvents(List<LiveEvent> events) {
-    for (LiveEvent event : events) {
+    for (int i = 0; i < events.size(); i++) {
+      LiveEvent event = events.get(i);
       LiveRoom room = rooms.get(event.roomId());
       if (room != null) {
         room.onEvent(event);

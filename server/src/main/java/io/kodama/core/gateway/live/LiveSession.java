@@ -58,6 +58,9 @@ public final class LiveSession {
   /** The values that rooms retain while this connection is open. */
   private final Map<LiveEvent.Key, LiveEvent> sessionValues = new LinkedHashMap<>(2);
 
+  /** Created for the first published event. */
+  private LiveEventFrames.@Nullable Encoder encoder;
+
   private long checkCount;
   private boolean closed;
 
@@ -210,7 +213,7 @@ public final class LiveSession {
     } else {
       pending.add(event);
       if (pending.size() == 1) {
-        proceed(null);
+        proceed(null, now);
       }
     }
   }
@@ -237,17 +240,17 @@ public final class LiveSession {
    *
    * @param queried the permission for the first pending event, if it was just queried
    */
-  private void proceed(@Nullable PermissionResult queried) {
+  private void proceed(@Nullable PermissionResult queried, long now) {
     PermissionResult permission = queried;
-    List<LiveEvent> accepted = new ArrayList<>();
+    List<LiveEvent> accepted = new ArrayList<>(pending.size());
     while (!pending.isEmpty() && !closed) {
       ClientFrame.Event event = pending.getFirst();
       RoomId room = event.roomId().orElse(null);
       if (room == null) {
-        permission = new PermissionResult(Access.NOT_FOUND, System.nanoTime());
+        permission = new PermissionResult(Access.NOT_FOUND, now);
       } else if (permission == null) {
         PermissionResult known = permissions.get(room);
-        if (known == null || !events.permissions().isValid(room, known)) {
+        if (known == null || !events.permissions().isValid(room, known, now)) {
           publish(accepted);
           events.checkPermission(
               permissions -> permissions.checkPublish(room, userId),
@@ -260,7 +263,11 @@ public final class LiveSession {
         cachePermission(room, permission);
       }
       pending.remove();
-      authorize(event, room, permission).ifPresent(accepted::add);
+      if (room == null || permission.access() != Access.YES) {
+        reject(event, event.roomText(), permission);
+      } else if (acquireRoomPermit(event, room, now)) {
+        accepted.add(accept(event, room));
+      }
       permission = null;
     }
     publish(accepted);
@@ -285,29 +292,25 @@ public final class LiveSession {
             Duration.ofSeconds(1));
       }
     }
-    proceed(permission);
+    proceed(permission, System.nanoTime());
   }
 
-  private Optional<LiveEvent> authorize(
-      ClientFrame.Event event, @Nullable RoomId room, PermissionResult permission) {
-    if (room == null || permission.access() != Access.YES) {
-      reject(event, event.roomText(), permission);
-      return Optional.empty();
-    }
-    Duration wait = events.acquireRoomPermit(room);
+  /** Rejects the event and returns false if it exceeds the room's rate limit. */
+  private boolean acquireRoomPermit(ClientFrame.Event event, RoomId room, long now) {
+    Duration wait = events.acquireRoomPermit(room, now);
     if (wait != null) {
       reject(event, "Too many events in this room. Try again later.", wait);
-      return Optional.empty();
+    }
+    return wait == null;
+  }
+
+  private LiveEvent accept(ClientFrame.Event event, RoomId room) {
+    if (encoder == null) {
+      encoder = new LiveEventFrames.Encoder(userId, connection.sessionId());
     }
     LiveEvent accepted =
-        LiveEventFrames.event(
-            room,
-            event.name(),
-            event.data().bytes(),
-            event.keep(),
-            userId,
-            connection.sessionId(),
-            events.clock().instant());
+        encoder.encode(
+            room, event.name(), event.data().bytes(), event.keep(), events.clock().instant());
     if (event.keep() == RetainMode.HERE) {
       if (accepted.isRemoval()) {
         sessionValues.remove(accepted.key());
@@ -315,7 +318,7 @@ public final class LiveSession {
         sessionValues.put(accepted.key(), accepted);
       }
     }
-    return Optional.of(accepted);
+    return accepted;
   }
 
   private void publish(List<LiveEvent> accepted) {

@@ -50,7 +50,10 @@ public final class ConnectionRateLimits {
   public @Nullable Duration tryAcquire(ClientFrame frame, long now) {
     return switch (frame) {
       case ClientFrame.Question _, ClientFrame.Send _, ClientFrame.Event _ -> null;
-      case ClientFrame.Typing _, ClientFrame.WatchPresence _, ClientFrame.Watch _ -> {
+      case ClientFrame.Typing _,
+          ClientFrame.WatchPresence _,
+          ClientFrame.WatchProfiles _,
+          ClientFrame.Watch _ -> {
         signals = signals == null ? newBucket(config.signals(), now) : signals;
         yield tryAcquire(signals, 1, now);
       }

@@ -24,7 +24,7 @@ public final class GatewayErrors {
   public static ErrorCode code(Reason reason) {
     return switch (reason) {
       case NOT_MEMBER -> ErrorCode.NOT_MEMBER;
-      case UPGRADING -> ErrorCode.NOT_ALLOWED;
+      case UPGRADING, BACKEND_TYPE -> ErrorCode.NOT_ALLOWED;
       case TOO_LONG -> ErrorCode.TOO_LARGE;
       // Must stay BAD_REQUEST: released clients retry a message that is rejected with a code they
       // do not know.
@@ -71,6 +71,7 @@ public final class GatewayErrors {
       case ClientFrame.Malformed malformed -> new ErrorSubject(malformed.clientId(), null);
       case ClientFrame.Hello _,
           ClientFrame.WatchPresence _,
+          ClientFrame.WatchProfiles _,
           ClientFrame.Focus _,
           ClientFrame.Watch _,
           ClientFrame.Ping _ ->

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLiveEventBus implements LiveEventBus {
 
   private static final long MAX_BYTES = 64L << 20;
+  private static final CompletionStage<Void> PUBLISHED = CompletableFuture.completedFuture(null);
 
   private final int maxNames;
   private final int maxBytes;
@@ -89,11 +90,11 @@ public final class MemoryLiveEventBus implements LiveEventBus {
   @Override
   public CompletionStage<Void> publish(List<LiveEvent> events) {
     Receiver currentReceiver = receiver;
-    if (events.stream().allMatch(event -> event.keep() == RetainMode.NO)) {
+    if (areTransient(events)) {
       if (currentReceiver != null) {
         currentReceiver.onEvents(events);
       }
-      return CompletableFuture.completedFuture(null);
+      return PUBLISHED;
     }
     lock.lock();
     try {
@@ -104,7 +105,16 @@ public final class MemoryLiveEventBus implements LiveEventBus {
     } finally {
       lock.unlock();
     }
-    return CompletableFuture.completedFuture(null);
+    return PUBLISHED;
+  }
+
+  private static boolean areTransient(List<LiveEvent> events) {
+    for (int i = 0; i < events.size(); i++) {
+      if (events.get(i).keep() != RetainMode.NO) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void retain(LiveEvent event) {

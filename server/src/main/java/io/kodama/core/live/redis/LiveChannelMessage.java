@@ -2,6 +2,7 @@ package io.kodama.core.live.redis;
 
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
+import io.kodama.core.live.RetainedValues.Retained;
 import io.kodama.model.RoomId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,6 +29,9 @@ sealed interface LiveChannelMessage {
   /** The number of a server's connections that subscribe to the room. */
   record Count(String server, int watchers) implements LiveChannelMessage {}
 
+  /** All {@code here} values of a server's connections, in response to a marker. */
+  record Values(String server, List<Retained> values) implements LiveChannelMessage {}
+
   int EVENTS = 1;
   int MARK = 2;
   int COUNT = 3;
@@ -36,6 +40,8 @@ sealed interface LiveChannelMessage {
    * Like {@link #EVENTS}. Hides events from older servers, which would send them to non-members.
    */
   int MEMBER_EVENTS = 4;
+
+  int VALUES = 5;
 
   default byte[] write() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
@@ -55,6 +61,14 @@ sealed interface LiveChannelMessage {
           out.writeByte(COUNT);
           out.writeUTF(server);
           out.writeInt(watchers);
+        }
+        case Values(String server, List<Retained> values) -> {
+          out.writeByte(VALUES);
+          out.writeUTF(server);
+          for (Retained value : values) {
+            out.writeLong(value.sinceNanos());
+            write(value.event(), out);
+          }
         }
       }
     } catch (IOException e) {
@@ -76,6 +90,15 @@ sealed interface LiveChannelMessage {
         }
         case MARK -> Optional.of(new Mark(in.readLong()));
         case COUNT -> Optional.of(new Count(in.readUTF(), in.readInt()));
+        case VALUES -> {
+          String server = in.readUTF();
+          List<Retained> values = new ArrayList<>();
+          while (in.available() > 0) {
+            long sinceNanos = in.readLong();
+            values.add(new Retained(readEvent(room, in), sinceNanos));
+          }
+          yield Optional.of(new Values(server, values));
+        }
         default -> Optional.empty();
       };
     } catch (IOException | IllegalArgumentException e) {

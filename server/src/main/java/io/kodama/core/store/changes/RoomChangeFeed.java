@@ -16,6 +16,8 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -43,12 +45,22 @@ public final class RoomChangeFeed {
   private static final Sql LIST_CHANGED = Sql.of("list_changed_rooms");
   private static final Sql LIST_ALL = Sql.of("list_all_rooms");
   private static final Sql LIST_KNOWN = Sql.of("list_known_and_archived_rooms");
+  private static final Sql LIST_ROOMS = Sql.of("list_rooms");
   private static final int PAGE_SIZE = 10_000;
+
+  /** Looking up this many unwanted rooms costs about as much as a second statement. */
+  private static final int MAX_UNFILTERED_ROOMS = 32;
 
   /** Covers about four minutes in a busy process that has all roles. */
   private static final int MAX_CURSORS = 2_000;
 
-  private record Position(String value, boolean isReset) {}
+  /** The result of one statement. Rooms that it did not find or look up have only an ID. */
+  private record Changes(
+      Map<RoomId, RoomState> found,
+      Set<RoomId> others,
+      boolean isJoined,
+      boolean isReset,
+      long cursor) {}
 
   private final Database database;
   private final AtomicLong startedReads = new AtomicLong();
@@ -77,7 +89,7 @@ public final class RoomChangeFeed {
 
   /** Returns the changes after a cursor, including every commit before this call. */
   public ChangedRooms read(long cursor) {
-    return readOrReload(ROOMS, cursor, this::listAll);
+    return orReload(query(ROOMS, cursor, Integer.MAX_VALUE), this::listAll);
   }
 
   /**
@@ -86,42 +98,85 @@ public final class RoomChangeFeed {
    */
   public ChangedRooms read(
       String topic, long cursor, Supplier<? extends Collection<RoomId>> known) {
-    return readOrReload(
-        topic,
-        cursor,
-        () -> states(database.query(LIST_KNOWN).setLongs("room_ids", known.get(), RoomId::value)));
+    return orReload(query(topic, cursor, Integer.MAX_VALUE), () -> listKnown(known.get()));
+  }
+
+  /**
+   * Like {@link #read(String, long, Supplier)} for {@link #ROOMS}, but may omit unknown rooms. Its
+   * cost then follows the changes of the known ones.
+   */
+  public ChangedRooms readKnown(
+      long cursor, Supplier<? extends Collection<RoomId>> known, Predicate<RoomId> isKnown) {
+    Changes changes = query(ROOMS, cursor, MAX_UNFILTERED_ROOMS);
+    if (!changes.isJoined() && !changes.isReset()) {
+      changes.others().removeIf(isKnown.negate());
+      changes
+          .found()
+          .putAll(
+              states(
+                  database
+                      .query(LIST_ROOMS)
+                      .setLongs("room_ids", changes.others(), RoomId::value)));
+      changes.others().removeIf(changes.found()::containsKey);
+    }
+    return orReload(changes, () -> listKnown(known.get()));
+  }
+
+  /**
+   * Passes the IDs of the changed and deleted rooms to a consumer, without looking them up.
+   *
+   * @return the next cursor
+   */
+  public long readIds(long cursor, Consumer<RoomId> consumer) {
+    Changes changes = query(ROOMS, cursor, 0);
+    (changes.isReset() ? listAll().keySet() : changes.others()).forEach(consumer);
+    return changes.cursor();
   }
 
   /**
    * A reload follows the query for the position, so the next read has whatever changes during it.
    */
-  private ChangedRooms readOrReload(
-      String topic, long cursor, Supplier<Map<RoomId, RoomState>> reload) {
+  private static ChangedRooms orReload(Changes changes, Supplier<Map<RoomId, RoomState>> reload) {
+    return new ChangedRooms(
+        changes.isReset() ? reload.get() : changes.found(),
+        changes.others(),
+        changes.isReset(),
+        changes.cursor());
+  }
+
+  private Changes query(String topic, long cursor, int maxJoined) {
     long next = startedReads.incrementAndGet();
-    Map<RoomId, RoomState> written = new HashMap<>();
-    Set<RoomId> deleted = new HashSet<>();
-    Position position =
+    Changes changes =
         database
             .query(LIST_CHANGED)
             .set("position", positions.get(cursor))
             .set("topic", topic)
+            .set("max_joined", maxJoined)
             .single(
                 rows -> {
-                  Position reached =
-                      new Position(rows.getString("next_position"), rows.getBoolean("is_reset"));
+                  positions.put(next, rows.getString("next_position"));
+                  Changes read =
+                      new Changes(
+                          new HashMap<>(),
+                          new HashSet<>(),
+                          rows.getBoolean("is_joined"),
+                          rows.getBoolean("is_reset"),
+                          next);
                   do {
                     if (rows.getObject("last_seq") != null) {
-                      written.put(new RoomId(rows.getLong("room_id")), state(rows));
+                      read.found().put(new RoomId(rows.getLong("room_id")), state(rows));
                     } else if (rows.getObject("room_id") != null) {
-                      deleted.add(new RoomId(rows.getLong("room_id")));
+                      read.others().add(new RoomId(rows.getLong("room_id")));
                     }
                   } while (rows.next());
-                  return reached;
+                  return read;
                 });
-    positions.put(next, position.value());
     positions.headMap(next - MAX_CURSORS).clear();
-    return new ChangedRooms(
-        position.isReset() ? reload.get() : written, deleted, position.isReset(), next);
+    return changes;
+  }
+
+  private Map<RoomId, RoomState> listKnown(Collection<RoomId> known) {
+    return states(database.query(LIST_KNOWN).setLongs("room_ids", known, RoomId::value));
   }
 
   private Map<RoomId, RoomState> listAll() {

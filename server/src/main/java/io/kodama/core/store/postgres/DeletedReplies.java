@@ -22,6 +22,9 @@ final class DeletedReplies {
   /** The number of newest replies that are scanned for recent authors. */
   private static final int MAX_SCANNED_REPLIES = 200;
 
+  /** This many replies usually have enough different authors. */
+  private static final int FIRST_SCANNED_REPLIES = 20;
+
   private record Reply(long seq, UserId user, Instant at) {}
 
   private final Map<MessageRowKey, Set<Long>> byThread = new HashMap<>();
@@ -49,21 +52,33 @@ final class DeletedReplies {
   private static ThreadSummary summarize(
       Connection connection, MessageRowKey thread, Set<Long> except, long count)
       throws SQLException {
-    List<Reply> newest =
-        LIST_NEWEST_REPLIES
-            .on(connection)
-            .set("room_id", thread.room())
-            .set("thread_seq", thread.seq())
-            .setLongs("except", except, seq -> seq)
-            .set("limit", MAX_SCANNED_REPLIES)
-            .all(
-                row ->
-                    new Reply(
-                        row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
+    List<Reply> newest = listNewest(connection, thread, except, FIRST_SCANNED_REPLIES);
+    if (count > newest.size() && authorsOf(newest).size() < ThreadSummary.MAX_LISTED_USERS) {
+      newest = listNewest(connection, thread, except, MAX_SCANNED_REPLIES);
+    }
     return new ThreadSummary(
-        count,
-        newest.getFirst().seq(),
-        newest.getFirst().at(),
-        newest.stream().map(Reply::user).distinct().limit(ThreadSummary.MAX_LISTED_USERS).toList());
+        count, newest.getFirst().seq(), newest.getFirst().at(), authorsOf(newest));
+  }
+
+  private static List<UserId> authorsOf(List<Reply> replies) {
+    return replies.stream()
+        .map(Reply::user)
+        .distinct()
+        .limit(ThreadSummary.MAX_LISTED_USERS)
+        .toList();
+  }
+
+  private static List<Reply> listNewest(
+      Connection connection, MessageRowKey thread, Set<Long> except, int limit)
+      throws SQLException {
+    return LIST_NEWEST_REPLIES
+        .on(connection)
+        .set("room_id", thread.room())
+        .set("thread_seq", thread.seq())
+        .setLongs("except", except, seq -> seq)
+        .set("limit", limit)
+        .all(
+            row ->
+                new Reply(row.getLong(1), new UserId(row.getLong(2)), SqlValues.instant(row, 3)));
   }
 }

@@ -44,10 +44,6 @@ record FilteredPageReader(ChatDatabase database, MessageFields fields) {
    */
   MessagePage readPage(
       RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
-    RemoteTier remote = database.remote();
-    if (remote != null && selection instanceof MessageSelection.InRoom) {
-      return PageReader.readTieredTimeline(remote.reader(fields), room, range, limit, known);
-    }
     Bounds bounds = Bounds.of(range);
     List<RoomMessageRow> rows =
         database.read(

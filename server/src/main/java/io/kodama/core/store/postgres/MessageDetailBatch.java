@@ -54,9 +54,9 @@ final class MessageDetailBatch {
 
   private static final Sql WRITE =
       Sql.combine(
+          Sql.of("follow_threads"),
           Sql.of("insert_details"),
           Sql.of("upsert_thread_summaries"),
-          Sql.of("follow_threads"),
           Sql.of(ChangeBatch.class, "update_room_revs"),
           Sql.of(ChangeBatch.class, "commit"));
 
@@ -236,7 +236,7 @@ final class MessageDetailBatch {
 
   /**
    * Returns the room members who follow the thread of a reply that is part of this batch. Returns
-   * an empty set for any other message.
+   * an empty set for any other message. For a large thread, it can include former members.
    */
   Set<UserId> threadFollowers(Message message) {
     Long thread = message.placement().threadSeq();
@@ -327,6 +327,10 @@ final class MessageDetailBatch {
     statement.setLongs("followed_rooms", followers.keySet(), f -> f.thread().room().value());
     statement.setLongs("followed_threads", followers.keySet(), f -> f.thread().seq());
     statement.setLongs("read_seqs", followers.values(), seq -> seq);
+    statement.setLongs(
+        "reply_times",
+        followers.keySet(),
+        f -> Objects.requireNonNull(replies.get(f.thread())).lastAt().toEpochMilli());
     statement.setLongs("changed_rooms", changed, RoomId::value);
     statement.setLongs("last_revs", changed, revs::get);
     statement.run();

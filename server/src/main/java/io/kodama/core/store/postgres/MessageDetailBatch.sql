@@ -1,21 +1,24 @@
 -- name: find_reply_targets
 -- For each referenced message: whether it is deleted, and the thread that a reply to it belongs to (its thread if it is
 -- a reply, otherwise its own), with that thread's author, reply summary and followers. The followers are current members
--- of the room, and include the thread's author unless that user has chosen otherwise (see follow_threads).
-SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies, ARRAY(
-  SELECT f.user_id
-  FROM (
-    SELECT user_id FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND follows
-    UNION ALL
-    SELECT t.user_id
-    WHERE NOT EXISTS (SELECT FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND user_id = t.user_id)) f
-  CROSS JOIN LATERAL (SELECT FROM room_members WHERE room_id = d.room_id AND user_id = f.user_id AND left_at IS NULL LIMIT 1) m)
+-- of the room, and include the thread's author unless that user has chosen otherwise (see follow_threads). Those of a large thread
+-- can include former members, whom the gateways skip.
+SELECT d.room_id, d.seq, a.message_type = 'deleted', t.seq, t.user_id, c.replies, coalesce(
+  (SELECT CASE WHEN NOT has_legacy_thread_readers() THEN follower_ids || author.ids END
+   FROM large_threads WHERE room_id = d.room_id AND thread_seq = t.seq),
+  ARRAY(
+    SELECT f.user_id
+    FROM (SELECT user_id FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND follows UNION ALL SELECT unnest(author.ids)) f
+    CROSS JOIN LATERAL (SELECT FROM room_members WHERE room_id = d.room_id AND user_id = f.user_id AND left_at IS NULL LIMIT 1) m))
 FROM unnest(:answered_rooms::bigint[], :answered_seqs::bigint[]) AS d (room_id, seq)
 CROSS JOIN LATERAL (SELECT message_type FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) a
 LEFT JOIN LATERAL (SELECT thread_seq FROM message_changes WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) p ON true
 CROSS JOIN LATERAL (
   SELECT seq, user_id FROM messages WHERE room_id = d.room_id AND seq = coalesce(p.thread_seq, d.seq) LIMIT 1) t
 LEFT JOIN LATERAL (SELECT replies FROM message_changes WHERE room_id = d.room_id AND seq = t.seq LIMIT 1) c ON true
+CROSS JOIN LATERAL (
+  SELECT ARRAY(SELECT t.user_id WHERE NOT EXISTS (
+    SELECT FROM thread_followers WHERE room_id = d.room_id AND thread_seq = t.seq AND user_id = t.user_id)) AS ids) author
 
 -- name: find_room_tails
 -- For each room: the number of messages that never count as unread, and the newest message in the main timeline.
@@ -44,9 +47,11 @@ ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, replies = excluded.
 -- name: follow_threads
 -- The author of a reply follows the thread regardless of any earlier choice, and has read the earlier replies. The
 -- author of the root message follows it from the first reply on, unless that user has chosen otherwise.
-INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq)
-SELECT user_id, room_id, thread_seq, true, read_seq
-FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[])
-  AS d (user_id, room_id, thread_seq, read_seq)
-ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE SET follows = true, read_seq = greatest(thread_followers.read_seq, excluded.read_seq)
+-- Runs before the replies are added, so nothing is unread yet. It sets last_reply_ms, which spares the row a second update.
+INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq, last_reply_ms)
+SELECT user_id, room_id, thread_seq, true, read_seq, last_reply_ms
+FROM unnest(:followers::bigint[], :followed_rooms::bigint[], :followed_threads::bigint[], :read_seqs::bigint[], :reply_times::bigint[])
+  AS d (user_id, room_id, thread_seq, read_seq, last_reply_ms)
+ON CONFLICT (room_id, thread_seq, user_id) DO UPDATE
+SET follows = true, read_seq = greatest(thread_followers.read_seq, excluded.read_seq), last_reply_ms = excluded.last_reply_ms, unread_replies = 0
 WHERE excluded.read_seq > excluded.thread_seq

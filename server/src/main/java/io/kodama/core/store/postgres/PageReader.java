@@ -4,7 +4,6 @@ import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageRange;
 import io.kodama.core.store.MessageRange.Request;
-import io.kodama.core.store.MessageScanner;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
 import io.kodama.model.Message;
@@ -135,18 +134,6 @@ record PageReader(ChatDatabase database, MessageFields fields) {
     MessageRange result = reader.read(request, known);
     List<Message> messages = result.messages();
     return toTieredPage(request.isLast() ? messages.reversed() : messages, request, result.head());
-  }
-
-  /** Returns a page without the replies that appear only in their thread. */
-  static MessagePage readTieredTimeline(
-      TieredMessageReader reader, RoomId room, PageRange range, int limit, RoomHead known) {
-    Request request = toRequest(room, range, limit);
-    MessageScanner scanner =
-        new MessageScanner(
-            requests -> List.of(reader.read(requests.getFirst(), known)),
-            message -> message.placement().isShownInRoom());
-    MessageScanner.Matches found = scanner.scan(List.of(request)).getFirst();
-    return toTieredPage(found.messages(), request, found.head());
   }
 
   /** Requests one extra message to detect a next page. */

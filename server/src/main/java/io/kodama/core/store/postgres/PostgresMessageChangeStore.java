@@ -5,6 +5,8 @@ import io.kodama.core.store.MemberReaction;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
+import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.store.postgres.RemoteReactionReader.ReactionFilter;
 import io.kodama.model.Message;
@@ -23,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -32,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record PostgresMessageChangeStore(ChatDatabase database) implements MessageChangeStore {
 
   private static final Sql LIST_CHANGES_AFTER = Sql.of("list_changes_after");
+  private static final Sql LIST_CHANGED_SEQS = Sql.of("list_changed_seqs");
   private static final Sql LIST_REACTION_CHANGES = Sql.of("list_reaction_changes");
   private static final Sql LIST_MESSAGE_REACTIONS = Sql.of("list_message_reactions");
   private static final Sql LIST_READER_REACTIONS = Sql.of("list_reader_reactions");
@@ -78,6 +82,22 @@ public record PostgresMessageChangeStore(ChatDatabase database) implements Messa
     return remote != null && remote.changes().lastRemoteRev(room) > rev
         ? remote.changes().listChangesAfter(room, rev, minSeq, limit)
         : ChangePage.first(RoomMessageRow.messages(rows), limit, RoomMessageRow.lastRev(rows));
+  }
+
+  @Override
+  public Optional<List<Long>> listChangedSeqs(
+      RoomId room, long afterRev, RoomStore.RoomVersion upTo, int limit) {
+    List<RoomHead> rows =
+        database
+            .query(LIST_CHANGED_SEQS)
+            .set("room_id", room)
+            .set("after_rev", afterRev)
+            .set("expired_seq", upTo.expiredSeq())
+            .set("limit", limit + 1)
+            .all(row -> new RoomHead(row.getLong("seq"), row.getLong("rev")));
+    boolean isComplete =
+        !rows.isEmpty() && rows.size() <= limit && rows.getLast().rev() >= upTo.lastRev();
+    return isComplete ? Optional.of(rows.stream().map(RoomHead::seq).toList()) : Optional.empty();
   }
 
   @Override

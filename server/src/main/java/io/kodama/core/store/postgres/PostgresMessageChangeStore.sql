@@ -46,3 +46,10 @@ WHERE c.room_id = :room_id AND c.pinned_at IS NOT NULL AND c.seq = ANY (:seqs::b
 SELECT user_id, rev FROM reactions
 WHERE room_id = :room_id AND seq = :seq AND reaction = :reaction AND is_on AND rev < :before_rev
 ORDER BY rev DESC LIMIT :limit
+
+-- name: list_changed_seqs
+-- Returns no rows if expiry or a move to the external store may have removed some of the changes.
+SELECT seq, rev FROM message_changes
+WHERE room_id = :room_id AND rev > :after_rev
+  AND (SELECT remote_rev <= :after_rev AND expired_seq = :expired_seq FROM rooms WHERE room_id = :room_id)
+ORDER BY rev LIMIT :limit

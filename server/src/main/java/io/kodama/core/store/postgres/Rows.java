@@ -7,8 +7,10 @@ import io.kodama.core.store.MessageSize;
 import io.kodama.core.store.Right;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
+import io.kodama.model.ApplicationFields;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.MessageText;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
@@ -17,10 +19,12 @@ import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.SqlValues;
+import java.nio.charset.StandardCharsets;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DayOfWeek;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -36,6 +40,9 @@ public final class Rows {
 
   static final int DETAIL_COLUMNS = 14;
 
+  private static final byte[] DEFAULT_TYPE =
+      MessageText.DEFAULT_TYPE.getBytes(StandardCharsets.UTF_8);
+
   private Rows() {}
 
   /**
@@ -43,13 +50,15 @@ public final class Rows {
    * column.
    */
   static Message message(ResultSet row, int offset) throws SQLException {
+    // Most messages share one string, which also keeps the cached ones smaller.
+    boolean hasDefaultType = Arrays.equals(row.getBytes(offset + 6), DEFAULT_TYPE);
     return new Message(
         new RoomId(row.getLong(1)),
         row.getLong(offset + 2),
         new MessageId(row.getLong(offset + 3)),
         new UserId(row.getLong(offset + 4)),
         row.getObject(offset + 5, UUID.class),
-        row.getString(offset + 6),
+        hasDefaultType ? MessageText.DEFAULT_TYPE : row.getString(offset + 6),
         row.getString(offset + 7),
         SqlValues.instant(row, offset + 8));
   }
@@ -94,7 +103,12 @@ public final class Rows {
         row.getBoolean("archived"),
         row.getInt("slow_mode_s"),
         row.getString("topic"),
-        PostsFrom.of(row.getBoolean("admins_only")));
+        PostsFrom.of(row.getBoolean("admins_only")),
+        row.getBoolean("managed"));
+  }
+
+  public static ApplicationFields applicationFields(ResultSet row) throws SQLException {
+    return new ApplicationFields(row.getString("external_id"), row.getString("data"));
   }
 
   public static RoomStore.RoomVersion version(ResultSet row, Room room) throws SQLException {

@@ -16,6 +16,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ final class TieredMessageReader {
    * message.
    */
   Map<MessagePosition, Message> readAt(Collection<MessagePosition> positions) {
-    return byPosition(read(positions.stream().map(Request::of).toList()));
+    return byPosition(read(toRanges(positions)));
   }
 
   /** Reads the messages at these positions on a transaction's connection. */
@@ -134,6 +135,28 @@ final class TieredMessageReader {
         .map(message -> local.getOrDefault(MessagePosition.of(message), message))
         .filter(message -> keys.contains(MessageKey.of(message)))
         .toList();
+  }
+
+  /** Merges consecutive positions, because each request costs its own lookups. */
+  private static List<Request> toRanges(Collection<MessagePosition> positions) {
+    List<Request> ranges = new ArrayList<>();
+    positions.stream()
+        .map(Request::of)
+        .sorted(
+            Comparator.comparingLong((Request one) -> one.room().value())
+                .thenComparingLong(Request::after))
+        .forEach(
+            next -> {
+              Request last = ranges.isEmpty() ? null : ranges.getLast();
+              if (last != null && last.room().equals(next.room()) && last.upTo() == next.after()) {
+                ranges.set(
+                    ranges.size() - 1,
+                    Request.first(last.room(), last.after(), next.upTo(), last.size() + 1));
+              } else {
+                ranges.add(next);
+              }
+            });
+    return ranges;
   }
 
   private static Map<MessagePosition, Message> byPosition(List<MessageRange> ranges) {

@@ -6,8 +6,8 @@
  *
  * <p>Schema changes ({@code resources/db/migration}): two consecutive releases run side by side
  * during an upgrade, so a migration must keep the schema usable by the previous release. First
- * <em>expand</em>: add tables, columns that are nullable or have a default, and indexes (see "Write
- * a migration" in CONTRIBUTING.md), and use them in ways that the previous release tolerates.
+ * <em>expand</em>: add tables, columns that are nullable or have a default, and indexes (see
+ * docs/contribute/migrations.md), and use them in ways that the previous release tolerates.
  * <em>Contract</em> (drop, rename or forbid nulls) only in the release after the last one that used
  * the old form. Never edit a released migration. A running server continues while a newer one
  * migrates, but a starting server rejects a schema that is newer than it knows.

@@ -47,6 +47,9 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     if (extras.streaming() || extras.interrupted()) {
       line.put("interrupted", true); // no bot will finish the copy
     }
+    if (extras.data() != null) {
+      line.put("data", extras.data());
+    }
     if (extras.linksRemoved()) {
       line.put("links_removed", true);
     }

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter.Scope;
@@ -85,6 +86,13 @@ final class KodamaUserWriter {
   private void addProfile(Map<String, Object> line, UserId user, Profile profile) {
     line.put("bot", profile.bot());
     line.put("reading", profile.reading());
+    for (ProfileField field : ProfileField.values()) {
+      String text = profile.details().text(field);
+      // A guest can also export a room.
+      if (text != null && (field != ProfileField.PHONE || scope != Scope.MEMBER)) {
+        line.put(field.key(), text);
+      }
+    }
     Profile.Status status = profile.status();
     if (status != null) {
       Map<String, Object> fields = new LinkedHashMap<>();

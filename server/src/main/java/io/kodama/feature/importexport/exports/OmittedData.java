@@ -14,6 +14,8 @@ enum OmittedData {
   LINKS(
       "Links to single sign-on, LDAP and SCIM, and external IDs",
       "identities expected_identities ldap_users scim_users external_ids"),
+  APPLICATION_DATA(
+      "The application data of rooms and users, and whether they are managed", "rooms profiles"),
   FORMER_USERNAMES("Former usernames", "former_usernames"),
   TOKENS(
       "API keys, issued tokens, MCP tokens, invitations and reset links",
@@ -45,7 +47,7 @@ enum OmittedData {
   DRAFTS("Drafts", "drafts"),
   BOT_VIEWS("The modals and Home tabs of bots", "bot_views"),
   UNSENT(
-      "Unsent files, and the forwards, buttons and blocks of scheduled messages",
+      "Unsent files, and the forwards, buttons, blocks and data of scheduled messages",
       "files scheduled_messages");
 
   private final String text;

@@ -232,7 +232,7 @@ final class AttachmentImporter {
     try (InputStream bytes = ports.files().open(source, file)) {
       Outcome outcome =
           receiver.receive(
-              new IncomingFile(roomId, author, file.name(), -1, bytes, null), maxFileSize);
+              new IncomingFile(roomId, author, file.name(), -1, bytes, null, true), maxFileSize);
       if (outcome instanceof Outcome.Stored(Attachment stored)) {
         ports.imports().saveImportedFile(pendingFile.id(), stored.fileId());
         return Optional.of(stored);

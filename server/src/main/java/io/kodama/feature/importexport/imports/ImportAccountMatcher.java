@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
@@ -31,6 +32,7 @@ final class ImportAccountMatcher {
   private final ImportStore imports;
   private final ImportReport report;
   private final ImportAccountCreator newAccounts;
+  private final boolean updatesProfiles;
   private final Map<String, SourceUser> sourceUsers;
   private final Map<String, User> found = new HashMap<>();
 
@@ -42,6 +44,7 @@ final class ImportAccountMatcher {
     this.ports = ports;
     this.imports = ports.imports();
     this.report = report;
+    this.updatesProfiles = source instanceof UserListSource;
     this.newAccounts = new ImportAccountCreator(ports, source, report);
     this.sourceUsers = sourceUsers;
   }
@@ -86,9 +89,25 @@ final class ImportAccountMatcher {
     }
     recordMappings(matched);
     matched.keySet().forEach(this::reportDifferences);
+    if (updatesProfiles) {
+      fillProfiles(matched);
+    }
     for (int from = 0; from < rest.size(); from += BATCH_SIZE) {
-      recordMappings(
-          newAccounts.create(rest.subList(from, Math.min(rest.size(), from + BATCH_SIZE))));
+      Map<String, UserId> created =
+          newAccounts.create(rest.subList(from, Math.min(rest.size(), from + BATCH_SIZE)));
+      recordMappings(created);
+      fillProfiles(created);
+    }
+  }
+
+  /** Sets the job title, department and phone number where they are empty. */
+  private void fillProfiles(Map<String, UserId> accounts) {
+    Map<UserId, Map<ProfileField, String>> details = new HashMap<>();
+    accounts.forEach(
+        (id, user) -> details.put(user, Objects.requireNonNull(sourceUsers.get(id)).details()));
+    details.values().removeIf(Map::isEmpty);
+    if (!details.isEmpty() && !ports.isDryRun()) {
+      ports.profiles().fillDetails(details);
     }
   }
 

@@ -28,10 +28,11 @@ public record SourceExtras(
     @Nullable SourceCall call,
     boolean interrupted,
     @Nullable String slackSource,
-    @Nullable String blocks) {
+    @Nullable String blocks,
+    @Nullable String data) {
 
   public static final SourceExtras NONE =
-      new SourceExtras(null, null, null, List.of(), false, null, false, null, null);
+      new SourceExtras(null, null, null, List.of(), false, null, false, null, null, null);
 
   /**
    * @param votes oldest first
@@ -102,7 +103,8 @@ public record SourceExtras(
     return extras
         .withStream(interrupted ? new MessageExtras.StreamState.Ended(0, true) : null)
         .withSource(slackSource)
-        .withBlocks(blocks);
+        .withBlocks(blocks)
+        .withData(data);
   }
 
   private static Poll withoutKnownVoters(SourcePoll source, ImportAccountMatcher accounts) {

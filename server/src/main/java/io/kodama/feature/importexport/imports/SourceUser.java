@@ -1,9 +1,11 @@
 package io.kodama.feature.importexport.imports;
 
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the display name
  * @param isActive whether the user can still sign in to the source system
  * @param own null unless the source is Kodama
+ * @param details the profile fields that have a value
  */
 public record SourceUser(
     String id,
@@ -22,7 +25,8 @@ public record SourceUser(
     @Nullable String email,
     boolean isActive,
     Type type,
-    @Nullable KodamaFields own) {
+    @Nullable KodamaFields own,
+    Map<ProfileField, String> details) {
 
   /**
    * The fields that only a Kodama export has.
@@ -55,7 +59,7 @@ public record SourceUser(
   /** Creates a member. */
   public SourceUser(
       String id, String username, String name, @Nullable String email, boolean isActive) {
-    this(id, username, name, email, isActive, Type.MEMBER, null);
+    this(id, username, name, email, isActive, Type.MEMBER, null, Map.of());
   }
 
   /** Creates an active member. */
@@ -65,7 +69,11 @@ public record SourceUser(
 
   /** Returns this user with another type of account. */
   public SourceUser withType(Type other) {
-    return new SourceUser(id, username, name, email, isActive, other, own);
+    return new SourceUser(id, username, name, email, isActive, other, own, details);
+  }
+
+  public SourceUser withDetails(Map<ProfileField, String> other) {
+    return new SourceUser(id, username, name, email, isActive, type, own, other);
   }
 
   boolean isGuest() {

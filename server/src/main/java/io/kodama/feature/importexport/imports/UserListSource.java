@@ -52,6 +52,7 @@ public final class UserListSource implements ImportSource {
     String name = entry.name().isBlank() ? id.replaceFirst("@.*", "") : entry.name();
     String username = email == null ? name : email.replaceFirst("@.*", "");
     return new SourceUser("people:" + id, username, name, email)
+        .withDetails(entry.details())
         .withType(entry.isGuest() ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
   }
 }

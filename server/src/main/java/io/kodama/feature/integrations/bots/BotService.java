@@ -78,6 +78,11 @@ public final class BotService implements AccessTokens.TokenVerifier {
     return store.list();
   }
 
+  /** Returns the bots that have shortcuts or global commands. */
+  public List<Bot> listGlobal() {
+    return store.listGlobal();
+  }
+
   public Optional<Bot> find(UserId user) {
     return store.find(user);
   }

@@ -39,6 +39,7 @@ public record BotStore(ChatDatabase database) {
   private static final Sql INSERT = Sql.of("insert_bot");
   private static final Sql LIST = Sql.of("list_bots");
   private static final Sql FIND = Sql.of("find_bot");
+  private static final Sql LIST_GLOBAL = Sql.of("list_global_bots");
   private static final Sql LIST_BOTS_IN_ROOM = Sql.of("list_bots_in_room");
   private static final Sql UPDATE_BOT = Sql.of("update_bot");
   private static final Sql UPDATE_BOT_ENDPOINT = Sql.of("update_bot_endpoint");
@@ -110,6 +111,10 @@ public record BotStore(ChatDatabase database) {
   /** Returns all bots, ordered by username. */
   public List<Bot> list() {
     return database.query(LIST).all(BotStore::readBot);
+  }
+
+  List<Bot> listGlobal() {
+    return database.query(LIST_GLOBAL).all(BotStore::readBot);
   }
 
   public Optional<Bot> find(UserId user) {

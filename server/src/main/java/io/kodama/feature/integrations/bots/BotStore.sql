@@ -5,18 +5,32 @@ VALUES (:user_id, :url, :secret, :rights::text[], :commands::jsonb, :now, :grant
 
 -- name: list_bots
 SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
-FROM bots b JOIN users u ON u.user_id = b.user_id WHERE NOT u.former ORDER BY u.username_key
+FROM bots b CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = b.user_id OFFSET 0) u WHERE NOT u.former ORDER BY u.username_key
+
+-- name: list_global_bots
+-- The bots that have shortcuts or global commands. Older rows spell the key in camel case.
+SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
+FROM bots b CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = b.user_id OFFSET 0) u
+WHERE NOT u.former AND (b.features -> 'shortcuts' -> 0 IS NOT NULL OR 'true' IN (b.features ->> 'global_commands', b.features ->> 'globalCommands'))
+ORDER BY u.username_key
 
 -- name: find_bot
 SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
 FROM bots b JOIN users u ON u.user_id = b.user_id WHERE b.user_id = :user_id AND NOT u.former
 
 -- name: list_bots_in_room
+-- Alternates between the next bot and the next member, so the smaller of the two sets bounds it. It needs no statistics, which a table as small
+-- as bots may never get.
+WITH RECURSIVE candidates (bot_id, member_id) AS (
+  SELECT -1::bigint, 0::bigint
+  UNION ALL
+  SELECT b.user_id, (SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id >= b.user_id AND left_at IS NULL ORDER BY user_id LIMIT 1)
+  FROM candidates CROSS JOIN LATERAL (SELECT user_id FROM bots WHERE user_id >= greatest(member_id, bot_id + 1) ORDER BY user_id LIMIT 1) b
+  WHERE member_id IS NOT NULL)
 SELECT u.user_id, u.username, u.display_name, b.url, b.secret, b.rights, b.commands, b.created_at, b.used_at, b.grants, b.protocol, b.features
-FROM bots b
-JOIN room_members m ON m.user_id = b.user_id AND m.room_id = :room_id AND m.left_at IS NULL
-JOIN users u ON u.user_id = b.user_id AND NOT u.deactivated
-ORDER BY u.username_key
+FROM candidates CROSS JOIN LATERAL (SELECT * FROM bots WHERE user_id = bot_id OFFSET 0) b
+CROSS JOIN LATERAL (SELECT * FROM users WHERE user_id = bot_id OFFSET 0) u
+WHERE bot_id = member_id AND NOT u.deactivated ORDER BY u.username_key
 
 -- name: update_bot
 -- Updates standing_at if the permissions change, so that servers that poll account statuses detect it.

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Manages incoming webhooks and receives their messages. The payload format is compatible with
- * Slack's, so an existing integration needs only a new URL.
+ * Slack's, so an existing integration needs only a new URL. The same URL accepts GitHub's events.
  */
 public final class IncomingWebhookRoutes implements Routes {
 
@@ -201,6 +201,12 @@ public final class IncomingWebhookRoutes implements Routes {
             .orElseThrow(IncomingWebhookRoutes::notFound);
     byte[] body = request.body().getBytes();
     JsonNode payload = WebhookPayloadParser.parse(body);
+    GitHubDelivery delivery = GitHubDelivery.of(request.headers(), payload).orElse(null);
+    if (delivery != null) {
+      GitHubEventFormatter.format(delivery.event(), payload)
+          .ifPresent(text -> postEvent(webhook, text, delivery.clientId()));
+      return ok();
+    }
     WebhookContent content = WebhookContent.of(payload, webhook.callback() != null, database);
     String warning = content.warning();
     if (warning != null && request.prefersStrict()) {
@@ -231,10 +237,28 @@ public final class IncomingWebhookRoutes implements Routes {
               SendOptions.of(content.extrasFor(key, database))),
           sender);
     }
-    // Some integrations check for exactly this body.
-    ApiResponse ok =
-        ApiResponse.ok(new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
-    return warning == null ? ok : RequestWarnings.add(ok, warning);
+    return warning == null ? ok() : RequestWarnings.add(ok(), warning);
+  }
+
+  private void postEvent(IncomingWebhook webhook, String text, UUID clientId) {
+    // Before an account is created.
+    access.guard().requireTexts(new RoomAction.Post(text));
+    submitter.sendAsWebhook(
+        new MessageSubmission(
+            webhook.roomId(),
+            clientId,
+            null,
+            text,
+            Placement.PLAIN,
+            List.of(),
+            List.of(),
+            SendOptions.NONE),
+        senders.resolve(webhook, webhook.name(), List.of(text)));
+  }
+
+  /** Some integrations check for exactly this body. */
+  private static ApiResponse ok() {
+    return ApiResponse.ok(new ApiResponse.Bytes(Buffer.buffer("ok"), "text/plain; charset=utf-8"));
   }
 
   /**

@@ -60,7 +60,7 @@ public record BotAccess(CoreStores stores, BotService bots) {
   }
 
   private List<Bot> listUsable(UserId user, @Nullable RoomId room, Predicate<Bot> isWanted) {
-    List<Bot> wanted = bots.list().stream().filter(isWanted).toList();
+    List<Bot> wanted = bots.listGlobal().stream().filter(isWanted).toList();
     if (wanted.isEmpty()) {
       return wanted;
     }

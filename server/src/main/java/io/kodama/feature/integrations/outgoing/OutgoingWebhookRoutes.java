@@ -16,7 +16,7 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.integrations.bots.BotClient;
-import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
+import io.kodama.feature.integrations.outgoing.FailedDeliveryStore.FailedDelivery;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OutgoingWebhook;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.PauseReason;
 import io.kodama.model.RoomId;
@@ -197,16 +197,17 @@ public record OutgoingWebhookRoutes(
     return ApiResponse.ok(
         new FailedDeliveryList(
             listeners
-                .listFailedDeliveries(
-                    request.idInPath("listener_id"), requireAdministeredRoom(request))
+                .failedDeliveries()
+                .list(request.idInPath("listener_id"), requireAdministeredRoom(request))
                 .stream()
                 .map(FailedDeliveryView::of)
                 .toList()));
   }
 
   private ApiResponse retryFailedDeliveries(ApiRequest request) {
-    if (!listeners.markForRedelivery(
-        request.idInPath("listener_id"), requireAdministeredRoom(request))) {
+    if (!listeners
+        .failedDeliveries()
+        .markForRedelivery(request.idInPath("listener_id"), requireAdministeredRoom(request))) {
       throw ApiException.notFound("failed delivery");
     }
     return ApiResponse.noContent();

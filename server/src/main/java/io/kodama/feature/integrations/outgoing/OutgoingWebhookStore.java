@@ -2,6 +2,7 @@ package io.kodama.feature.integrations.outgoing;
 
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.rules.BackendSettings.Receiver;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -14,10 +15,12 @@ import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.jobs.Backlog;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +30,20 @@ import org.jspecify.annotations.Nullable;
  * <p>A webhook is paused in the transaction in which its owner leaves the room, is removed, stops
  * being a room admin, becomes a guest, or is deactivated or deleted. Only {@link #confirm} resumes
  * it. Thread-safe; calls block.
+ *
+ * <p>The backend's webhook has one checkpoint for each managed room with messages. A server can
+ * have millions, so a checkpoint without pending events is <em>parked</em>: it is never due, until
+ * {@link #wakeBackend} is called for its room.
+ *
+ * @param backend null if this process does not deliver to the backend
  */
-public record OutgoingWebhookStore(ChatDatabase database) {
+public record OutgoingWebhookStore(ChatDatabase database, @Nullable Receiver backend) {
+
+  /** The owner of the backend's checkpoints. */
+  private static final long BACKEND = 0;
 
   /** The maximum number of webhooks per room. */
   public static final int MAX_WEBHOOKS_PER_ROOM = 20;
-
-  private static final int MAX_LISTED_FAILURES = 1_000;
 
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql INSERT_WEBHOOK = Sql.of("insert_webhook");
@@ -48,11 +58,21 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   private static final Sql DISABLE_WEBHOOK = Sql.of("disable_webhook");
   private static final Sql RECORD_FAILED_ATTEMPT = Sql.of("record_failed_attempt");
   private static final Sql FIND_CHANGE_TIME = Sql.of("find_change_time");
-  private static final Sql UPSERT_FAILED_DELIVERY = Sql.of("upsert_failed_delivery");
-  private static final Sql LIST_FAILED_DELIVERIES = Sql.of("list_failed_deliveries");
-  private static final Sql LIST_REDELIVERIES = Sql.of("list_redeliveries");
-  private static final Sql MARK_FOR_REDELIVERY = Sql.of("mark_for_redelivery");
-  private static final Sql DELETE_FAILED_DELIVERY = Sql.of("delete_failed_delivery");
+  private static final Sql WAKE_BACKEND = Sql.of("wake_backend");
+  private static final Sql PARK = Sql.of("park_checkpoint");
+
+  public FailedDeliveryStore failedDeliveries() {
+    return new FailedDeliveryStore(database);
+  }
+
+  /** Makes the backend's checkpoints of these rooms due, and creates the missing ones. */
+  void wakeBackend(Collection<RoomId> rooms, Instant now) {
+    database
+        .write(WAKE_BACKEND)
+        .setLongs("room_ids", rooms, RoomId::value)
+        .set("now", now)
+        .update();
+  }
 
   /** Stores a webhook. It receives all subsequent events. */
   public AddResult add(OutgoingWebhook webhook, String secret, Actor by) {
@@ -149,22 +169,28 @@ public record OutgoingWebhookStore(ChatDatabase database) {
         .write(LEASE_NEXT_WEBHOOK)
         .set("now", now)
         .set("until", until)
-        .setLongs("owners", excluded.owners(), UserId::value)
-        .setLongs("room_owners", excluded.rooms(), pair -> pair.owner().value())
+        .set("backend", backend != null)
+        .setLongs("owners", excluded.owners(), owner -> owner)
+        .setLongs("room_owners", excluded.rooms(), OwnerInRoom::owner)
         .setLongs("rooms", excluded.rooms(), pair -> pair.room().value())
         .one(
             row ->
                 new LeasedWebhook(
                     row.getLong("listener_id"),
                     new RoomId(row.getLong("room_id")),
-                    new UserId(row.getLong("made_by")),
-                    row.getString("url"),
-                    row.getString("secret"),
+                    row.getLong("made_by"),
+                    readReceiver(row),
                     new RoomHead(row.getLong("done_seq"), row.getLong("done_rev")),
                     List.of((Long[]) row.getArray("streaming_seqs").getArray()),
                     row.getInt("attempts"),
                     SqlValues.instant(row, "active_since"),
                     until));
+  }
+
+  private Receiver readReceiver(ResultSet row) throws SQLException {
+    return row.getLong("made_by") == BACKEND
+        ? Objects.requireNonNull(backend)
+        : new Receiver(row.getString("url"), row.getString("secret"));
   }
 
   /** Whether the lease still holds: the webhook was not paused, deleted or leased again. */
@@ -198,7 +224,22 @@ public record OutgoingWebhookStore(ChatDatabase database) {
 
   /** Ends the lease, if it still holds. The webhook is due again at the given time. */
   public void release(LeasedWebhook task, Instant due) {
-    withLease(database.write(RELEASE_LEASE), task).set("due_at", due).update();
+    if (!task.isBackend()) {
+      withLease(database.write(RELEASE_LEASE), task).set("due_at", due).update();
+      return;
+    }
+    // The first statement locks the row. The second then sees every message that an earlier
+    // wakeBackend was called for, and a later one finds the row parked.
+    database.transact(
+        "release the checkpoint of a managed room",
+        connection ->
+            RELEASE_LEASE
+                    .on(connection)
+                    .set("listener_id", task.id())
+                    .set("lease", task.lease())
+                    .set("due_at", due)
+                    .updateAny()
+                && PARK.on(connection).set("listener_id", task.id()).updateAny());
   }
 
   /** Pauses the webhook as {@link PauseReason#GONE}, if the lease still holds. */
@@ -209,61 +250,6 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   /** Records a failed attempt to deliver the next event. */
   public void recordFailedAttempt(long id, String error) {
     database.write(RECORD_FAILED_ATTEMPT).set("listener_id", id).set("error", error).update();
-  }
-
-  /**
-   * Records a skipped event.
-   *
-   * @param deleteBefore records older than this are deleted
-   */
-  public void addFailedDelivery(long id, FailedDelivery delivery, Instant deleteBefore) {
-    database
-        .write(UPSERT_FAILED_DELIVERY)
-        .set("listener_id", id)
-        .set("seq", delivery.seq())
-        .set("rev", delivery.rev())
-        .set("now", delivery.givenUpAt())
-        .set("error", delivery.error())
-        .set("forgotten", deleteBefore)
-        .update();
-  }
-
-  /** Returns the skipped events. */
-  public List<FailedDelivery> listFailedDeliveries(long id, RoomId room) {
-    return database
-        .query(LIST_FAILED_DELIVERIES)
-        .set("listener_id", id)
-        .set("room_id", room)
-        .set("limit", MAX_LISTED_FAILURES)
-        .all(Query.mapTo(FailedDelivery.class));
-  }
-
-  /** Returns the first skipped events that are marked for redelivery. */
-  public List<FailedDelivery> listRedeliveries(long id, int limit) {
-    return database
-        .query(LIST_REDELIVERIES)
-        .set("listener_id", id)
-        .set("limit", limit)
-        .all(Query.mapTo(FailedDelivery.class));
-  }
-
-  /** Marks all skipped events for redelivery; returns false when there are none. */
-  public boolean markForRedelivery(long id, RoomId room) {
-    return database
-        .write(MARK_FOR_REDELIVERY)
-        .set("listener_id", id)
-        .set("room_id", room)
-        .updateAny();
-  }
-
-  /** Deletes the record of a skipped event. */
-  public void deleteFailedDelivery(long id, FailedDelivery delivery) {
-    database
-        .write(DELETE_FAILED_DELIVERY)
-        .set("listener_id", id)
-        .set("seq", delivery.seq())
-        .set("rev", delivery.rev())
-        .update();
   }
 
   /** The result of {@link #add}. */
@@ -312,14 +298,15 @@ public record OutgoingWebhookStore(ChatDatabase database) {
    * The webhooks that {@link #leaseNext} skips: all webhooks of some owners, and those of other
    * owners in some rooms.
    */
-  public record Exclusions(Collection<UserId> owners, Collection<OwnerInRoom> rooms) {}
+  public record Exclusions(Collection<Long> owners, Collection<OwnerInRoom> rooms) {}
 
   /** The webhooks of one owner in one room. */
-  public record OwnerInRoom(UserId owner, RoomId room) {}
+  public record OwnerInRoom(long owner, RoomId room) {}
 
   /**
    * A leased webhook.
    *
+   * @param owner the ID of a user, or 0 for the backend's webhook
    * @param streamingSeqs the streamed answers below the checkpoint that were not sent yet
    * @param attempts the failed attempts at the next event
    * @param activeSince when its last pause ended; the epoch when it was never paused
@@ -328,26 +315,25 @@ public record OutgoingWebhookStore(ChatDatabase database) {
   public record LeasedWebhook(
       long id,
       RoomId roomId,
-      UserId owner,
-      String url,
-      String secret,
+      long owner,
+      Receiver receiver,
       RoomHead checkpoint,
       List<Long> streamingSeqs,
       int attempts,
       Instant activeSince,
-      Instant lease) {}
+      Instant lease) {
 
-  /**
-   * A skipped event.
-   *
-   * @param rev the revision of a change; 0 for a new message
-   * @param again whether it is marked for redelivery
-   */
-  public record FailedDelivery(
-      long seq, long rev, Instant givenUpAt, String error, boolean again) {}
+    boolean isBackend() {
+      return owner == BACKEND;
+    }
+  }
 
   Backlog backlog(Instant now) {
-    return database.query(GET_BACKLOG).set("now", now).single(Backlog::read);
+    return database
+        .query(GET_BACKLOG)
+        .set("backend", backend != null)
+        .set("now", now)
+        .single(Backlog::read);
   }
 
   void skipBatch(LeasedWebhook task, int limit, Instant now) {

@@ -15,7 +15,7 @@ WHERE room_id = :room_id AND (SELECT count(*) FROM listeners WHERE room_id = :ro
 SELECT l.listener_id AS id, l.room_id, l.url, l.made_by, l.created_at, l.error,
   (SELECT count(*) FROM untold WHERE listener_id = l.listener_id) AS skipped,
   l.paused
-FROM listeners l WHERE l.room_id = :room_id ORDER BY l.listener_id
+FROM listeners l WHERE l.room_id = :room_id AND l.made_by <> 0 ORDER BY l.listener_id
 
 -- name: delete_webhook
 DELETE FROM listeners WHERE listener_id = :listener_id AND room_id = :room_id RETURNING url
@@ -34,7 +34,7 @@ RETURNING url
 -- Leases a webhook with pending events until :until. :room_owners and :rooms are parallel arrays.
 UPDATE listeners l SET due_at = :until FROM (
   SELECT n.listener_id FROM listeners n JOIN rooms r ON r.room_id = n.room_id
-  WHERE n.due_at <= :now AND n.made_by <> ALL (:owners::bigint[])
+  WHERE n.due_at <= :now AND (n.made_by <> 0 OR :backend) AND n.made_by <> ALL (:owners::bigint[])
     AND (n.made_by, n.room_id) NOT IN (SELECT * FROM unnest(:room_owners::bigint[], :rooms::bigint[]))
     AND (r.last_seq > n.done_seq OR r.last_rev > n.done_rev OR EXISTS (SELECT FROM untold WHERE listener_id = n.listener_id AND again))
   ORDER BY n.due_at LIMIT 1 FOR UPDATE OF n SKIP LOCKED) d
@@ -64,27 +64,6 @@ UPDATE listeners SET attempts = attempts + 1, error = :error WHERE listener_id =
 -- name: find_change_time
 SELECT changed_at FROM message_changes WHERE room_id = :room_id AND seq = :seq AND changed_at IS NOT NULL
 
--- name: upsert_failed_delivery
--- Does nothing when the webhook was deleted during the call.
-WITH old AS (DELETE FROM untold WHERE listener_id = :listener_id AND given_up_at < :forgotten AND (seq, rev) <> (:seq, :rev))
-INSERT INTO untold (listener_id, seq, rev, given_up_at, error)
-SELECT listener_id, :seq, :rev, :now, :error FROM listeners WHERE listener_id = :listener_id
-ON CONFLICT (listener_id, seq, rev) DO UPDATE SET given_up_at = excluded.given_up_at, error = excluded.error, again = false
-
--- name: list_failed_deliveries
-SELECT u.seq, u.rev, u.given_up_at, u.error, u.again FROM untold u JOIN listeners l ON l.listener_id = u.listener_id
-WHERE u.listener_id = :listener_id AND l.room_id = :room_id ORDER BY u.seq, u.rev LIMIT :limit
-
--- name: list_redeliveries
-SELECT seq, rev, given_up_at, error, again FROM untold WHERE listener_id = :listener_id AND again ORDER BY seq, rev LIMIT :limit
-
--- name: mark_for_redelivery
-UPDATE untold u SET again = true FROM listeners l
-WHERE u.listener_id = :listener_id AND l.listener_id = u.listener_id AND l.room_id = :room_id
-
--- name: delete_failed_delivery
-DELETE FROM untold WHERE listener_id = :listener_id AND seq = :seq AND rev = :rev
-
 -- name: get_backlog
 -- Paused webhooks are not counted. If the oldest message is in an external store, the room's newest one gives the age.
 SELECT sum(r.last_seq - l.done_seq + r.last_rev - l.done_rev),
@@ -92,7 +71,7 @@ SELECT sum(r.last_seq - l.done_seq + r.last_rev - l.done_rev),
     FILTER (WHERE r.last_seq > l.done_seq),
   min(greatest(l.due_at, :now))
 FROM listeners l JOIN rooms r USING (room_id)
-WHERE l.paused IS NULL
+WHERE l.paused IS NULL AND l.due_at < 'infinity' AND (l.made_by <> 0 OR :backend)
   AND (r.last_seq > l.done_seq OR r.last_rev > l.done_rev OR EXISTS (SELECT FROM untold WHERE listener_id = l.listener_id AND again))
 
 -- name: skip_batch
@@ -106,3 +85,15 @@ SELECT listener_id, e.seq, e.rev, :now, 'An internal error occurred.' FROM l, LA
   SELECT generate_series(:seq::bigint + 1, done_seq), 0
   UNION ALL SELECT seq, rev FROM message_changes c WHERE c.room_id = l.room_id AND seq <= :seq AND rev > :rev AND rev <= done_rev) e (seq, rev)
 ON CONFLICT DO NOTHING
+
+-- name: wake_backend
+-- A checkpoint has the ID of its room. A new one starts at the oldest message, which is sent in its current state.
+INSERT INTO listeners AS l (listener_id, room_id, url, secret, made_by, created_at, done_seq, done_rev, due_at, resumed_at)
+SELECT room_id, room_id, '', '', 0, :now, expired_seq, last_rev, :now, :now FROM rooms
+WHERE room_id = ANY (:room_ids) AND managed AND last_seq > expired_seq ORDER BY room_id
+ON CONFLICT (listener_id) DO UPDATE SET due_at = excluded.due_at
+WHERE l.due_at = 'infinity' AND EXISTS (SELECT FROM rooms WHERE room_id = l.room_id AND (last_seq > l.done_seq OR last_rev > l.done_rev))
+
+-- name: park_checkpoint
+UPDATE listeners l SET due_at = 'infinity' FROM rooms r
+WHERE l.listener_id = :listener_id AND r.room_id = l.room_id AND r.last_seq <= l.done_seq AND r.last_rev <= l.done_rev

@@ -2,7 +2,8 @@ package io.kodama.feature.integrations.outgoing;
 
 import io.kodama.core.store.ChangePage;
 import io.kodama.core.store.RoomHead;
-import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.FailedDelivery;
+import io.kodama.core.user.ExternalIdStore;
+import io.kodama.feature.integrations.outgoing.FailedDeliveryStore.FailedDelivery;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -18,6 +19,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Delivers one batch of events to one outgoing webhook: in the order of its room, at least once. A
@@ -25,6 +28,8 @@ import java.util.function.Consumer;
  * skipped and recorded. Used once, on one thread.
  */
 final class WebhookDeliveryRun {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WebhookDeliveryRun.class);
 
   static final int BATCH_SIZE = 20;
   private static final int HTTP_GONE = 410;
@@ -123,10 +128,11 @@ final class WebhookDeliveryRun {
 
   /** Retries once each skipped event for which a room admin requested it. */
   private void resendSkipped() throws InterruptedException {
-    for (FailedDelivery failedDelivery : webhooks.listRedeliveries(task.id(), BATCH_SIZE)) {
+    for (FailedDelivery failedDelivery :
+        webhooks.failedDeliveries().listRedeliveries(task.id(), BATCH_SIZE)) {
       List<Message> found =
           ports.messages().readRange(room, failedDelivery.seq(), failedDelivery.seq(), 1);
-      Runnable removeFailure = () -> webhooks.deleteFailedDelivery(task.id(), failedDelivery);
+      Runnable removeFailure = () -> webhooks.failedDeliveries().delete(task.id(), failedDelivery);
       if (found.isEmpty()) {
         removeFailure.run();
         continue;
@@ -149,6 +155,11 @@ final class WebhookDeliveryRun {
         event,
         () -> advance(next),
         failure -> {
+          if (task.isBackend() && attempts == 0) { // no API returns the error of this webhook
+            LOG.atWarn()
+                .addKeyValue("roomId", room)
+                .log("A delivery to backend.webhook-url failed: {}", failure);
+          }
           if (isExpired(event)) {
             skip(event, failure);
             advance(next);
@@ -182,7 +193,8 @@ final class WebhookDeliveryRun {
         onSuccess.run();
         return true;
       }
-      case Result.Rejected(var response) when response.statusCode() == HTTP_GONE -> {
+      case Result.Rejected(var response)
+          when response.statusCode() == HTTP_GONE && !task.isBackend() -> {
         ports.metrics().increment(WebhookOutcome.GONE);
         webhooks.disable(task, BoundedHttpClient.describe(response));
       }
@@ -197,8 +209,16 @@ final class WebhookDeliveryRun {
   }
 
   private Result post(WebhookEvent event) throws InterruptedException {
+    byte[] body =
+        event.body(
+            task.isBackend()
+                ? new ExternalIdStore(webhooks.database())
+                    .findSender(room, event.message().userId())
+                : ExternalIdStore.Sender.UNKNOWN);
     return database.releaseDuring(
-        () -> client.post(task.url(), task.secret(), event.id(task.id()), event.body()));
+        () ->
+            client.post(
+                task.receiver().url(), task.receiver().secret(), event.id(task.id()), body));
   }
 
   private void skip(WebhookEvent event, String failure) {
@@ -206,7 +226,7 @@ final class WebhookDeliveryRun {
     FailedDelivery failedDelivery =
         new FailedDelivery(event.message().seq(), event.rev(), now, failure, false);
     ports.metrics().increment(WebhookOutcome.SKIPPED);
-    webhooks.addFailedDelivery(task.id(), failedDelivery, now.minus(FAILURE_RETENTION));
+    webhooks.failedDeliveries().add(task.id(), failedDelivery, now.minus(FAILURE_RETENTION));
   }
 
   private void advance(RoomHead next) {

@@ -4,7 +4,6 @@ import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.Exclusions;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.OwnerInRoom;
 import io.kodama.model.RoomId;
-import io.kodama.model.UserId;
 import io.kodama.platform.outbound.FairShareLimiter;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +18,8 @@ final class WebhookDeliverySlots {
   static final int MAX_TOTAL = 512;
   static final int MAX_PER_OWNER = 64;
 
-  private final FairShareLimiter<UserId> owners = new FairShareLimiter<>(MAX_TOTAL, MAX_PER_OWNER);
-  private final Map<UserId, FairShareLimiter<RoomId>> rooms = new HashMap<>();
+  private final FairShareLimiter<Long> owners = new FairShareLimiter<>(MAX_TOTAL, MAX_PER_OWNER);
+  private final Map<Long, FairShareLimiter<RoomId>> rooms = new HashMap<>();
 
   /** Returns the webhooks that cannot have a slot now. */
   synchronized Exclusions excluded() {

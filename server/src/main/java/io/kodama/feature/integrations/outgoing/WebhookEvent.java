@@ -3,6 +3,7 @@ package io.kodama.feature.integrations.outgoing;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.kodama.core.protocol.MessageJson;
+import io.kodama.core.user.ExternalIdStore;
 import io.kodama.model.Message;
 import io.kodama.model.Revision;
 import io.kodama.model.ThreadSummary;
@@ -53,12 +54,18 @@ record WebhookEvent(Message message, long rev, Instant timestamp) {
     return "%d-%d-%d".formatted(webhookId, message.seq(), rev);
   }
 
-  byte[] body() {
+  byte[] body(ExternalIdStore.Sender sender) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try (JsonGenerator json = JSON.createGenerator(out)) {
       json.writeStartObject();
       json.writeStringField("type", rev == 0 ? "message.created" : "message.changed");
       json.writeStringField("timestamp", timestamp.toString());
+      if (sender.roomExternalId() != null) {
+        json.writeStringField("room_external_id", sender.roomExternalId());
+      }
+      if (sender.userExternalId() != null) {
+        json.writeStringField("user_external_id", sender.userExternalId());
+      }
       json.writeFieldName("data");
       MessageJson.write(json, message);
       json.writeEndObject();

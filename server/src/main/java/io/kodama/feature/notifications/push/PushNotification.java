@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.push;
 
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     notification while a device is offline; null if no other room has new messages
  * @param threadSeq the root message of the thread, if {@code seq} is a reply that is shown only in
  *     its thread; otherwise null
- * @param badge the number for the app icon; null to leave it unchanged
+ * @param badge the numbers for the app icon; null to leave it unchanged
  */
 public record PushNotification(
     UserId userId,
@@ -37,7 +38,7 @@ public record PushNotification(
     Duration lifetime,
     @Nullable String total,
     @Nullable Long threadSeq,
-    @Nullable Integer badge,
+    @Nullable Badge badge,
     Cause cause) {
 
   /** Why the notification is sent. An {@code id} is the same for each retry. */

@@ -7,19 +7,18 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The number on the app icon: rooms with an unread mention, or unmuted rooms with unread messages.
- */
+/** Counts the numbers for the app icon. */
 public record BadgeCounts(Database database) {
-  private static final Sql COUNT = Sql.of("count_unread_rooms");
+  private static final Sql COUNT = Sql.of("count_badges");
 
-  public Map<UserId, Integer> of(Set<UserId> users, Instant now) {
+  public Map<UserId, Badge> of(Set<UserId> users, Instant now) {
     return users.isEmpty()
         ? Map.of()
         : database
             .query(COUNT)
             .setLongs("user_ids", users, UserId::value)
             .set("now", now)
-            .toMap(row -> new UserId(row.getLong(1)), row -> row.getInt(2));
+            .toMap(
+                row -> new UserId(row.getLong(1)), row -> new Badge(row.getInt(2), row.getInt(3)));
   }
 }

@@ -1,7 +1,7 @@
 package io.kodama.feature.notifications.store;
 
+import io.kodama.core.balance.RoomShare;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.RoomId;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -49,7 +50,18 @@ public final class MessageConsumer {
 
   private long cursor = RoomChangeFeed.START;
 
+  private final Supplier<RoomShare> shares;
+  private RoomShare share = RoomShare.ALL;
+
   public MessageConsumer(ChatDatabase database, Purpose purpose) {
+    this(database, purpose, () -> RoomShare.ALL);
+  }
+
+  /**
+   * @param shares returns the rooms of this process. Shares may overlap, because of the leases.
+   */
+  public MessageConsumer(ChatDatabase database, Purpose purpose, Supplier<RoomShare> shares) {
+    this.shares = shares;
     this.database = database;
     this.name = SqlValues.toColumnValue(purpose);
   }
@@ -62,10 +74,7 @@ public final class MessageConsumer {
 
   /** Returns rooms with unprocessed messages or changes. Stops searching once it has 10,000. */
   public List<Backlog> listBacklogs() {
-    ChangedRooms changed = database.roomChanges().read(cursor);
-    unsettled.addAll(changed.rooms().keySet());
-    cursor = changed.cursor();
-
+    readChangedRooms();
     List<RoomId> rooms = List.copyOf(unsettled);
     List<Backlog> backlogs = new ArrayList<>();
     for (int from = 0; from < rooms.size() && backlogs.size() < BATCH_SIZE; from += BATCH_SIZE) {
@@ -76,6 +85,26 @@ public final class MessageConsumer {
       backlogs.addAll(found);
     }
     return backlogs;
+  }
+
+  /** A new share starts with all of its rooms, because the changes of the others were ignored. */
+  private void readChangedRooms() {
+    RoomShare current = shares.get();
+    if (!current.equals(share)) {
+      share = current;
+      cursor = RoomChangeFeed.START;
+      unsettled.clear();
+    }
+    cursor =
+        database
+            .roomChanges()
+            .readIds(
+                cursor,
+                room -> {
+                  if (current.includes(room)) {
+                    unsettled.add(room);
+                  }
+                });
   }
 
   /** Returns whether the last listing showed that there is no work until the next commit. */

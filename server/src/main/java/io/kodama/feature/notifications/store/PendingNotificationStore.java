@@ -23,6 +23,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,12 +63,20 @@ public record PendingNotificationStore(ChatDatabase database) {
           .thenComparing(PendingNotification::userId)
           .thenComparing(notification -> notification.deviceId().value());
 
+  /** For more members, one index range is cheaper than a lookup for each. */
+  private static final int MAX_FOLLOWER_LOOKUPS = 20;
+
+  private record FollowerRange(ThreadKey thread, long firstUser, long lastUser) {}
+
   /** Returns a signal that follows commits while there are notifications. */
   public ChangeSignal changes() {
     return database.changes("push_notices");
   }
 
-  /** Returns the next members of each room, by user ID. Omits rooms without any. */
+  /**
+   * Returns the next members of each room, by user ID. Omits rooms without any, and may omit
+   * members without a device.
+   */
   public Map<RoomId, List<UserId>> listUnreadMembers(
       Collection<MemberCursor> rooms, int limitEach) {
     return database
@@ -150,16 +159,34 @@ public record PendingNotificationStore(ChatDatabase database) {
                 row -> new HashSet<>(List.of((String[]) row.getArray(2).getArray())));
   }
 
-  /** Returns the followers of each thread and the last reply that each has read. */
-  public Map<ThreadKey, Map<UserId, Long>> findThreadFollowers(Collection<ThreadKey> threads) {
+  /**
+   * Returns the followers of each thread and the last reply that each has read.
+   *
+   * @param members the users of interest in each thread's room; the result may have others
+   */
+  public Map<ThreadKey, Map<UserId, Long>> findThreadFollowers(
+      Collection<ThreadKey> threads, Map<RoomId, Set<UserId>> members) {
+    List<FollowerRange> ranges = new ArrayList<>();
+    for (ThreadKey thread : threads) {
+      Set<UserId> users = members.getOrDefault(thread.roomId(), Set.of());
+      if (users.size() <= MAX_FOLLOWER_LOOKUPS) {
+        users.forEach(user -> ranges.add(new FollowerRange(thread, user.value(), user.value())));
+      } else {
+        ranges.add(
+            new FollowerRange(
+                thread, Collections.min(users).value(), Collections.max(users).value()));
+      }
+    }
     return database.autocommit(
         "list the followers of " + threads.size() + " threads",
         connection -> {
           Map<ThreadKey, Map<UserId, Long>> followers = new HashMap<>();
           LIST_THREAD_FOLLOWERS
               .on(connection)
-              .setLongs("room_ids", threads, thread -> thread.roomId().value())
-              .setLongs("thread_seqs", threads, ThreadKey::seq)
+              .setLongs("room_ids", ranges, range -> range.thread().roomId().value())
+              .setLongs("thread_seqs", ranges, range -> range.thread().seq())
+              .setLongs("first_users", ranges, FollowerRange::firstUser)
+              .setLongs("last_users", ranges, FollowerRange::lastUser)
               .all(
                   row ->
                       followers

@@ -1,11 +1,23 @@
 -- name: list_unread_members
--- For each room, the next members whose read marker is before a message. Omits rooms without any.
+-- For each room, the next members whose read marker is before a message. Omits rooms without any. After the first page,
+-- the rest of a room that has many more members than the server has devices is found from the devices.
 SELECT d.room_id, m.user_ids
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :after_users::bigint[]) AS d (room_id, seq, after_user)
 CROSS JOIN LATERAL (
+  SELECT d.after_user > 0 AND NOT EXISTS (
+    SELECT FROM push_devices ORDER BY user_id
+    OFFSET (SELECT greatest(50, members_count / 4) FROM rooms WHERE room_id = d.room_id)) AS has_few_devices
+  OFFSET 0) s
+CROSS JOIN LATERAL (
   SELECT array_agg(user_id) AS user_ids FROM (
-    SELECT user_id FROM room_members WHERE room_id = d.room_id AND user_id > d.after_user AND left_at IS NULL AND read_seq < d.seq
-    ORDER BY user_id LIMIT :limit) page) m
+    (SELECT user_id FROM room_members
+     WHERE NOT s.has_few_devices AND room_id = d.room_id AND user_id > d.after_user AND left_at IS NULL AND read_seq < d.seq
+     ORDER BY user_id LIMIT :limit)
+    UNION ALL
+    (SELECT v.user_id FROM (SELECT DISTINCT user_id FROM push_devices WHERE s.has_few_devices AND user_id > d.after_user ORDER BY user_id) v
+     CROSS JOIN LATERAL (SELECT left_at, read_seq FROM room_members WHERE room_id = d.room_id AND user_id = v.user_id LIMIT 1) member
+     WHERE member.left_at IS NULL AND member.read_seq < d.seq
+     ORDER BY v.user_id LIMIT :limit)) page) m
 WHERE m.user_ids IS NOT NULL
 
 -- name: list_push_candidates
@@ -28,8 +40,9 @@ WHERE notify <> 'none'
 
 -- name: list_thread_followers
 SELECT f.room_id, f.thread_seq, f.user_id, f.read_seq
-FROM unnest(:room_ids::bigint[], :thread_seqs::bigint[]) AS d (room_id, thread_seq)
-JOIN thread_followers f ON f.room_id = d.room_id AND f.thread_seq = d.thread_seq
+FROM unnest(:room_ids::bigint[], :thread_seqs::bigint[], :first_users::bigint[], :last_users::bigint[]) AS d (room_id, thread_seq, first_user, last_user)
+CROSS JOIN LATERAL (
+  SELECT * FROM thread_followers WHERE room_id = d.room_id AND thread_seq = d.thread_seq AND user_id BETWEEN d.first_user AND d.last_user OFFSET 0) f
 WHERE f.follows
 
 -- name: find_known_names

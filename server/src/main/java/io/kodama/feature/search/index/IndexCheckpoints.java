@@ -22,6 +22,7 @@ public final class IndexCheckpoints {
 
   private final Map<RoomId, Checkpoint> rooms = new HashMap<>();
   private long epoch;
+  private long fileTextNumber;
 
   /** Returns the database epoch of the checkpoints, or 0 if it is unknown. */
   public long epoch() {
@@ -30,6 +31,15 @@ public final class IndexCheckpoints {
 
   public void setEpoch(long newEpoch) {
     epoch = newEpoch;
+  }
+
+  /** Returns the number up to which the texts of files are indexed. */
+  public long fileTextNumber() {
+    return fileTextNumber;
+  }
+
+  public void setFileTextNumber(long number) {
+    fileTextNumber = number;
   }
 
   public @Nullable Checkpoint get(RoomId room) {
@@ -50,11 +60,13 @@ public final class IndexCheckpoints {
 
   /** Encodes the checkpoints as text for storage. */
   public String encode() {
-    ByteBuffer bytes = ByteBuffer.allocate(rooms.size() * ENTRY_BYTES + Long.BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(rooms.size() * ENTRY_BYTES + 2 * Long.BYTES);
     rooms.forEach(
         (room, checkpoint) ->
             bytes.putLong(room.value()).putLong(checkpoint.seq()).putLong(checkpoint.rev()));
-    bytes.putLong(epoch); // Releases up to 0.4.0 ignore an incomplete entry.
+    bytes
+        .putLong(epoch)
+        .putLong(fileTextNumber); // Releases up to 0.4.0 ignore an incomplete entry.
     return Base64.getEncoder().encodeToString(bytes.array());
   }
 
@@ -70,7 +82,8 @@ public final class IndexCheckpoints {
       checkpoints.put(
           new RoomId(bytes.getLong()), new Checkpoint(bytes.getLong(), bytes.getLong()));
     }
-    checkpoints.epoch = bytes.remaining() == Long.BYTES ? bytes.getLong() : 0;
+    checkpoints.epoch = bytes.hasRemaining() ? bytes.getLong() : 0;
+    checkpoints.fileTextNumber = bytes.hasRemaining() ? bytes.getLong() : 0;
     return checkpoints;
   }
 }

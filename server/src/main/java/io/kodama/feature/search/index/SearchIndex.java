@@ -1,9 +1,12 @@
 package io.kodama.feature.search.index;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
+import io.kodama.model.ThreadSummary;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.time.Instant;
@@ -26,8 +29,14 @@ public interface SearchIndex extends AutoCloseable {
    * The position of a candidate message.
    *
    * @param millis the message's time, if the hits are ordered by it
+   * @param threadSeq the first message of a reply's thread, if the index has it
    */
-  record Hit(RoomId roomId, long seq, MessageId messageId, @Nullable Long millis) {}
+  record Hit(
+      RoomId roomId,
+      long seq,
+      MessageId messageId,
+      @Nullable Long millis,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long threadSeq) {}
 
   /**
    * The criteria of a search.
@@ -39,6 +48,7 @@ public interface SearchIndex extends AutoCloseable {
    * @param notFrom the excluded authors
    * @param start the inclusive lower time bound; null for none
    * @param end the exclusive upper time bound; null for none
+   * @param subset null unless the query has an {@code is:} filter
    */
   record Criteria(
       Set<RoomId> rooms,
@@ -49,7 +59,8 @@ public interface SearchIndex extends AutoCloseable {
       @Nullable Instant start,
       @Nullable Instant end,
       Set<Kind> has,
-      Set<Kind> hasNot) {
+      Set<Kind> hasNot,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Subset subset) {
 
     /** Returns whether a message passes the filters. Phrases are not checked. */
     public boolean matchesFilters(Message message) {
@@ -60,7 +71,30 @@ public interface SearchIndex extends AutoCloseable {
           && (start == null || !message.timestamp().isBefore(start))
           && (end == null || message.timestamp().isBefore(end))
           && kinds.containsAll(has)
-          && Collections.disjoint(kinds, hasNot);
+          && Collections.disjoint(kinds, hasNot)
+          && (subset == null || subset.contains(message));
+    }
+  }
+
+  /**
+   * The messages that the {@code is:} filters select.
+   *
+   * @param only null for all messages
+   * @param inThread whether a message must be a reply or have one, or must not; null for either
+   */
+  record Subset(
+      @Nullable Set<MessagePosition> only,
+      Set<MessagePosition> except,
+      @Nullable Boolean inThread) {
+
+    boolean contains(Message message) {
+      MessagePosition position = MessagePosition.of(message);
+      ThreadSummary replies = message.revision().replies();
+      boolean isInThread =
+          message.placement().threadSeq() != null || (replies != null && replies.count() > 0);
+      return (only == null || only.contains(position))
+          && !except.contains(position)
+          && (inThread == null || inThread == isInThread);
     }
   }
 
@@ -84,11 +118,14 @@ public interface SearchIndex extends AutoCloseable {
   List<Hit> searchByRelevance(List<Criteria> selections, MessageId upTo, int skip, int limit)
       throws IOException;
 
+  /** Returns the messages that resemble the unquoted phrases best, or whose files do. */
+  CloseHits searchClose(Criteria criteria, HitQuery.Close close, int limit) throws IOException;
+
   /** Adds messages that are not indexed yet. */
-  void add(Collection<Message> messages) throws IOException;
+  void add(Collection<Message> messages, FileTexts files) throws IOException;
 
   /** Reindexes changed messages and removes deleted ones. */
-  void replace(Collection<Message> messages) throws IOException;
+  void replace(Collection<Message> messages, FileTexts files) throws IOException;
 
   /** Removes all messages of a room. */
   void deleteRoom(RoomId room) throws IOException;

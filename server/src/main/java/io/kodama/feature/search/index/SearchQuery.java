@@ -61,6 +61,18 @@ public record SearchQuery(
 
     /** The message has content of this kind. */
     record Has(Kind kind) implements Condition {}
+
+    /** The message is in this state. */
+    record Is(State state) implements Condition {}
+  }
+
+  /** The values of the {@code is:} filter. */
+  public enum State {
+    PINNED,
+    /** By the user who searches. */
+    SAVED,
+    /** A reply, or a message that has one. */
+    THREAD
   }
 
   /** The kinds of content that the {@code has:} filter supports. */

@@ -4,6 +4,7 @@ import io.kodama.feature.search.index.Phrase.Mode;
 import io.kodama.feature.search.index.SearchQuery.Condition;
 import io.kodama.feature.search.index.SearchQuery.Filter;
 import io.kodama.feature.search.index.SearchQuery.Kind;
+import io.kodama.feature.search.index.SearchQuery.State;
 import io.kodama.feature.search.index.VerbatimQueries.Part;
 import io.kodama.model.FoldedText;
 import io.kodama.model.text.SearchCharacters;
@@ -165,6 +166,7 @@ public final class SearchQueryParser {
           SearchDateParser.parse(value, today).map(day -> new Condition.Before(startOfDay(day)));
       case "after" ->
           SearchDateParser.parse(value, today).map(day -> new Condition.After(startOfDay(day)));
+      case "is" -> parseState(FoldedText.of(value).text()).map(Condition.Is::new);
       case "has" -> parseKind(FoldedText.of(value).text()).map(Condition.Has::new);
       default -> Optional.empty();
     };
@@ -179,6 +181,15 @@ public final class SearchQueryParser {
       case "file" -> Optional.of(Kind.FILE);
       case "image" -> Optional.of(Kind.IMAGE);
       case "link" -> Optional.of(Kind.LINK);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<State> parseState(String word) {
+    return switch (word) {
+      case "pinned" -> Optional.of(State.PINNED);
+      case "saved" -> Optional.of(State.SAVED);
+      case "thread" -> Optional.of(State.THREAD);
       default -> Optional.empty();
     };
   }

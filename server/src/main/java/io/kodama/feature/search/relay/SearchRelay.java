@@ -6,7 +6,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.feature.search.index.HitQuery;
-import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.feature.search.index.HitReply;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -46,12 +46,9 @@ public final class SearchRelay implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SearchRelay.class);
 
-  /** The hits of a query, and whether their index was complete. */
-  public record Reply(List<Hit> hits, boolean complete) {}
-
   /** Runs a query on one index. Blocks. */
   public interface Handler {
-    Reply run(HitQuery query) throws IOException;
+    HitReply run(HitQuery query) throws IOException;
   }
 
   private final RabbitConnector connector;
@@ -112,7 +109,7 @@ public final class SearchRelay implements AutoCloseable {
    *
    * @throws IOException if RabbitMQ, that server or its index is unavailable
    */
-  public Reply query(String server, HitQuery query) throws IOException {
+  public HitReply query(String server, HitQuery query) throws IOException {
     String id = Long.toString(lastId.incrementAndGet());
     var reply = new CompletableFuture<byte[]>();
     pending.put(id, reply);
@@ -122,7 +119,7 @@ public final class SearchRelay implements AutoCloseable {
       if (body.length == 0) {
         throw new IOException(server + " is disconnected or cannot read its index");
       }
-      return RelayCodec.decode(body, Reply.class);
+      return RelayCodec.decode(body, HitReply.class);
     } catch (ExecutionException | TimeoutException e) {
       throw new IOException(server + " did not reply", e);
     } catch (InterruptedException e) {

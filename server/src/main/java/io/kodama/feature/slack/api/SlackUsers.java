@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.rest.Api;
 import io.kodama.core.store.Profile;
+import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ProfileStore.UserProfile;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.integrations.bots.BotGrant;
@@ -21,8 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Builds Slack's user objects. Email addresses and administrator status are details that need the
- * {@code users} right.
+ * Builds Slack's user objects. Email addresses, phone numbers and administrator status are details
+ * that need the {@code users} right.
  */
 public record SlackUsers(CoreServices core) {
   private static final List<Integer> IMAGE_SIZES = List.of(24, 32, 48, 72, 192, 512);
@@ -54,6 +55,9 @@ public record SlackUsers(CoreServices core) {
     for (UserProfile found : users) {
       ObjectNode profile = profileJson(found.user(), found.profile(), baseUrl);
       var details = allDetails.getOrDefault(found.user().userId(), UserDirectoryStore.Details.NONE);
+      if (withDetails) {
+        profile.put("phone", text(found.profile(), ProfileField.PHONE));
+      }
       if (withDetails && details.email() != null) {
         profile.put("email", details.email());
       }
@@ -97,7 +101,7 @@ public record SlackUsers(CoreServices core) {
             .put("real_name_normalized", user.displayName())
             .put("display_name", user.displayName())
             .put("display_name_normalized", user.displayName())
-            .put("title", "")
+            .put("title", text(profile, ProfileField.JOB_TITLE))
             .put("phone", "")
             .put("skype", "")
             .put("status_text", Objects.requireNonNullElse(status.text(), ""))
@@ -125,6 +129,10 @@ public record SlackUsers(CoreServices core) {
           "image_" + size, url + (size > MAX_SMALL_IMAGE_SIZE ? "?size=large" : "?size=small"));
     }
     return json;
+  }
+
+  private static String text(Profile profile, ProfileField field) {
+    return Objects.requireNonNullElse(profile.details().text(field), "");
   }
 
   private static String pictureId(Profile profile) {

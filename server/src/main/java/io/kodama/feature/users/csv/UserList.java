@@ -1,6 +1,8 @@
 package io.kodama.feature.users.csv;
 
 import io.kodama.core.auth.AccountRules;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.feature.users.csv.CsvTable.Row;
 import io.kodama.feature.users.csv.UserListColumns.Kind;
 import java.text.Normalizer;
@@ -9,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -70,13 +73,19 @@ public final class UserList {
    * @param line the 1-based line in the file
    * @param leftOut null unless the entry is skipped
    * @param isGuest whether the list marks the user as a guest of the organization
+   * @param details the profile fields that have a value
    */
   public record Entry(
-      long line, String name, @Nullable String email, @Nullable Reason leftOut, boolean isGuest) {
+      long line,
+      String name,
+      @Nullable String email,
+      @Nullable Reason leftOut,
+      boolean isGuest,
+      Map<ProfileField, String> details) {
 
     /** Creates an entry that is not a guest. */
     public Entry(long line, String name, @Nullable String email, @Nullable Reason leftOut) {
-      this(line, name, email, leftOut, false);
+      this(line, name, email, leftOut, false, Map.of());
     }
   }
 
@@ -147,7 +156,21 @@ public final class UserList {
     if (reason == null && email != null && !seen.add(email.toLowerCase(Locale.ROOT))) {
       reason = Reason.DUPLICATE;
     }
-    return new Entry(row.line(), name, email, reason, isGuest(row, columns));
+    return new Entry(
+        row.line(),
+        name,
+        email,
+        reason,
+        isGuest(row, columns),
+        ProfileDetails.collect(field -> columns.firstValue(row, kindOf(field))));
+  }
+
+  private static Kind kindOf(ProfileField field) {
+    return switch (field) {
+      case JOB_TITLE -> Kind.JOB_TITLE;
+      case DEPARTMENT -> Kind.DEPARTMENT;
+      case PHONE -> Kind.PHONE;
+    };
   }
 
   /** Slack has "Multi-Channel Guest" and "Single-Channel Guest"; Entra has "Guest". */

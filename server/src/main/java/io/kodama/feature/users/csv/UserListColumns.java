@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,8 +29,15 @@ final class UserListColumns {
     STATUS,
     TYPE,
     ENABLED,
-    BLOCKED
+    BLOCKED,
+    JOB_TITLE,
+    DEPARTMENT,
+    PHONE
   }
+
+  /** Lists of other things have such columns too, so they do not identify a user list. */
+  private static final Set<Kind> PROFILE_KINDS =
+      Set.of(Kind.JOB_TITLE, Kind.DEPARTMENT, Kind.PHONE);
 
   /** The recognized headings of each attribute, best first. */
   private static final Map<Kind, List<String>> HEADINGS =
@@ -68,6 +76,24 @@ final class UserListColumns {
           Map.entry(
               Kind.FAMILY, List.of("surname", "familyname", "lastname", "姓", "苗字", "名字", "氏")),
           Map.entry(Kind.GIVEN, List.of("givenname", "firstname", "名")),
+          Map.entry(
+              Kind.JOB_TITLE,
+              List.of("jobtitle", "employeetitle", "title", "position", "役職", "役職名", "肩書", "肩書き")),
+          Map.entry(Kind.DEPARTMENT, List.of("department", "部署", "部署名", "部門", "所属")),
+          Map.entry(
+              Kind.PHONE,
+              List.of(
+                  "phone",
+                  "phonenumber",
+                  "workphone",
+                  "officephone",
+                  "businessphone",
+                  "telephonenumber",
+                  "telephone",
+                  "tel",
+                  "電話番号",
+                  "電話",
+                  "会社電話")),
           Map.entry(Kind.STATUS, List.of("status", "ステータス", "状態")),
           Map.entry(Kind.TYPE, List.of("usertype", "accounttype", "ユーザーの種類")),
           Map.entry(Kind.ENABLED, List.of("accountenabled", "enabled", "active", "有効")),
@@ -122,7 +148,9 @@ final class UserListColumns {
     boolean named = has(Kind.NAME) || (has(Kind.FAMILY) && has(Kind.GIVEN));
     return has(Kind.EMAIL)
         || has(Kind.PRINCIPAL)
-        || (named && columnsByKind.size() > 1)
+        || (named
+            && columnsByKind.keySet().stream().filter(kind -> !PROFILE_KINDS.contains(kind)).count()
+                > 1)
         || has(Kind.USERNAME);
   }
 

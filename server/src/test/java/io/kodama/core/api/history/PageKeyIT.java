@@ -76,7 +76,9 @@ class PageKeyIT {
     for (HistoryQuery query : QUERIES) {
       for (boolean gzip : List.of(false, true)) {
         EncodedPage page = loader.load(member, viewer, query, gzip);
-        PageKey key = PageKey.of(member, query, gzip).variantWith(page.personalized());
+        PageKey key =
+            PageKey.of(member, query, RecentChanges.Log.startingAt(member.version()), gzip)
+                .variantWith(page.personalized());
         OBSERVED.add(new Observation(key, ByteBuffer.wrap(page.body().bytes())));
       }
     }

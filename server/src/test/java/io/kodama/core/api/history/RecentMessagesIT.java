@@ -3,9 +3,12 @@ package io.kodama.core.api.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.postgres.StoreFixture;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,33 @@ class RecentMessagesIT {
       }
 
       assertThat(misses).as("of 600 pages").hasValueLessThan(400);
+    }
+  }
+
+  @Test
+  void shouldReadOnlyTheNewMessages() {
+    try (StoreFixture fixture = new StoreFixture()) {
+      TestRoom room = TestRoom.create(fixture);
+      PageLoader.Reader store = PageLoader.readerOf(fixture.messages);
+      Thread test = Thread.currentThread();
+      List<Long> loaded = new ArrayList<>();
+      RecentMessages recent =
+          new RecentMessages(
+              (member, selection, range, limit) -> {
+                MessagePage page = store.read(member, selection, range, limit);
+                if (Thread.currentThread().equals(test)) {
+                  page.messages().forEach(message -> loaded.add(message.seq()));
+                }
+                return page;
+              },
+              fixture.rooms);
+
+      for (int seq = 1; seq <= 4; seq++) {
+        room.send("text");
+        recent.read(room.membership(), null, new PageRange.Newest(), 3);
+      }
+
+      assertThat(loaded).containsExactly(1L, 2L, 3L, 4L);
     }
   }
 

@@ -76,7 +76,7 @@ class RedisWorkerRegistryIT extends WorkerRegistryContractTest {
 
   private Node node(String name) {
     RedisClients redis = time.connect(server.uri());
-    Node node = new Node(redis, new RedisWorkerRegistry(redis, name, HEARTBEAT));
+    Node node = new Node(redis, new RedisWorkerRegistry(redis, "workers", name, HEARTBEAT));
     nodes.add(node);
     return node;
   }
@@ -198,7 +198,8 @@ class RedisWorkerRegistryIT extends WorkerRegistryContractTest {
   @Tag("long")
   void shouldCloseWithinFourSecondsWhileRedisIsPaused() {
     RedisClients redis = RedisClients.connect(server.uri());
-    Node two = new Node(redis, new RedisWorkerRegistry(redis, "two", Duration.ofMillis(200)));
+    Node two =
+        new Node(redis, new RedisWorkerRegistry(redis, "workers", "two", Duration.ofMillis(200)));
     nodes.add(two);
     two.roster().join();
     await().until(() -> two.roster().liveWorkers().isPresent());

@@ -14,6 +14,7 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
+import io.kodama.model.Message;
 import io.kodama.model.Reaction;
 import io.kodama.model.Revision;
 import io.kodama.model.ThreadSummary;
@@ -38,7 +39,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Counts the Redis commands and store reads of hints, with too many gateways to broadcast messages.
+ * Counts the Redis commands and store reads of hints, with too many gateways to broadcast every
+ * message.
  */
 @Tag("system")
 @Requires(Program.REDIS)
@@ -133,13 +135,41 @@ class RedisDeliveryCostIT {
   }
 
   @Test
-  void shouldPublishAStateChangeOnce() {
+  void shouldPublishTheStateChangesOfATickOnce() {
     StateChange change = new StateChange(USER, StateChange.Topic.SAVED, null);
     delivery.publishStateChange(change);
+    delivery.publishStateChange(change);
+    assertThat(calls("publish")).isZero();
+
+    redis.time.advance(Duration.ofMillis(200));
 
     assertThat(calls("publish")).isEqualTo(1);
     assertThat(calls("evalsha")).isZero();
-    assertAllReceived(List.of(change));
+    assertAllReceived(List.of(change, change));
+  }
+
+  @Test
+  void shouldBroadcastASmallRoundAndRouteALargeOne() {
+    List<Message> small = List.of(message(ROOM, 1));
+    List<Message> large =
+        List.of(message(ROOM, 2, "x".repeat(RedisHintPublisher.MAX_BROADCAST_BYTES / GATEWAYS)));
+    Message unheld = message(OTHER_ROOM, 1);
+
+    delivery
+        .publishMessages(List.of(small.getFirst(), unheld), COMMITTED)
+        .toCompletableFuture()
+        .join();
+    assertThat(List.of(calls("publish"), calls("smembers"))).containsExactly(1L, 0L);
+    delivery
+        .publishMessages(List.of(large.getFirst(), unheld), COMMITTED)
+        .toCompletableFuture()
+        .join();
+    assertThat(List.of(calls("publish"), calls("smembers"))).containsExactly(1L + GATEWAYS, 2L);
+
+    assertAllReceived(
+        List.of(
+            new RecordingReceiver.MessageBatch(small, COMMITTED),
+            new RecordingReceiver.MessageBatch(large, COMMITTED)));
   }
 
   @Test

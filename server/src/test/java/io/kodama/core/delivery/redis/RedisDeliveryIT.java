@@ -310,7 +310,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
             .send(commands -> commands.ttl(RedisDeliveryKeys.ROOM_PREFIX + ROOM))
             .join();
 
-    assertThat(seconds).isBetween(1700L, 1800L);
+    assertThat(seconds).isBetween(21_000L, 21_600L);
   }
 
   @Test
@@ -319,6 +319,28 @@ class RedisDeliveryIT extends DeliveryContractTest {
     redis.adminClients.send(commands -> commands.del(RedisDeliveryKeys.ROOM_PREFIX + ROOM)).join();
 
     time().runUntil(() -> !redis.registeredGateways(ROOM).isEmpty());
+  }
+
+  @Test
+  void shouldRenewAllRoomsWithinTenMinutesAfterAnOldServerHasRun() {
+    open();
+    List<RoomId> all = rooms(1, 601);
+    join(inbox.subscribe(all));
+    inbox.detectOldServers(() -> true);
+    time().advance(Duration.ofMillis(500));
+    inbox.detectOldServers(() -> false);
+    all.forEach(
+        room ->
+            redis.adminClients.send(
+                commands -> commands.del(RedisDeliveryKeys.ROOM_PREFIX + room)));
+
+    for (int second = 0; second < 60; second++) {
+      time().advance(Duration.ofMillis(500));
+      time().advance(Duration.ofMillis(500));
+      time().awaitReplies();
+    }
+
+    assertThat(redis.registered(all, GATEWAY)).hasSize(all.size() / 10);
   }
 
   @Test

@@ -79,6 +79,20 @@ class LiveRoomTest {
   }
 
   @Test
+  void shouldSendNewWatcherOnlyTheEventsAfterItsSnapshot() {
+    room.replaceState(List.of(), 0, Instant.EPOCH);
+    IdleLiveConnection other = new IdleLiveConnection(new EmbeddedChannel());
+    room.subscribe(new LiveSubscription(new LiveEventWriter(other, loop, 1 << 20), room), loop);
+    room.onEvent(event("heart", "1"));
+    room.subscribe(
+        new LiveSubscription(new LiveEventWriter(connection, loop, 1 << 20), room), loop);
+    room.onEvent(event("heart", "2"));
+
+    assertThat(connection.drainOutput()).contains("heart=2").doesNotContain("heart=1");
+    assertThat(other.drainOutput()).containsSubsequence("heart=1", "heart=2");
+  }
+
+  @Test
   void shouldUpdateNewWatcherWhenCountChangesBack() {
     room.replaceState(List.of(), 1, Instant.EPOCH);
     room.subscribe(

@@ -12,6 +12,7 @@ import io.kodama.testing.Requires;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
@@ -27,7 +28,6 @@ class RabbitClusterIT {
 
   private static final String VHOST = "ingest";
 
-  /** One partition per node. */
   private static final int PARTITIONS = 3;
 
   private static final IngestConfig CONFIG =
@@ -35,25 +35,20 @@ class RabbitClusterIT {
 
   @AutoClose private final Metrics metrics = new Metrics();
   private final List<RabbitNode> nodes = RedundantCluster.shared().rabbits();
-  private final RabbitNode lost = nodes.getFirst();
 
   @BeforeEach
   void start() {
     nodes.forEach(RabbitNode::launch);
     nodes.forEach(RabbitNode::awaitReady);
-    lost.rabbitmqctl("add_vhost", VHOST);
-    lost.rabbitmqctl("set_permissions", "-p", VHOST, "kodama", ".*", ".*", ".*");
+    nodes.getFirst().rabbitmqctl("add_vhost", VHOST);
+    nodes.getFirst().rabbitmqctl("set_permissions", "-p", VHOST, "kodama", ".*", ".*", ".*");
   }
 
   @Test
   void shouldLoseNothingAndKeepOrderWhenANodeIsKilled() throws Exception {
-    List<String> urls = nodes.stream().map(node -> node.uri() + "/" + VHOST).toList();
-    RabbitIngestLog log =
-        RabbitIngestLog.connect(
-            TestLogOwner.OWNER, urls, CONFIG, 8, "test", _ -> {}, InstantSource.system(), metrics);
-    String leaders = lost.rabbitmqctl("list_queues", "-p", VHOST, "name", "leader");
+    RabbitNode lost = leaderOfFirstPartition();
+    RabbitIngestLog log = connectTo(lost);
     try (IngestTraffic traffic = new IngestTraffic(log, 6)) {
-      assertThat(leaders).containsPattern("ingest\\.\\d\\s+" + lost.nodeName());
       traffic.work();
       traffic.awaitDurable(1000);
       lost.kill();
@@ -63,5 +58,27 @@ class RabbitClusterIT {
     } finally {
       log.close();
     }
+  }
+
+  /** Declares the queues. RabbitMQ chooses their leaders, and may leave a node without one. */
+  private RabbitNode leaderOfFirstPartition() throws Exception {
+    connectTo(nodes.getFirst()).close();
+    String leaders = nodes.getFirst().rabbitmqctl("list_queues", "-p", VHOST, "name", "leader");
+    List<String> rows = leaders.lines().toList();
+    return nodes.stream()
+        .filter(node -> rows.contains("kodama.ingest.0\t" + node.nodeName()))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("The first partition has no leader:\n" + leaders));
+  }
+
+  /** Connects to the given node, with the other nodes as fallbacks. */
+  private RabbitIngestLog connectTo(RabbitNode first) throws Exception {
+    List<String> urls =
+        Stream.concat(Stream.of(first), nodes.stream())
+            .distinct()
+            .map(node -> node.uri() + "/" + VHOST)
+            .toList();
+    return RabbitIngestLog.connect(
+        TestLogOwner.OWNER, urls, CONFIG, 8, "test", _ -> {}, InstantSource.system(), metrics);
   }
 }

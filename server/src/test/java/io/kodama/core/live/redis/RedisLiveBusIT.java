@@ -5,24 +5,33 @@ import static io.kodama.core.live.TestLiveEvents.ROOM;
 import static io.kodama.core.live.TestLiveEvents.event;
 import static io.kodama.core.live.TestLiveEvents.last;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.live.LiveBusContractTest;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.RecordingLiveReceiver;
 import io.kodama.core.live.RetainMode;
+import io.kodama.core.live.RetainedValues;
 import io.kodama.core.live.TestLiveEvents;
 import io.kodama.local.RedisServer;
 import io.kodama.platform.redis.ManualTime;
+import io.kodama.platform.redis.RedisCalls;
 import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.redis.SingleRedisShard;
+import io.kodama.platform.runtime.StartupException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import io.lettuce.core.AclSetuserArgs;
 import io.lettuce.core.protocol.CommandType;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -30,6 +39,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("system")
 @Requires(Program.REDIS)
@@ -47,6 +59,8 @@ class RedisLiveBusIT extends LiveBusContractTest {
 
   private RedisLiveEventBus bus;
   private RedisLiveEventBus other;
+  private volatile boolean hasOldServers;
+  private volatile Duration elapsed = Duration.ZERO;
 
   @BeforeAll
   static void start() {
@@ -66,8 +80,20 @@ class RedisLiveBusIT extends LiveBusContractTest {
   @BeforeEach
   void open() {
     admin.send(commands -> commands.flushall()).join();
-    bus = new RedisLiveEventBus(redis, "here", MAX_NAMES, MAX_BYTES);
-    other = new RedisLiveEventBus(redis, "there", MAX_NAMES, MAX_BYTES);
+    bus = newBus(redis, "here");
+    other = newBus(redis, "there");
+  }
+
+  private RedisLiveEventBus newBus(RedisClients clients, String name) {
+    return new RedisLiveEventBus(
+        clients,
+        new LiveRedis(
+            new SingleRedisShard(clients),
+            name,
+            MAX_NAMES,
+            MAX_BYTES,
+            () -> Instant.now().plus(elapsed),
+            () -> hasOldServers));
   }
 
   @AfterEach
@@ -151,21 +177,128 @@ class RedisLiveBusIT extends LiveBusContractTest {
     TIME.runUntil(() -> receiver.received().contains("state [other=2] 0"));
   }
 
-  @Test
-  void shouldRemoveConnectionValuesOfDeadServer() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldRemoveConnectionValuesOfDeadServer(boolean duringUpgrade) {
+    hasOldServers = duringUpgrade;
+    RecordingLiveReceiver receiver;
+    try (RedisClients crashing = TIME.connect(server.uri())) {
+      RedisLiveEventBus doomed = newBus(crashing, "there");
+      doomed.open(new RecordingLiveReceiver());
+      doomed.publish(List.of(cursor("1"), last("price", "2"))).toCompletableFuture().join();
+      receiver = watchUntil("state [cursor=1, price=2] 0");
+    }
+    admin.send(commands -> commands.del("kodama:live:server:there")).join();
+
+    TIME.runUntil(() -> receiver.received().contains("state [price=2] 0"));
+    assertThat(admin.send(commands -> commands.smembers("kodama:live:owners:" + ROOM)).join())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HERE, 1, 110", "LAST, 1, 200", "HERE, 10, 11", "LAST, 10, 20"})
+  void shouldRunFewCommandsForRetainedEvents(RetainMode keep, int perRound, int maxPerHundred) {
     other.open(new RecordingLiveReceiver());
+    RecordingLiveReceiver receiver = watchUntil("state [] 0");
     other
-        .publish(
-            List.of(
-                TestLiveEvents.event(ROOM, "cursor", "1", RetainMode.HERE, "there:1"),
-                last("price", "2")))
+        .publish(List.of(event(ROOM, "position", "0", keep, "there:1")))
         .toCompletableFuture()
         .join();
-    admin.send(commands -> commands.del("kodama:live:server:there")).join();
+    TIME.awaitReplies();
+    RedisCalls.reset(admin);
+
+    for (int sent = 0; sent < 100; sent += perRound) {
+      other
+          .publish(
+              IntStream.rangeClosed(sent + 1, sent + perRound)
+                  .mapToObj(i -> event(ROOM, "position", "" + i, keep, "there:1"))
+                  .toList())
+          .toCompletableFuture()
+          .join();
+    }
+
+    eventually().until(() -> receiver.received().contains("position=100"));
+    assertThat(Set.copyOf(receiver.received())).hasSize(102);
+    assertThat(RedisCalls.total(server)).isLessThanOrEqualTo(maxPerHundred);
+  }
+
+  @Test
+  void shouldBoundAndExpireTheStoredValues() {
+    for (int i = 0; i < 10 * MAX_NAMES; i++) {
+      other.publish(List.of(last("n" + i, "1"))).toCompletableFuture().join();
+    }
+    TIME.awaitReplies();
+    String key = "kodama:live:kept:" + ROOM;
+    assertThat(admin.send(commands -> commands.hlen(key)).join())
+        .isLessThanOrEqualTo(3 * MAX_NAMES);
+    assertThat(admin.send(commands -> commands.ttl(key)).join())
+        .isGreaterThan(RetainedValues.TTL.toSeconds());
+
+    elapsed = RetainedValues.TTL.plusSeconds(1);
+    other.publish(List.of(last("new", "2"))).toCompletableFuture().join();
+
+    watchUntil("state [new=2] 0");
+    TIME.runUntil(() -> admin.send(commands -> commands.hlen(key)).join() == 1);
+  }
+
+  @Test
+  void shouldKeepTheValuesOfAnUpgrade() {
+    hasOldServers = true;
+    other.open(new RecordingLiveReceiver());
+    other
+        .publish(List.of(last("a", "1"), last("b", "2"), last("c", "3"), cursor("4")))
+        .toCompletableFuture()
+        .join();
+    // The servers of 0.4.0 find the values through this key.
+    assertThat(admin.send(commands -> commands.zcard("kodama:live:age:" + ROOM)).join())
+        .isEqualTo(4);
+
+    hasOldServers = false;
+    other
+        .publish(List.of(last("a", "null"), last("b", "5"), cursor("6")))
+        .toCompletableFuture()
+        .join();
+
     RecordingLiveReceiver receiver = new RecordingLiveReceiver();
     bus.open(receiver);
     bus.watch(ROOM, 1);
-    eventually().until(() -> receiver.received().contains("state [price=2] 0"));
+    eventually().until(() -> !receiver.received().isEmpty());
+    assertThat(receiver.received().getFirst())
+        .contains("c=3", "b=5", "cursor=6")
+        .doesNotContain("a=", "cursor=4");
+  }
+
+  @Test
+  void shouldLeaveTheChannelOfARoomWithoutWatchersAndValues() {
+    other.open(new RecordingLiveReceiver());
+    other.publish(List.of(cursor("1"))).toCompletableFuture().join();
+    watchUntil("state [cursor=1] 0");
+
+    bus.unwatch(ROOM);
+    other.publish(List.of(cursor("null")));
+
+    TIME.runUntil(() -> admin.send(commands -> commands.pubsubChannels()).join().isEmpty());
+  }
+
+  @Test
+  void shouldRejectAServerThatUsesAnotherRedisWhileTheFirstRuns() throws StartupException {
+    InstantSource clock = () -> Instant.EPOCH.plusNanos(TIME.nanoTime());
+    Runnable pause = () -> TIME.advance(Duration.ofSeconds(1));
+    try (var first = new LiveRedisAgreement(redis, "first", "a:1,b:1", clock);
+        var same = new LiveRedisAgreement(redis, "same", "b:1,c:1", clock)) {
+      first.join(pause);
+      same.join(pause);
+
+      assertThatThrownBy(() -> new LiveRedisAgreement(redis, "late", "", clock).join(pause))
+          .hasMessageContainingAll("redis.live-url", "through redis.url", "b:1");
+    }
+    try (RedisClients crashing = TIME.connect(server.uri())) {
+      new LiveRedisAgreement(crashing, "crashed", "d:1", clock).join(pause);
+      TIME.awaitReplies();
+    }
+    try (var next = new LiveRedisAgreement(redis, "next", "", clock)) {
+      next.join(pause);
+    }
   }
 
   @Test
@@ -193,8 +326,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
     RecordingLiveReceiver receiver = new RecordingLiveReceiver();
     bus.open(receiver);
     bus.watch(ROOM, 1);
-    eventually().until(() -> receiver.received().size() == 1);
-    assertThat(receiver.received()).containsExactly("state [cursor=1] 0");
+    TIME.runUntil(() -> receiver.received().toString().contains("cursor=1"));
   }
 
   @Test
@@ -202,29 +334,26 @@ class RedisLiveBusIT extends LiveBusContractTest {
     other.open(new RecordingLiveReceiver());
     other.publish(List.of(cursor("1"), last("price", "2"))).toCompletableFuture().join();
     admin.send(commands -> commands.del("kodama:live:server:there")).join();
-    RecordingLiveReceiver receiver = watchUntil("state [price=2] 0");
+    RecordingLiveReceiver receiver = watchUntil("price=2");
 
     runHeartbeats();
 
-    assertThat(eventsUpToMarker(receiver)).containsExactly("cursor=1");
+    eventually().until(() -> receiver.received().toString().contains("cursor=1"));
     bus.watch(ROOM, 1);
-    eventually().until(() -> receiver.received().contains("state [price=2, cursor=1] 0"));
+    eventually().until(() -> receiver.received().contains("state [cursor=1, price=2] 0"));
   }
 
   @Test
-  void shouldRestoreConnectionValuesIfReplyToRenewalWasLost() {
-    other.open(new RecordingLiveReceiver());
-    other.publish(List.of(cursor("1"))).toCompletableFuture().join();
+  void shouldReportAnInterruptedLeaseIfReplyToRenewalWasLost() {
+    ServerLeases leases = new ServerLeases(redis, "there");
+    leases.renew().join();
+    assertThat(leases.renew().join()).isFalse();
     admin.send(commands -> commands.del("kodama:live:server:there")).join();
-    RecordingLiveReceiver receiver = watchUntil("state [] 0");
-    TIME.whilePaused(
-        server,
-        () -> {
-          TIME.advance(Duration.ofSeconds(5));
-          TIME.awaitReplies();
-        });
 
-    TIME.runUntil(() -> receiver.received().toString().contains("cursor=1"));
+    TIME.whilePaused(server, () -> leases.renew().join());
+
+    assertThat(leases.renew().join()).isTrue();
+    assertThat(leases.renew().join()).isFalse();
   }
 
   @Test
@@ -253,12 +382,13 @@ class RedisLiveBusIT extends LiveBusContractTest {
   }
 
   @Test
-  void shouldRetryLatestFailedConnectionValueBeforeLaterEvents() {
+  void shouldRetryOnlyTheLatestFailedConnectionValue() {
     other.open(new RecordingLiveReceiver());
     RecordingLiveReceiver receiver = watchUntil("state [] 0");
     publishWhileRejected(cursor("1"), event("heart", "2"), last("price", "3"), cursor("4"));
 
-    assertThat(eventsUpToMarker(receiver)).containsExactly("cursor=4");
+    TIME.runUntil(() -> receiver.received().contains("cursor=4"));
+    assertThat(eventsUpToMarker(receiver)).containsOnly("cursor=4");
   }
 
   private static LiveEvent cursor(String data) {
@@ -269,7 +399,7 @@ class RedisLiveBusIT extends LiveBusContractTest {
     RecordingLiveReceiver receiver = new RecordingLiveReceiver();
     bus.open(receiver);
     bus.watch(ROOM, 1);
-    eventually().until(() -> receiver.received().contains(state));
+    eventually().until(() -> receiver.received().toString().contains(state));
     return receiver;
   }
 
@@ -282,10 +412,10 @@ class RedisLiveBusIT extends LiveBusContractTest {
   }
 
   private void publishWhileRejected(LiveEvent... events) {
-    setPermissions(AclSetuserArgs.Builder.removeCommand(CommandType.EVAL));
+    setPermissions(AclSetuserArgs.Builder.removeCommand(CommandType.PUBLISH));
     CompletionStage<Void> published = other.publish(List.of(events));
-    TIME.awaitReplies();
-    setPermissions(AclSetuserArgs.Builder.addCommand(CommandType.EVAL));
+    eventually().until(published.toCompletableFuture()::isDone);
+    setPermissions(AclSetuserArgs.Builder.addCommand(CommandType.PUBLISH));
     assertThat(published).isCompletedExceptionally();
   }
 

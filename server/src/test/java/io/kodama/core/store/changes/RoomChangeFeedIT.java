@@ -11,7 +11,10 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.ChangeLogPruner;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +62,23 @@ class RoomChangeFeedIT {
     STORE.rooms.removeMember(other, user, StoreFixture.NOW);
     assertThat(next().rooms()).containsOnlyKeys(other);
     assertThat(feed.read(slowCursor).rooms()).containsOnlyKeys(room, other);
+  }
+
+  @Test
+  void shouldLookUpOnlyKnownRoomsIfManyHaveChanged() {
+    List<RoomId> unknown = Stream.generate(() -> STORE.group(List.of(user))).limit(40).toList();
+    STORE.send(room, user, "hello");
+    STORE.rooms.delete(other, Actor.OPERATOR, StoreFixture.NOW);
+    Set<RoomId> known = Set.of(room, other);
+
+    ChangedRooms changed = feed.readKnown(cursor, () -> known, known::contains);
+    Set<RoomId> ids = new HashSet<>();
+    feed.readIds(cursor, ids::add);
+
+    assertThat(changed.rooms()).containsOnlyKeys(room);
+    assertThat(changed.rooms().get(room).head().seq()).isEqualTo(1);
+    assertThat(changed.deleted()).containsExactly(other);
+    assertThat(ids).containsAll(unknown).containsAll(known);
   }
 
   @Test

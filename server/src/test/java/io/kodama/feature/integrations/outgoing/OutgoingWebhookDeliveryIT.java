@@ -63,7 +63,7 @@ class OutgoingWebhookDeliveryIT {
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
   @AutoClose private final Metrics metrics = new Metrics();
 
-  private final OutgoingWebhookStore webhooks = new OutgoingWebhookStore(database);
+  private final OutgoingWebhookStore webhooks = new OutgoingWebhookStore(database, null);
   private final RoomStore rooms = new PostgresRoomStore(database);
   private final MessageStore messages = new PostgresMessageStore(database, ids::incrementAndGet);
   private final MessageChangeStore changes = new PostgresMessageChangeStore(database);
@@ -212,7 +212,7 @@ class OutgoingWebhookDeliveryIT {
 
     rooms.putMember(room, bob, Role.MEMBER, now);
     receiver.respondWith(HOOK, 204);
-    assertThat(webhooks.markForRedelivery(id, room)).isTrue();
+    assertThat(webhooks.failedDeliveries().markForRedelivery(id, room)).isTrue();
     deliverAfter(Duration.ofHours(1));
     assertThat(received()).hasSize(2);
 
@@ -395,7 +395,7 @@ class OutgoingWebhookDeliveryIT {
     deliver();
 
     assertThat(received()).hasSize(2);
-    assertThat(webhooks.listFailedDeliveries(id, room))
+    assertThat(webhooks.failedDeliveries().list(id, room))
         .extracting(failed -> failed.seq())
         .containsExactly(1L, 2L);
     assertThat(dispatcher.backlog(now)).isEqualTo(Backlog.EMPTY);

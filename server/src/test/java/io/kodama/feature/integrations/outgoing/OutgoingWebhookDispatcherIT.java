@@ -176,7 +176,8 @@ class OutgoingWebhookDispatcherIT {
    * running.
    */
   private static boolean skipBackoff() {
-    OutgoingWebhookStore webhooks = new OutgoingWebhookStore(installation.stores().database());
+    OutgoingWebhookStore webhooks =
+        new OutgoingWebhookStore(installation.stores().database(), null);
     Instant now = Instant.now();
     // Later than the first retries, and earlier than the end of a running delivery's lease.
     Instant later = now.plusSeconds(60);

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -119,7 +120,8 @@ class SearchQueryFuzzTest {
       String content = contents.get(seq - 1);
       index.add(
           List.of(
-              new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)));
+              new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)),
+          _ -> Map.of());
     }
     index.commit(new IndexCheckpoints());
     index.close();
@@ -137,7 +139,8 @@ class SearchQueryFuzzTest {
             null,
             null,
             Set.of(),
-            Set.of());
+            Set.of(),
+            null);
     List<Hit> hits = index.searchNewest(List.of(selection), NEWEST, null, MESSAGES);
     assertThat(index.searchByRelevance(List.of(selection), new MessageId(MESSAGES), 0, MESSAGES))
         .hasSameElementsAs(hits);

@@ -2,10 +2,17 @@ package io.kodama.feature.search.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.search.index.CloseHits;
+import io.kodama.feature.search.index.CloseHits.CloseHit;
+import io.kodama.feature.search.index.CloseHits.Passage;
+import io.kodama.feature.search.index.Highlights;
 import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
+import io.kodama.feature.search.index.SearchIndex.Subset;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
@@ -32,7 +39,8 @@ class RelayCodecTest {
             Instant.EPOCH,
             null,
             Set.of(Kind.LINK),
-            Set.of());
+            Set.of(),
+            null);
     assertFormat(
         HitQuery.best(List.of(criteria), new MessageId(Long.MAX_VALUE), 3, 4),
         """
@@ -46,9 +54,39 @@ class RelayCodecTest {
   @Test
   void shouldKeepReplyFormat() throws IOException {
     assertFormat(
-        new SearchRelay.Reply(List.of(new Hit(new RoomId(1), 2, new MessageId(3), 4L)), true),
+        new HitReply(List.of(new Hit(new RoomId(1), 2, new MessageId(3), 4L, null)), true, null),
         """
         {"hits": [{"room_id": {"value": 1}, "seq": 2, "message_id": {"value": 3}, "millis": 4}], "complete": true}
+        """);
+  }
+
+  @Test
+  void shouldKeepTheFormatOfCloseMatches() throws IOException {
+    var position = new MessagePosition(new RoomId(1), 2);
+    var subset = new Subset(Set.of(position), Set.of(), true);
+    var criteria =
+        new Criteria(
+            Set.of(), List.of(), List.of(), null, Set.of(), null, null, Set.of(), Set.of(), subset);
+    var hit = new CloseHit(position, new MessageId(3), List.of(new Passage(4, 5)), true);
+
+    assertFormat(
+        HitQuery.close(criteria, new HitQuery.Close(false, Set.of(new MessageId(3))), 4),
+        """
+        {"selections": [{"rooms": [], "phrases": [], "excluded": [], "from": null, "not_from": [], "start": null, "end": null,
+          "has": [], "has_not": [], "subset": {"only": [{"room_id": {"value": 1}, "seq": 2}], "except": [], "in_thread": true}}],
+         "by_relevance": false, "bound": {"value": 9223372036854775807}, "bound_millis": null, "skip": 0, "limit": 4,
+         "close": {"files_only": false, "skipped": [{"value": 3}]}}
+        """);
+    assertFormat(
+        new HitReply(
+            List.of(),
+            true,
+            new CloseHits(List.of(hit), new Highlights(Set.of("wi fi"), Set.of("花見")))),
+        """
+        {"hits": [], "complete": true, "close": {
+          "hits": [{"position": {"room_id": {"value": 1}, "seq": 2}, "message_id": {"value": 3}, "passages": [{"file": 4, "number": 5}],
+            "needs_files": true}],
+          "highlights": {"words": ["wi fi"], "fragments": ["花見"]}}}
         """);
   }
 

@@ -112,6 +112,15 @@ class UserMethodsIT {
   }
 
   @Test
+  void shouldReturnTheJobTitleButNoPhoneNumberWithoutTheUsersRight() {
+    alice.patch("/users/me", Map.of("job_title", "Buyer", "phone", "555"));
+
+    assertThat(info().getUser().getProfile())
+        .extracting("title", "phone")
+        .containsExactly("Buyer", "");
+  }
+
+  @Test
   void shouldUseTheZoneOfTheWorkingHoursOrElseOfTheBrowser() {
     alice.put("/users/me/locale", Map.of("language", "ja", "time_zone", "Etc/Unknown"));
     assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.Fuzz;
 import io.kodama.InputMutator;
+import io.kodama.core.store.ProfileField;
 import io.kodama.feature.users.csv.UserList.Entry;
 import io.kodama.feature.users.csv.UserList.Reason;
 import io.kodama.feature.users.csv.UserList.Result;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,21 @@ class UserListFormatsTest {
   }
 
   @Test
+  void shouldReadProfileFields() {
+    assertThat(entries("メール,役職,部署,電話番号\na@a.example,部長,営業部,03-1234\nb@a.example,,,"))
+        .extracting(Entry::details)
+        .containsExactly(
+            Map.of(
+                ProfileField.JOB_TITLE,
+                "部長",
+                ProfileField.DEPARTMENT,
+                "営業部",
+                ProfileField.PHONE,
+                "03-1234"),
+            Map.of());
+  }
+
+  @Test
   void shouldMarkGuests() {
     assertThat(entries("email,status\na@a.example,Member\nb@a.example,Single-Channel Guest"))
         .extracting(Entry::isGuest)
@@ -64,7 +81,8 @@ class UserListFormatsTest {
                 b_v.example#EXT#@a.example,B,,
                 """))
         .containsExactly(
-            new Entry(2, "A", "a@a.example", null, true), new Entry(3, "B", null, null, true));
+            new Entry(2, "A", "a@a.example", null, true, Map.of()),
+            new Entry(3, "B", null, null, true, Map.of()));
   }
 
   @Test

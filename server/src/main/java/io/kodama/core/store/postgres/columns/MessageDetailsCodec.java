@@ -3,6 +3,7 @@ package io.kodama.core.store.postgres.columns;
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
 import io.kodama.core.store.ReactionsJson;
+import io.kodama.model.Attachment;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Placement;
@@ -52,14 +53,25 @@ public final class MessageDetailsCodec {
             SqlValues.instantOrNull(row, firstColumn + 3),
             ReactionsJson.read(row.getString(firstColumn + 4)),
             decodeReplies(readLongArray(row, firstColumn + 10)));
-    return message
-        .with(
+    List<Attachment> files = AttachmentColumns.read(row.getString(firstColumn + 11));
+    Message detailed =
+        new Message(
+            message.roomId(),
+            message.seq(),
+            message.messageId(),
+            message.userId(),
+            message.clientId(),
+            message.messageType(),
+            message.content(),
+            message.timestamp(),
             placement.isPlain() ? Placement.PLAIN : placement,
-            decodeMentions(readLongArray(row, firstColumn + 9)))
-        .with(AttachmentColumns.read(row.getString(firstColumn + 11)))
-        .withButtons(ButtonsJson.read(row.getString(firstColumn + 12)))
-        .with(MessageExtrasJson.read(row.getString(firstColumn + 13)))
-        .with(revision);
+            decodeMentions(readLongArray(row, firstColumn + 9)),
+            files,
+            ButtonsJson.read(row.getString(firstColumn + 12)),
+            revision,
+            MessageExtrasJson.read(row.getString(firstColumn + 13)));
+    // The content of a message without text lists its files.
+    return detailed.messageType().equals(Message.FILE_TYPE) ? detailed.with(files) : detailed;
   }
 
   /** Reads an array column. Returns an empty array for null. */

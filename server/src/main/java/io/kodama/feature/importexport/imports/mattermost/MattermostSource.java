@@ -1,6 +1,8 @@
 package io.kodama.feature.importexport.imports.mattermost;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.store.ProfileDetails;
+import io.kodama.core.store.ProfileField;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource;
@@ -106,6 +108,9 @@ public final class MattermostSource implements ImportSource {
     boolean isNone = email.isEmpty() || email.endsWith(".invalid");
     String name = full.isBlank() ? user.path("nickname").asText("") : full;
     return person(user, name.strip(), isNone ? null : email)
+        .withDetails(
+            ProfileDetails.collect(
+                field -> field == ProfileField.JOB_TITLE ? user.path("position").asText("") : ""))
         .withType(hasRole(user, "system_guest") ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
   }
 

@@ -2,6 +2,7 @@ package io.kodama.feature.importexport.imports.own;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.protocol.ApplicationData;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
 import io.kodama.feature.importexport.imports.SourceExtras;
@@ -57,7 +58,18 @@ final class KodamaExtrasParser {
         message.hasNonNull("slack_source")
             ? slackSource(message.path("slack_source").asText())
             : null,
-        message.hasNonNull("blocks") ? blocks(message.path("blocks").asText()) : null);
+        message.hasNonNull("blocks") ? blocks(message.path("blocks").asText()) : null,
+        message.hasNonNull("data") ? data(message.path("data").asText()) : null);
+  }
+
+  private static @Nullable String data(String text) {
+    try {
+      JsonNode data = Json.JSON.readTree(text);
+      require(ApplicationData.isValid(data), "invalid data");
+      return ApplicationData.toStored(data);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("invalid data", e);
+    }
   }
 
   /** Returns null for invalid blocks, such as those of a later release. The text replaces them. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
+import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.Right;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.imports.ImportBundle;
@@ -89,7 +90,8 @@ final class KodamaUserParser {
             expiresAt,
             profile,
             picture,
-            bot));
+            bot),
+        ProfileDetails.collect(field -> person.path(field.key()).asText("")));
   }
 
   private static ProfileStore.@Nullable Update profile(JsonNode person) {

@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports.slack;
 import static io.kodama.feature.importexport.imports.slack.SlackFields.name;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.core.store.ProfileDetails;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
@@ -80,6 +81,14 @@ final class SlackUsers {
                 name.isEmpty() ? username : name,
                 email.isEmpty() ? null : email,
                 !user.path("deleted").asBoolean())
+            .withDetails(
+                ProfileDetails.collect(
+                    field ->
+                        switch (field) {
+                          case JOB_TITLE -> profile.path("title").asText("");
+                          case DEPARTMENT -> "";
+                          case PHONE -> profile.path("phone").asText("");
+                        }))
             .withType(
                 isBot
                     ? SourceUser.Type.BOT

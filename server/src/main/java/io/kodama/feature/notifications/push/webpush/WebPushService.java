@@ -3,6 +3,7 @@ package io.kodama.feature.notifications.push.webpush;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.push.http.NotificationJson;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.DeviceStore.Subscription;
 import io.kodama.model.PushKind;
 import io.kodama.platform.config.IpNetwork;
@@ -108,9 +109,10 @@ public final class WebPushService implements PushService {
               json.writeStringField("body", notification.body());
               json.writeStringField("topic", notification.topic());
               json.writeStringField("user_id", notification.userId().toString());
-              Integer badge = notification.badge();
+              Badge badge = notification.badge();
               if (badge != null) {
-                json.writeStringField("badge", badge.toString());
+                json.writeStringField("badge", Integer.toString(badge.unreadRooms()));
+                json.writeStringField("inbox_count", Integer.toString(badge.inbox()));
               }
             });
     return encryption.encrypt(text, bytes(device.publicKey()), bytes(device.secret()));

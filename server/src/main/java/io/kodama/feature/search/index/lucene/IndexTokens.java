@@ -38,12 +38,18 @@ final class IndexTokens {
   /** Ends each token of an identifier's part, so that prefix queries still match the token. */
   private static final char PART_MARKER = '\u0004';
 
+  /** Precedes two kanji that have one kana between them, which other writers omit. */
+  private static final char KANJI_PAIR_MARKER = '\u0005';
+
+  /** Precedes a gram of a compound in a file, which is at the position of its word. */
+  private static final char COMPOUND_MARKER = '\u0006';
+
   private static final int MAX_KANJI_RUN_LENGTH = 8;
 
   /**
    * A token.
    *
-   * @param positionIncrement the position increment from the previous token: 0 or 1
+   * @param positionIncrement the position increment from the previous token
    */
   record Token(String text, int positionIncrement) {}
 
@@ -61,6 +67,22 @@ final class IndexTokens {
       if (segment.followsOperator()) {
         tokens.add(first + 1, new Token(OPERATOR, 0));
       }
+    }
+    return tokens;
+  }
+
+  /**
+   * Returns the tokens of a passage of a file. Only close matches use them, which need no prefixes.
+   */
+  static List<Token> ofPassage(List<Segment> segments) {
+    List<Token> tokens = new ArrayList<>();
+    for (Segment segment : segments) {
+      for (Token token : of(List.of(segment))) {
+        if (token.text().charAt(0) > PART_MARKER) {
+          tokens.add(token);
+        }
+      }
+      Compounds.indexTerms(segment).forEach(gram -> tokens.add(new Token(compoundToken(gram), 0)));
     }
     return tokens;
   }
@@ -102,6 +124,13 @@ final class IndexTokens {
       if (next < run.length()) {
         tokens.add(new Token(run.substring(i, run.offsetByCodePoints(next, 1)), 0));
       }
+      if (next + 1 < run.length()
+          && isHiragana(run.charAt(next))
+          && isKanji(run.codePointAt(i))
+          && isKanji(run.codePointAt(next + 1))) {
+        String pair = run.substring(i, next) + Character.toString(run.codePointAt(next + 1));
+        tokens.add(new Token(kanjiPairToken(pair), 0));
+      }
       String kanji = kanjiRunAt(run, i);
       if (!kanji.isEmpty()) {
         tokens.add(new Token(kanjiRunToken(kanji), 0));
@@ -132,6 +161,29 @@ final class IndexTokens {
 
   static String kanjiRunToken(String kanji) {
     return KANJI_RUN_MARKER + kanji;
+  }
+
+  private static boolean isHiragana(char c) {
+    return c >= 'ぁ' && c <= 'ゖ';
+  }
+
+  static String kanjiPairToken(String pair) {
+    return KANJI_PAIR_MARKER + pair;
+  }
+
+  static String compoundToken(String gram) {
+    return COMPOUND_MARKER + gram;
+  }
+
+  /** Returns whether a token is a whole word. */
+  static boolean isWord(String token) {
+    return token.chars().noneMatch(Character::isISOControl);
+  }
+
+  /** Returns the text of a word's or a part's token. */
+  static String wordOf(String token) {
+    int last = token.length() - 1;
+    return token.charAt(last) == PART_MARKER ? token.substring(0, last) : token;
   }
 
   static String partToken(String token) {

@@ -15,8 +15,8 @@ final class ListTokenStream extends TokenStream {
       addAttribute(PositionIncrementAttribute.class);
   private Iterator<Token> tokens = List.<Token>of().iterator();
 
-  ListTokenStream withTokens(List<Token> next) {
-    tokens = next.iterator();
+  ListTokenStream withTokens(Iterator<Token> next) {
+    tokens = next;
     return this;
   }
 

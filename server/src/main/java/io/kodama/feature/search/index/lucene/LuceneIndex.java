@@ -1,7 +1,12 @@
 package io.kodama.feature.search.index.lucene;
 
+import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.search.index.CloseHits;
+import io.kodama.feature.search.index.FileTexts;
+import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.IndexCheckpoints;
 import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.feature.search.index.lucene.MessageDocuments.IndexedMessage;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
@@ -15,16 +20,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.apache.lucene.document.LongField;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
-import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.KeepOnlyLastCommitDeletionPolicy;
-import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.NumericDocValues;
-import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.SnapshotDeletionPolicy;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
@@ -93,6 +95,11 @@ final class LuceneIndex implements SearchIndex {
   private final SearcherManager searchers;
   private final IndexVerifier verifier;
   private final MessageDocuments documents = new MessageDocuments();
+
+  /** Bounds their memory, which is about one bit per message for each common word. */
+  private final Semaphore closeSearches =
+      new Semaphore(Runtime.getRuntime().availableProcessors(), true);
+
   private volatile @Nullable Throwable commitFailure;
   private volatile long lastRefreshNanos = System.nanoTime() - MAX_STALENESS.toNanos();
 
@@ -149,16 +156,18 @@ final class LuceneIndex implements SearchIndex {
   public List<Hit> searchNewest(
       List<Criteria> selections, MessageId before, @Nullable Long beforeMillis, int limit)
       throws IOException {
-    Query query = LuceneQueries.of(selections);
-    if (beforeMillis == null) {
-      return search(searcher -> newest(searcher, query, before.value(), limit));
-    }
-    FieldDoc after =
-        new FieldDoc(Integer.MAX_VALUE, Float.NaN, new Object[] {beforeMillis, before.value()});
-    return search(
-        searcher ->
-            searcher.search(query, new TopFieldCollectorManager(BY_TIME, limit, after, 1))
-                .scoreDocs);
+    return searchHits(
+        searcher -> {
+          Query query = LuceneQueries.of(selections, searcher.getIndexReader());
+          if (beforeMillis == null) {
+            return newest(searcher, query, before.value(), limit);
+          }
+          FieldDoc after =
+              new FieldDoc(
+                  Integer.MAX_VALUE, Float.NaN, new Object[] {beforeMillis, before.value()});
+          return searcher.search(query, new TopFieldCollectorManager(BY_TIME, limit, after, 1))
+              .scoreDocs;
+        });
   }
 
   private static ScoreDoc[] newest(IndexSearcher searcher, Query query, long before, int limit)
@@ -173,9 +182,9 @@ final class LuceneIndex implements SearchIndex {
     if (skip >= MAX_RANKED_CANDIDATES) {
       return List.of();
     }
-    Query query = LuceneQueries.of(selections);
-    return search(
+    return searchHits(
         searcher -> {
+          Query query = LuceneQueries.of(selections, searcher.getIndexReader());
           ScoreDoc[] newest = newest(searcher, query, upTo.value() + 1, MAX_RANKED_CANDIDATES);
           if (newest.length == 0) {
             return newest;
@@ -197,6 +206,17 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
+  public CloseHits searchClose(Criteria criteria, HitQuery.Close close, int limit)
+      throws IOException {
+    closeSearches.acquireUninterruptibly();
+    try {
+      return search(searcher -> CloseSearch.run(searcher, criteria, close, limit));
+    } finally {
+      closeSearches.release();
+    }
+  }
+
+  @Override
   public void refresh() throws IOException {
     try {
       searchers.maybeRefreshBlocking();
@@ -205,7 +225,11 @@ final class LuceneIndex implements SearchIndex {
     }
   }
 
-  private List<Hit> search(IOFunction<IndexSearcher, ScoreDoc[]> query) throws IOException {
+  private List<Hit> searchHits(IOFunction<IndexSearcher, ScoreDoc[]> query) throws IOException {
+    return search(searcher -> toHits(searcher, query.apply(searcher)));
+  }
+
+  private <T> T search(IOFunction<IndexSearcher, T> query) throws IOException {
     try {
       if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()
           && writeFailure().isEmpty()) {
@@ -214,7 +238,7 @@ final class LuceneIndex implements SearchIndex {
       }
       IndexSearcher searcher = searchers.acquire();
       try {
-        return toHits(searcher, query.apply(searcher));
+        return query.apply(searcher);
       } finally {
         searchers.release(searcher);
       }
@@ -225,50 +249,40 @@ final class LuceneIndex implements SearchIndex {
   }
 
   private static List<Hit> toHits(IndexSearcher searcher, ScoreDoc[] found) throws IOException {
-    List<LeafReaderContext> leaves = searcher.getIndexReader().leaves();
     List<Hit> hits = new ArrayList<>(found.length);
     for (ScoreDoc doc : found) {
-      LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc.doc, leaves));
-      int leafDoc = doc.doc - leaf.docBase;
-      NumericDocValues ids =
-          DocValues.unwrapSingleton(DocValues.getSortedNumeric(leaf.reader(), MessageDocuments.ID));
+      IndexedMessage message = MessageDocuments.read(searcher.getLeafContexts(), doc.doc);
+      MessagePosition thread = message.thread();
       hits.add(
           new Hit(
-              new RoomId(
-                  readValue(
-                      leaf.reader().getNumericDocValues(MessageDocuments.ROOM_VALUE), leafDoc)),
-              readValue(leaf.reader().getNumericDocValues(MessageDocuments.SEQ), leafDoc),
-              new MessageId(readValue(ids, leafDoc)),
+              message.position().roomId(),
+              message.position().seq(),
+              message.messageId(),
               doc instanceof FieldDoc sorted && sorted.fields.length > 1
                   ? (Long) sorted.fields[0]
-                  : null));
+                  : null,
+              thread == null ? null : thread.seq()));
     }
     return hits;
   }
 
-  private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {
-    if (values == null || !values.advanceExact(leafDoc)) {
-      throw new IOException("The search index is missing a value");
-    }
-    return values.longValue();
-  }
-
   @Override
-  public void add(Collection<Message> messages) throws IOException {
+  public void add(Collection<Message> messages, FileTexts files) throws IOException {
     for (Message message : messages) {
       if (!message.isDeleted()) {
-        writer.addDocument(documents.toDocument(message));
+        writer.addDocument(documents.toDocument(message, files));
       }
     }
   }
 
   @Override
-  public void replace(Collection<Message> messages) throws IOException {
+  public void replace(Collection<Message> messages, FileTexts files) throws IOException {
     for (Message message : messages) {
+      writer.deleteDocuments(MessageDocuments.formerKey(message));
       if (message.isDeleted()) {
         writer.deleteDocuments(MessageDocuments.key(message));
       } else {
-        writer.updateDocument(MessageDocuments.key(message), documents.toDocument(message));
+        writer.updateDocument(MessageDocuments.key(message), documents.toDocument(message, files));
       }
     }
   }

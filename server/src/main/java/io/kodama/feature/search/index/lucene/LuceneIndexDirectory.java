@@ -27,10 +27,10 @@ public final class LuceneIndexDirectory implements IndexDirectory {
   }
 
   /**
-   * Format 2 lacks the tokens for compounds and Arabic. Format 1 also lacks those for identifier
-   * parts and operators.
+   * Format 3 lacks positions, threads and the text of files. Format 2 also lacks the tokens for
+   * compounds and Arabic. Format 1 also lacks those for identifier parts and operators.
    */
-  private static final int FORMAT = 3;
+  private static final int FORMAT = 4;
 
   /** Each earlier format has its own range of this many negative generation numbers. */
   private static final long FORMAT_RANGE = 1_000_000_000_000_000_000L;

@@ -1,9 +1,11 @@
 package io.kodama.feature.search.index.lucene;
 
+import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.index.Compounds;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.Phrase.Mode;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
+import io.kodama.feature.search.index.SearchIndex.Subset;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.feature.search.index.Spelling;
 import io.kodama.feature.search.index.TextSegmenter;
@@ -11,16 +13,20 @@ import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.model.CodePoints;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.apache.lucene.document.LongField;
 import org.apache.lucene.document.NumericDocValuesField;
+import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.ConstantScoreQuery;
+import org.apache.lucene.search.FieldExistsQuery;
 import org.apache.lucene.search.IndexOrDocValuesQuery;
 import org.apache.lucene.search.MatchAllDocsQuery;
 import org.apache.lucene.search.PhraseQuery;
@@ -48,26 +54,59 @@ final class LuceneQueries {
   private LuceneQueries() {}
 
   /** Matches the candidates for any of the selections. */
-  static Query of(List<Criteria> selections) {
-    return union(selections.stream().map(LuceneQueries::toQuery).toList());
+  static Query of(List<Criteria> selections, IndexReader reader) throws IOException {
+    List<Query> any = new ArrayList<>();
+    for (Criteria selection : selections) {
+      any.add(
+          filters(selection, reader)
+              .add(allPhrases(selection.phrases()), Occur.FILTER)
+              .add(roomFilter(selection.rooms()), Occur.FILTER)
+              .build());
+    }
+    return union(any);
   }
 
-  private static Query union(List<Query> queries) {
+  /**
+   * Matches the messages, in any room, that pass the filters and whose files lack the exclusions.
+   */
+  static Query closeFilter(Criteria selection, IndexReader reader) throws IOException {
+    BooleanQuery.Builder all = filters(selection, reader);
+    for (Phrase phrase : selection.excluded()) {
+      all.add(quoted(MessageDocuments.FILE_TEXT, phrase), Occur.MUST_NOT);
+    }
+    return all.build();
+  }
+
+  /** Matches the candidates for a phrase as whole words. */
+  static Query quoted(String field, Phrase phrase) {
+    List<Segment> segments =
+        TextSegmenter.split(phrase.text()).stream().limit(MAX_SEGMENTS).toList();
+    return inOrder(field, segments, Mode.QUOTED, false);
+  }
+
+  static Query union(List<Query> queries) {
     BooleanQuery.Builder any = new BooleanQuery.Builder();
     queries.forEach(query -> any.add(query, Occur.SHOULD));
     return queries.size() == 1 ? queries.getFirst() : any.build();
   }
 
-  private static Query toQuery(Criteria selection) {
+  static Query allPhrases(List<Phrase> phrases) {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
-    for (Phrase phrase : selection.phrases()) {
-      if (phrase.mode() == Mode.WORD && selection.phrases().size() <= MAX_EXPANDED_PHRASES) {
+    for (Phrase phrase : phrases) {
+      if (phrase.mode() == Mode.WORD && phrases.size() <= MAX_EXPANDED_PHRASES) {
         all.add(expand(phrase), Occur.FILTER);
       } else {
         phraseQueries(phrase).forEach(query -> all.add(query, Occur.FILTER));
       }
     }
+    return all.build();
+  }
+
+  private static BooleanQuery.Builder filters(Criteria selection, IndexReader reader)
+      throws IOException {
+    BooleanQuery.Builder all = new BooleanQuery.Builder();
+    all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
     for (Phrase phrase : selection.excluded()) {
       // The index is exact only for single words. Other exclusions are checked against the text.
       if (phrase.mode() == Mode.WORD && TextSegmenter.split(phrase.text()).size() == 1) {
@@ -94,8 +133,24 @@ final class LuceneQueries {
               selection.end() == null ? Long.MAX_VALUE : selection.end().toEpochMilli() - 1),
           Occur.FILTER);
     }
-    all.add(roomFilter(selection.rooms()), Occur.FILTER);
-    return all.build();
+    Subset subset = selection.subset();
+    if (subset != null) {
+      if (subset.only() != null) {
+        all.add(atAnyOf(subset.only()), Occur.FILTER);
+      }
+      all.add(atAnyOf(subset.except()), Occur.MUST_NOT);
+      if (Boolean.TRUE.equals(subset.inThread())) {
+        all.add(new ThreadLinks(reader).inThreads(selection.rooms()), Occur.FILTER);
+      } else if (subset.inThread() != null) {
+        all.add(new FieldExistsQuery(MessageDocuments.THREAD_SEQ), Occur.MUST_NOT);
+      }
+    }
+    return all;
+  }
+
+  private static Query atAnyOf(Set<MessagePosition> positions) {
+    return new TermInSetQuery(
+        MessageDocuments.POSITION, positions.stream().map(MessageDocuments::encode).toList());
   }
 
   /** Matches a word in each of its spellings, also inside compounds. */
@@ -123,7 +178,7 @@ final class LuceneQueries {
     return all.build();
   }
 
-  private static Query roomFilter(Collection<RoomId> rooms) {
+  static Query roomFilter(Collection<RoomId> rooms) {
     Query byValue =
         NumericDocValuesField.newSlowSetQuery(
             MessageDocuments.ROOM_VALUE, rooms.stream().mapToLong(RoomId::value).toArray());
@@ -149,11 +204,13 @@ final class LuceneQueries {
     boolean isLongPrefix = endsInPrefix && !prefixOf(last.text()).equals(last.text());
     List<Query> queries = new ArrayList<>();
     if (segments.size() > 1 || !isLongPrefix || phrase.mode() == Mode.VERBATIM) {
-      Query fromWord = inOrder(segments, phrase.mode(), false);
+      Query fromWord = inOrder(MessageDocuments.TEXT, segments, phrase.mode(), false);
       queries.add(
           isQuoted || segments.getFirst().isUnsegmented()
               ? fromWord
-              : union(List.of(fromWord, inOrder(segments, phrase.mode(), true))));
+              : union(
+                  List.of(
+                      fromWord, inOrder(MessageDocuments.TEXT, segments, phrase.mode(), true))));
     }
     if (isLongPrefix) {
       Term prefix = new Term(MessageDocuments.TEXT, IndexTokens.wordToken(last.text()));
@@ -172,13 +229,14 @@ final class LuceneQueries {
    *
    * @param startsInWord whether the first segment is matched from a later part of an identifier
    */
-  private static Query inOrder(List<Segment> segments, Mode mode, boolean startsInWord) {
+  private static Query inOrder(
+      String field, List<Segment> segments, Mode mode, boolean startsInWord) {
     PhraseQuery.Builder phrase = new PhraseQuery.Builder();
     int position = 0;
     for (int index = 0; index < segments.size(); index++) {
       Segment segment = segments.get(index);
       if (mode == Mode.VERBATIM && segment.followsOperator()) {
-        phrase.add(new Term(MessageDocuments.TEXT, IndexTokens.OPERATOR), position);
+        phrase.add(new Term(field, IndexTokens.OPERATOR), position);
       }
       if (!segment.isUnsegmented()) {
         boolean isPrefix = index == segments.size() - 1 && mode != Mode.QUOTED;
@@ -187,9 +245,7 @@ final class LuceneQueries {
                 ? IndexTokens.prefixToken(prefixOf(segment.text()))
                 : IndexTokens.wordToken(segment.text());
         boolean isPart = index == 0 && startsInWord;
-        phrase.add(
-            new Term(MessageDocuments.TEXT, isPart ? IndexTokens.partToken(token) : token),
-            position++);
+        phrase.add(new Term(field, isPart ? IndexTokens.partToken(token) : token), position++);
         continue;
       }
       String run = segment.text();
@@ -197,7 +253,7 @@ final class LuceneQueries {
       for (int i = 0; i < Math.max(1, letters - 1); i++) {
         int from = run.offsetByCodePoints(0, i);
         int to = run.offsetByCodePoints(from, Math.min(2, letters));
-        phrase.add(new Term(MessageDocuments.TEXT, run.substring(from, to)), position + i);
+        phrase.add(new Term(field, run.substring(from, to)), position + i);
       }
       position += letters;
     }

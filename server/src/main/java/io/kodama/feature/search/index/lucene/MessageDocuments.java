@@ -1,34 +1,59 @@
 package io.kodama.feature.search.index.lucene;
 
+import io.kodama.core.store.MessagePosition;
+import io.kodama.feature.search.index.FileTexts;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.feature.search.index.TextSegmenter;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
+import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.MessageId;
+import io.kodama.model.RoomId;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
 import org.apache.lucene.document.LongField;
 import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.document.StringField;
+import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexOptions;
+import org.apache.lucene.index.LeafReader;
+import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.NumericDocValues;
+import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.util.BytesRef;
+import org.jspecify.annotations.Nullable;
 
 /** Converts messages to Lucene documents. Not thread-safe. */
 final class MessageDocuments {
 
   static final String ID = "id";
-  static final String KEY = "key";
+  static final String POSITION = "position";
+
+  /** The position of a reply's first message. */
+  static final String THREAD = "thread";
+
+  static final String THREAD_SEQ = "thread_seq";
   static final String ROOM = "room";
   static final String ROOM_VALUE = "room_value";
   static final String SEQ = "seq";
   static final String USER = "user";
   static final String TIME = "time";
+  static final String LENGTH = "length";
   static final String HAS = "has";
   static final String TEXT = "text";
   static final String COMPOUND = "compound";
+  static final String FILE_TEXT = "file_text";
+
+  /** Identifies a message in an index of format 3 or earlier, which is in use during a rebuild. */
+  private static final String FORMER_KEY = "key";
 
   private static final FieldType TEXT_FIELD_TYPE = new FieldType();
   private static final FieldType COMPOUND_FIELD_TYPE = new FieldType(StringField.TYPE_NOT_STORED);
@@ -44,15 +69,67 @@ final class MessageDocuments {
 
   private final ListTokenStream tokenStream = new ListTokenStream();
   private final ListTokenStream compoundStream = new ListTokenStream();
+  private final ListTokenStream fileStream = new ListTokenStream();
+
+  /**
+   * @param thread the position of the first message, for a reply
+   * @param length the number of words and of characters in scripts without spaces
+   */
+  record IndexedMessage(
+      MessagePosition position,
+      MessageId messageId,
+      @Nullable MessagePosition thread,
+      long length) {}
 
   static Term key(Message message) {
-    return new Term(KEY, message.messageId().toString());
+    return new Term(POSITION, encode(MessagePosition.of(message)));
   }
 
-  Document toDocument(Message message) {
+  static Term formerKey(Message message) {
+    return new Term(FORMER_KEY, message.messageId().toString());
+  }
+
+  static BytesRef encode(MessagePosition position) {
+    ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES);
+    return new BytesRef(bytes.putLong(position.roomId().value()).putLong(position.seq()).array());
+  }
+
+  static RoomId roomOf(BytesRef position) {
+    return new RoomId(ByteBuffer.wrap(position.bytes).getLong(position.offset));
+  }
+
+  static IndexedMessage read(List<LeafReaderContext> leaves, int doc) throws IOException {
+    LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc, leaves));
+    LeafReader reader = leaf.reader();
+    int leafDoc = doc - leaf.docBase;
+    RoomId room = new RoomId(readValue(reader.getNumericDocValues(ROOM_VALUE), leafDoc));
+    NumericDocValues threads = DocValues.getNumeric(reader, THREAD_SEQ);
+    NumericDocValues lengths = DocValues.getNumeric(reader, LENGTH);
+    return new IndexedMessage(
+        new MessagePosition(room, readValue(reader.getNumericDocValues(SEQ), leafDoc)),
+        new MessageId(
+            readValue(DocValues.unwrapSingleton(DocValues.getSortedNumeric(reader, ID)), leafDoc)),
+        threads.advanceExact(leafDoc) ? new MessagePosition(room, threads.longValue()) : null,
+        lengths.advanceExact(leafDoc) ? lengths.longValue() : 0);
+  }
+
+  private static long readValue(@Nullable NumericDocValues values, int leafDoc) throws IOException {
+    if (values == null || !values.advanceExact(leafDoc)) {
+      throw new IOException("The search index is missing a value");
+    }
+    return values.longValue();
+  }
+
+  Document toDocument(Message message, FileTexts files) {
     Document document = new Document();
     document.add(new LongField(ID, message.messageId().value(), Field.Store.NO));
-    document.add(new StringField(KEY, message.messageId().toString(), Field.Store.NO));
+    document.add(new StringField(POSITION, encode(MessagePosition.of(message)), Field.Store.NO));
+    Long threadSeq = message.placement().threadSeq();
+    if (threadSeq != null) {
+      BytesRef root = encode(new MessagePosition(message.roomId(), threadSeq));
+      document.add(new StringField(THREAD, root, Field.Store.NO));
+      document.add(new NumericDocValuesField(THREAD_SEQ, threadSeq));
+    }
     document.add(new StringField(ROOM, message.roomId().toString(), Field.Store.NO));
     document.add(new NumericDocValuesField(ROOM_VALUE, message.roomId().value()));
     document.add(new NumericDocValuesField(SEQ, message.seq()));
@@ -61,13 +138,28 @@ final class MessageDocuments {
     Kind.of(message)
         .forEach(kind -> document.add(new StringField(HAS, kind.name(), Field.Store.NO)));
     List<Segment> segments = segments(message);
+    int length = 0;
+    for (Segment segment : segments) {
+      length += segment.isUnsegmented() ? segment.text().length() : 1;
+    }
+    document.add(new NumericDocValuesField(LENGTH, length));
     document.add(
-        new Field(TEXT, tokenStream.withTokens(IndexTokens.of(segments)), TEXT_FIELD_TYPE));
+        new Field(
+            TEXT, tokenStream.withTokens(IndexTokens.of(segments).iterator()), TEXT_FIELD_TYPE));
     document.add(
         new Field(
             COMPOUND,
-            compoundStream.withTokens(IndexTokens.ofCompounds(segments)),
+            compoundStream.withTokens(IndexTokens.ofCompounds(segments).iterator()),
             COMPOUND_FIELD_TYPE));
+    Map<FileId, List<String>> texts = files.of(message);
+    if (!texts.isEmpty()) {
+      List<List<String>> passages =
+          message.allFiles().stream()
+              .map(file -> texts.getOrDefault(file.fileId(), List.of()))
+              .toList();
+      document.add(
+          new Field(FILE_TEXT, fileStream.withTokens(FileTokens.of(passages)), TEXT_FIELD_TYPE));
+    }
     return document;
   }
 

@@ -2,6 +2,7 @@ package io.kodama.feature.notifications.push.http;
 
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushNotification.Cause;
+import io.kodama.feature.notifications.store.Badge;
 import io.kodama.feature.notifications.store.CallPushStore.StopReason;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
@@ -37,7 +38,7 @@ public final class SampleNotifications {
           Duration.ofDays(28),
           "50件の会話に新着メッセージ計5000件",
           Long.MAX_VALUE,
-          Integer.MAX_VALUE,
+          new Badge(Integer.MAX_VALUE, Integer.MAX_VALUE),
           new PushNotification.Cause.NewMessages());
 
   public static final PushNotification RING = call(new Cause.Ring(9));

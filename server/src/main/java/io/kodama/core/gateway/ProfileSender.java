@@ -1,0 +1,60 @@
+package io.kodama.core.gateway;
+
+import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Sends changed profiles in {@code people} frames. A connection with a {@link ProfileSubscription}
+ * receives those of its watched users, and any other that set {@code people} receives all.
+ */
+record ProfileSender(
+    ConnectionRegistry connections, GuestFilter guests, RecentProfileChanges recent) {
+
+  static final int MAX_PROFILES_PER_FRAME = 200;
+
+  /** Call from one thread, with at most {@link #MAX_PROFILES_PER_FRAME} profiles. */
+  void publish(List<UserProfile> changed) {
+    recent.add(changed);
+    byte[] frame = ServerFrames.people(changed);
+    Consumer<GatewayConnection> send =
+        connection -> {
+          if (!connection.wantsProfileChanges()) {
+            return;
+          }
+          ProfileSubscription subscription = connection.profiles();
+          List<UserProfile> wanted = subscription == null ? changed : subscription.select(changed);
+          if (wanted.size() == changed.size() && !guests.appliesTo(connection)) {
+            connection.send(frame);
+          } else {
+            send(connection, wanted);
+          }
+        };
+    for (LoopShard shard : connections.shards()) {
+      shard.execute(() -> shard.forEach(send));
+    }
+  }
+
+  /** Sends the profiles that the connection's user may see. Call on its event loop. */
+  void send(GatewayConnection connection, List<UserProfile> profiles) {
+    if (profiles.isEmpty() || !guests.appliesTo(connection)) {
+      sendUnlessEmpty(connection, profiles);
+      return;
+    }
+    guests.filter(
+        connection,
+        profiles.stream().map(one -> one.user().userId()).toList(),
+        visible ->
+            sendUnlessEmpty(
+                connection,
+                profiles.stream().filter(one -> visible.contains(one.user().userId())).toList()),
+        () -> {});
+  }
+
+  private static void sendUnlessEmpty(GatewayConnection connection, List<UserProfile> profiles) {
+    if (!profiles.isEmpty()) {
+      connection.send(ServerFrames.people(profiles));
+    }
+  }
+}

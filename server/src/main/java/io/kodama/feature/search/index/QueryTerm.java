@@ -1,0 +1,26 @@
+package io.kodama.feature.search.index;
+
+import java.util.Set;
+
+/**
+ * A part of a query that a close match can contain. All texts are folded, except a quoted one.
+ *
+ * @param spellings the texts that count as this term, including its own
+ * @param importance from 0 to 1. It is low for a term that looks like a function word.
+ */
+public record QueryTerm(Kind kind, String text, Set<String> spellings, float importance) {
+
+  /** The kinds of term. */
+  public enum Kind {
+    /** A phrase that every match must contain. */
+    QUOTED,
+    /** A word in a script with spaces. It also matches its word forms and typos. */
+    WORD,
+    /** Two adjacent characters of a script without spaces, or one that stands alone. */
+    GRAM,
+    /** Two kanji that a message may write with or without a kana between them. */
+    KANJI_PAIR,
+    /** One character of a longer word. It adds to a match, but never makes one. */
+    CHARACTER
+  }
+}

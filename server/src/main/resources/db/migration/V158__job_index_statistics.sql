@@ -1,0 +1,2 @@
+-- See V155.
+ALTER INDEX profiles_jobs ALTER COLUMN 1 SET STATISTICS 0;

@@ -1,0 +1,172 @@
+package io.kodama.app.scale;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.docs.ApiSpecification;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Generates requests for each GET operation of the OpenAPI description that returns an array. */
+final class ListRequests {
+
+  /**
+   * @param target the path and query, with the variables of {@code organization.sql}
+   * @param maxLimit 0 if the operation has no {@code limit}
+   */
+  record Request(String operation, String target, int maxLimit) {
+    Request with(String parameter) {
+      return new Request(
+          operation, target + (target.contains("?") ? "&" : "?") + parameter, maxLimit);
+    }
+  }
+
+  private static final ApiSpecification API = ApiSpecification.lenient("openapi.yaml");
+  private static final String ORDER_FILTERS = "(order|state|preview)=.*";
+  private static final Set<String> PAGING = Set.of("limit", "cursor");
+
+  /**
+   * The values of the parameters that are neither enums nor booleans, by name or by operation and
+   * name. A filter has a common and a rare value.
+   */
+  private static final Map<String, String> VALUES =
+      Map.ofEntries(
+          Map.entry("room_id", "1"),
+          Map.entry("user_id", "$me"),
+          Map.entry("seq", "1"),
+          Map.entry("group_id", "1"),
+          Map.entry("listener_id", "1"),
+          Map.entry("invite", "$invite"),
+          Map.entry("upload_id", "1"),
+          Map.entry("query", "account maria quigley"),
+          Map.entry("findUsers.room_id", "1&query=maria 1&query=account 2&query=account"),
+          Map.entry("listDirectory.query", "account maria quigley sales legal maria+sales"),
+          Map.entry("listRooms.query", "team"),
+          Map.entry("findChannels.query", "team quiz"),
+          Map.entry("listAllRooms.query", "team quiz"),
+          Map.entry("listGroups.query", "team quiz"),
+          Map.entry("listGroupsAsAdmin.query", "team quiz"),
+          Map.entry("ids", "1,2,3"),
+          Map.entry("q", "release"),
+          Map.entry("time_zone", "UTC"),
+          Map.entry("language", "en"),
+          Map.entry("getRoom.include", "threads"),
+          Map.entry("listMessages.include", "members,pins,events,authors"),
+          Map.entry("from_seq", "100"),
+          Map.entry("to_seq", "100"),
+          Map.entry("after_seq", "100"),
+          Map.entry("before_seq", "100"),
+          Map.entry("around_seq", "100"),
+          Map.entry("min_seq", "100"),
+          Map.entry("thread_seq", "1"),
+          Map.entry("after_rev", "4"),
+          Map.entry("from_time", "$earlier"),
+          Map.entry("reaction", "yes"),
+          Map.entry("option", "0"),
+          Map.entry("listVoters.seq", "2"),
+          Map.entry("listReaders.seq", "3"),
+          Map.entry("listUserDeliveries.seq", "5&room_id=1"),
+          Map.entry("ranges", "1.0.100 1.1.100"),
+          Map.entry("messages", "1.5,2.1"),
+          Map.entry("tab_id", "tab"),
+          Map.entry("device_id", "laptop"),
+          Map.entry("days", "30"),
+          Map.entry("after", "$earlier"),
+          Map.entry("active_since", "$earlier $recently"),
+          Map.entry("inactive_since", "$earlier"),
+          Map.entry("listAudit.user_id", "$me 77"),
+          Map.entry("listAudit.room_id", "1 78"),
+          Map.entry("action", "signed_in settings_changed"),
+          Map.entry("exclude", "signed_in"),
+          Map.entry("since", "$earlier $recently"),
+          Map.entry("until", "$earlier"));
+
+  private ListRequests() {}
+
+  /**
+   * @param everyOrder whether to combine all filters with all sort orders, instead of only the
+   *     filters of {@link #ORDER_FILTERS}
+   */
+  static List<Request> all(boolean everyOrder) {
+    List<Request> requests = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> path : API.at("/paths").properties()) {
+      JsonNode get = path.getValue().path("get");
+      JsonNode success = API.resolve(get.path("responses").path("200"));
+      if (success.path("content").valueStream().anyMatch(type -> hasArray(type.path("schema")))) {
+        List<JsonNode> parameters =
+            Stream.of(path.getValue(), get)
+                .flatMap(owner -> owner.path("parameters").valueStream())
+                .map(API::resolve)
+                .toList();
+        requests.addAll(
+            variants(get.path("operationId").asText(), path.getKey(), parameters, everyOrder));
+      }
+    }
+    return requests;
+  }
+
+  private static boolean hasArray(JsonNode reference) {
+    JsonNode schema = API.resolve(reference);
+    return isArray(schema)
+        || schema.path("properties").valueStream().anyMatch(ListRequests::isArray)
+        || schema.path("allOf").valueStream().anyMatch(ListRequests::hasArray);
+  }
+
+  private static boolean isArray(JsonNode schema) {
+    return API.resolve(schema).path("type").toString().contains("array");
+  }
+
+  /** The plain request and one for each value of each parameter. */
+  private static List<Request> variants(
+      String operation, String path, List<JsonNode> parameters, boolean everyOrder) {
+    List<String> required = new ArrayList<>();
+    List<String> sorts = new ArrayList<>();
+    List<String> filters = new ArrayList<>();
+    int maxLimit = 0;
+    for (JsonNode parameter : parameters) {
+      String name = parameter.path("name").asText();
+      JsonNode schema = API.resolve(parameter.path("schema"));
+      String place = parameter.path("in").asText();
+      if (PAGING.contains(name)) {
+        maxLimit = Math.max(maxLimit, schema.path("maximum").asInt());
+      } else if (place.equals("path")) {
+        path = path.replace("{" + name + "}", values(operation, name, schema).getFirst());
+      } else if (place.equals("query")) {
+        List<String> kind =
+            parameter.path("required").asBoolean()
+                ? required
+                : name.equals("sort") ? sorts : filters;
+        values(operation, name, schema).forEach(value -> kind.add(name + "=" + value));
+      }
+    }
+    Request plain = new Request(operation, path, maxLimit);
+    for (String parameter : required) {
+      plain = plain.with(parameter);
+    }
+    List<Request> requests = new ArrayList<>();
+    for (Request sorted :
+        sorts.isEmpty() ? List.of(plain) : sorts.stream().map(plain::with).toList()) {
+      boolean allFilters = everyOrder || requests.isEmpty();
+      requests.add(sorted);
+      filters.stream()
+          .filter(filter -> allFilters || filter.matches(ORDER_FILTERS))
+          .forEach(filter -> requests.add(sorted.with(filter)));
+    }
+    return requests;
+  }
+
+  private static List<String> values(String operation, String name, JsonNode schema) {
+    if (schema.has("enum")) {
+      return schema.get("enum").valueStream().map(JsonNode::asText).toList();
+    }
+    if (schema.path("type").asText().equals("boolean")) {
+      return List.of("true", "false");
+    }
+    String values = VALUES.getOrDefault(operation + "." + name, VALUES.get(name));
+    if (values == null) {
+      throw new AssertionError("add a value of " + operation + "." + name + " to ListRequests");
+    }
+    return List.of(values.split(" "));
+  }
+}

@@ -1,0 +1,216 @@
+package io.kodama.core.api;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.app.api.ApiUser;
+import io.kodama.app.api.Marketplace;
+import io.kodama.app.api.TestResponse;
+import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.model.RoomId;
+import io.kodama.platform.outbound.StandardWebhook;
+import io.kodama.platform.outbound.TestWebhookReceiver;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the check before sending over HTTP. {@code GatewayMessageCheckIT} tests the order. */
+class MessageCheckIT {
+  private static final String PATH = "/check";
+  private static final String SECRET = StandardWebhook.newSecret();
+  private static final String REJECT = "{\"allow\":false,\"reason\":\"No phone numbers.\"}";
+
+  @AutoClose private static final TestWebhookReceiver BACKEND = new TestWebhookReceiver();
+  private static final ValidatingApiClient SERVER = serve(PATH, "1m", "busy");
+
+  private final ApiFixture api = ApiFixture.shared();
+  private final Marketplace shop = new Marketplace(api);
+  private final ApiUser buyer = shop.createUser().withClient(SERVER);
+  private final ApiUser bot = api.createBot("read", "write").withClient(SERVER);
+  private final String order = api.newUsername();
+  private final RoomId room = shop.createRoom(order, buyer, bot);
+  private final String messages = "/rooms/" + room + "/messages";
+
+  private static ValidatingApiClient serve(String path, String timeout, String failure) {
+    return ApiFixture.shared()
+        .serveWith(
+            options ->
+                options.config.putAll(
+                    Map.of(
+                        "backend.check-url",
+                        BACKEND.url(path),
+                        "backend.secret",
+                        SECRET,
+                        "backend.check-timeout",
+                        timeout,
+                        "backend.check-failure",
+                        failure)));
+  }
+
+  private static void respondWith(String body) {
+    BACKEND.handle(
+        PATH,
+        call -> {
+          call.sendResponseHeaders(200, 0);
+          call.getResponseBody().write(body.getBytes(UTF_8));
+        });
+  }
+
+  private static JsonNode lastRequest() {
+    return BACKEND.requests(PATH).getLast().body();
+  }
+
+  private Map<String, Object> message(Map<String, ?> fields) {
+    Map<String, Object> message = new HashMap<>(ApiFixture.newMessage("Call 555-0100"));
+    message.putAll(
+        Map.of(
+            "room_id",
+            room.toString(),
+            "send_at",
+            ApiFixture.now().plusSeconds(86_400).toString()));
+    message.putAll(fields);
+    return message;
+  }
+
+  private static void assertRejected(TestResponse... replies) {
+    assertThat(replies)
+        .allSatisfy(
+            reply -> {
+              assertThat(reply.status()).as(reply.body()).isEqualTo(403);
+              assertThat(reply.text("reason")).isEqualTo("check_rejected");
+            });
+  }
+
+  @BeforeEach
+  void allow() {
+    respondWith("{\"allow\":true}");
+  }
+
+  @Test
+  void shouldSendASignedRequestWithTheContentAndExternalIds() {
+    assertThat(
+            buyer
+                .post(
+                    messages,
+                    message(
+                        Map.of(
+                            "data",
+                            Map.of("a_B", 1),
+                            "poll",
+                            Map.of("options", List.of("Yes", "No")))))
+                .status())
+        .isEqualTo(202);
+
+    assertThat(
+            List.of(
+                "/type",
+                "/room_external_id",
+                "/user_external_id",
+                "/data/content",
+                "/data/data/a_B",
+                "/data/poll/options/1"))
+        .map(path -> lastRequest().at(path).asText())
+        .containsExactly(
+            "message.sending", order, "id-" + buyer.username(), "Call 555-0100", "1", "No");
+    var headers = BACKEND.requests(PATH).getLast().headers();
+    assertThat(headers.getFirst("webhook-signature"))
+        .isEqualTo(
+            StandardWebhook.signature(
+                StandardWebhook.key(SECRET),
+                headers.getFirst("webhook-id"),
+                headers.getFirst("webhook-timestamp"),
+                lastRequest().toString().getBytes(UTF_8)));
+  }
+
+  @Test
+  void shouldCheckMessagesEditsForwardsAndScheduledMessages() {
+    buyer.post(messages, message(Map.of("content", "Hello")));
+    String scheduled =
+        "/scheduled/"
+            + buyer.post("/scheduled", message(Map.of("content", "Later"))).text("scheduled_id");
+    Map<String, String> edit = Map.of("content", "Call 555-0100");
+    respondWith(REJECT);
+
+    assertThat(buyer.post(messages, message(Map.of())).text("detail"))
+        .isEqualTo("No phone numbers.");
+    assertRejected(
+        bot.post(messages, message(Map.of())),
+        buyer.patch(messages + "/1", edit),
+        buyer.post("/scheduled", message(Map.of())),
+        buyer.patch(scheduled, edit),
+        buyer.post(
+            messages, message(Map.of("forward", Map.of("room_id", room.toString(), "seq", 1)))));
+    assertThat(lastRequest().at("/data/forwarded/content").asText()).isEqualTo("Hello");
+    assertThat(buyer.get(messages).fieldValues("messages", "content")).containsExactly("Hello");
+    assertThat(buyer.get("/scheduled").fieldValues("scheduled", "content"))
+        .containsExactly("Later");
+  }
+
+  @Test
+  void shouldRejectContentThatIsNotKnownInTime() {
+    buyer.post(messages, message(Map.of()));
+
+    assertRejected(
+        bot.post("/rooms/" + room + "/streams", message(Map.of())),
+        buyer.post(
+            "/scheduled",
+            message(Map.of("forward", Map.of("room_id", room.toString(), "seq", 1)))));
+  }
+
+  @Test
+  void shouldNotCheckOtherRoomsOrTheBackend() {
+    RoomId other = api.createGroup(api.createUser(), buyer);
+    int before = BACKEND.requests(PATH).size();
+
+    assertThat(buyer.post("/rooms/" + other + "/messages", message(Map.of())).status())
+        .isEqualTo(202);
+    assertThat(shop.callAs(buyer, "POST", messages, message(Map.of())).status()).isEqualTo(202);
+    assertThat(shop.callAs(buyer, "PATCH", messages + "/1", Map.of("content", "New")).status())
+        .isEqualTo(200);
+    assertThat(BACKEND.requests(PATH)).hasSize(before);
+  }
+
+  @Test
+  void shouldAcknowledgeAStoredMessageWhateverTheBackendSays() {
+    Map<String, Object> message = message(Map.of());
+    buyer.withClient(api.client).post(messages, message); // another process
+
+    for (String response : List.of(REJECT, "broken")) {
+      respondWith(response);
+      assertThat(buyer.post(messages, message).status()).isEqualTo(202);
+    }
+    assertThat(buyer.patch(messages + "/1", Map.of("content", "Call 555-0100")).status())
+        .isEqualTo(200);
+  }
+
+  @Test
+  void shouldBeBusyIfTheBackendFailsOrTimesOut() {
+    for (String response : List.of("", "{}", "{\"allow\":\"true\"}", "<html>")) {
+      respondWith(response);
+      assertThat(buyer.post(messages, message(Map.of())).text("reason"))
+          .isEqualTo("check_unavailable");
+    }
+    BACKEND.hold("/slow");
+    TestResponse reply =
+        buyer.withClient(serve("/slow", "100ms", "busy")).post(messages, message(Map.of()));
+
+    assertThat(reply.status()).isEqualTo(503);
+    assertThat(reply.text("reason")).isEqualTo("check_unavailable");
+    assertThat(buyer.get(messages).json().path("messages")).isEmpty();
+  }
+
+  @Test
+  void shouldAllowAFailureIfConfigured() {
+    ApiUser sender = buyer.withClient(serve(PATH, "1m", "allow"));
+    respondWith(REJECT);
+    assertRejected(sender.post(messages, message(Map.of())));
+
+    BACKEND.respondWith(PATH, 500);
+    assertThat(sender.post(messages, message(Map.of())).status()).isEqualTo(202);
+  }
+}

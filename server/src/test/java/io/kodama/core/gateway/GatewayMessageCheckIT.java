@@ -1,0 +1,138 @@
+package io.kodama.core.gateway;
+
+import static io.kodama.core.gateway.GatewayFixture.TIMEOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.kodama.app.api.ApiFixture;
+import io.kodama.client.frame.ErrorCode;
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.frame.ServerFrame.Refusal;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.core.rules.BackendSettings;
+import io.kodama.core.rules.BackendSettings.CheckFailure;
+import io.kodama.core.rules.BackendSettings.Receiver;
+import io.kodama.core.rules.SendingRules;
+import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.model.Message;
+import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
+import io.kodama.model.UserId;
+import io.kodama.platform.outbound.StandardWebhook;
+import io.kodama.platform.outbound.TestWebhookReceiver;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the check before sending with several messages in flight on one connection. */
+class GatewayMessageCheckIT {
+  private static final String PATH = "/check";
+  private static final String ALLOW = "{\"allow\":true}";
+
+  @AutoClose private static final GatewayFixture FIXTURE = new GatewayFixture();
+  @AutoClose private final TestWebhookReceiver backend = new TestWebhookReceiver();
+  @AutoClose private final SendingRules rules = FIXTURE.rules;
+  @AutoClose private RawConnection connection;
+
+  private final UserId ann = FIXTURE.user();
+  private final RoomId ordinary = FIXTURE.group(List.of(ann));
+  private final RoomId managed = new RoomId(FIXTURE.ids.incrementAndGet());
+
+  @BeforeEach
+  void connect() throws IOException {
+    FIXTURE.rooms.create(
+        new NewRoom(
+            managed, RoomType.GROUP, "order", ann, List.of(), Instant.now(), false, true, null));
+    Receiver receiver = new Receiver(backend.url(PATH), StandardWebhook.newSecret());
+    rules.configure(
+        new BackendSettings(
+            List.of("shop.paid"),
+            Optional.empty(),
+            Optional.of(receiver),
+            TIMEOUT,
+            CheckFailure.BUSY),
+        ApiFixture.LOOPBACK);
+    connection = FIXTURE.connect(ann);
+  }
+
+  private static void respond(HttpExchange call, String body) throws IOException {
+    call.sendResponseHeaders(200, 0);
+    call.getResponseBody().write(body.getBytes(UTF_8));
+  }
+
+  /** Sends a message whose check is held, and one behind it that is allowed at once. */
+  private void sendTwo(String firstResponse) throws IOException {
+    CountDownLatch isHeld = new CountDownLatch(1);
+    backend.handle(
+        PATH,
+        call -> {
+          backend.handle(PATH, next -> respond(next, ALLOW));
+          isHeld.countDown();
+          backend.awaitRelease();
+          respond(call, firstResponse);
+        });
+    connection.send(GatewayFixture.send(managed, "first"));
+    await().until(() -> isHeld.getCount() == 0);
+    connection.send(GatewayFixture.send(managed, "second"));
+    await().until(() -> backend.requests(PATH).size() == 2);
+  }
+
+  private List<String> stored(RoomId room) {
+    return FIXTURE.messages.readRange(room, 1, 10, 10).stream().map(Message::content).toList();
+  }
+
+  @Test
+  void shouldKeepTheOrderAndNotDelayAnotherRoom() throws IOException {
+    sendTwo(ALLOW);
+    connection.send(GatewayFixture.send(ordinary, "elsewhere"));
+    connection.await(ServerFrame.Ack.class, TIMEOUT);
+    assertThat(stored(ordinary)).containsExactly("elsewhere");
+    assertThat(stored(managed)).isEmpty();
+
+    backend.release();
+    connection.await(ServerFrame.Ack.class, TIMEOUT);
+    connection.await(ServerFrame.Ack.class, TIMEOUT);
+    assertThat(stored(managed)).containsExactly("first", "second");
+    assertThat(backend.requests(PATH)).hasSize(2);
+  }
+
+  @Test
+  void shouldNotLetAMessageOvertakeOneThatMustBeSentAgain() throws IOException {
+    sendTwo("broken");
+    backend.release();
+
+    assertThat(connection.await(Refusal.class, TIMEOUT).code()).isEqualTo(ErrorCode.BUSY);
+    assertThat(connection.await(Refusal.class, TIMEOUT).code()).isEqualTo(ErrorCode.BUSY);
+    connection.send(GatewayFixture.send(managed, "third"));
+    connection.await(ServerFrame.Ack.class, TIMEOUT);
+    assertThat(stored(managed)).containsExactly("third");
+  }
+
+  @Test
+  void shouldRejectOnlyTheDeniedMessage() throws IOException {
+    sendTwo("{\"allow\":false,\"reason\":\"No phone numbers.\"}");
+    backend.release();
+
+    await().until(() -> stored(managed).equals(List.of("second")));
+    assertThat(connection.await(Refusal.class, TIMEOUT).code()).isEqualTo(ErrorCode.NOT_ALLOWED);
+    assertThat(connection.texts())
+        .anyMatch(text -> text.contains("check_rejected") && text.contains("No phone numbers."));
+  }
+
+  @Test
+  void shouldRejectATypeOfTheBackend() throws IOException {
+    connection.sendText(
+        "{\"type\":\"send\",\"room_id\":\"%s\",\"client_id\":\"%s\",\"content\":\"Paid\",\"message_type\":\"shop.paid\"}"
+            .formatted(ordinary, UUID.randomUUID()));
+
+    assertThat(connection.await(Refusal.class, TIMEOUT).code()).isEqualTo(ErrorCode.NOT_ALLOWED);
+  }
+}

@@ -1,0 +1,24 @@
+import type { Route } from "@kodama/react/internal/browser/routes";
+import { useChatState } from "@kodama/react/internal/chat/context";
+import { nameOfRoom } from "@kodama/react/internal/chat/store/names";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { usePageTitle } from "../browser/title";
+
+/** Sets the document title of the routes that do not render a `Page`, which sets its own. */
+export function RouteTitle({ route }: { readonly route: Route }) {
+  const t = useT();
+  const roomName = useChatState((state) => {
+    const room = route.page === "room" ? state.rooms.get(route.roomId) : undefined;
+    return room && `${room.roomType === "channel" ? "#" : ""}${nameOfRoom(room, state, t)}`;
+  });
+  const titles: Partial<Record<Route["page"], string | undefined>> = {
+    room:
+      roomName && route.page === "room" && route.panel
+        ? `${t(route.panel === "thread" ? "thread.title" : "room.details")} · ${roomName}`
+        : roomName,
+    inbox: t("inbox.title"),
+    search: t("search.title"),
+  };
+  usePageTitle(titles[route.page]);
+  return null;
+}

@@ -1,0 +1,5 @@
+import type { RoomRoute } from "@kodama/react/internal/browser/routes";
+import { create } from "zustand";
+
+/** The room of the row after the selected one, which `MainPane` mounts in advance. */
+export const useNextRoom = create<{ readonly next?: RoomRoute | undefined }>(() => ({}));

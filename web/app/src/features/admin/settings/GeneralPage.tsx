@@ -1,0 +1,35 @@
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
+import { Field } from "@kodama/react/internal/ui/Field";
+import { ConfigForm } from "../config/ConfigForm";
+import { isFixed } from "./settings";
+import { FixedSetting } from "./TeamFields";
+import { TeamSettings, useTeamSettings } from "./TeamSettings";
+
+/** The settings that identify the server. */
+export function GeneralPage() {
+  const t = useT();
+  return (
+    <TeamSettings>
+      <ConfigForm label={t("section.general")}>
+        <TeamName />
+      </ConfigForm>
+    </TeamSettings>
+  );
+}
+
+function TeamName() {
+  const t = useT();
+  const { values, isValid, change } = useTeamSettings();
+  return isFixed(values, "name") ? (
+    <FixedSetting label={t("team.name")} value={values.name} />
+  ) : (
+    <Field
+      label={t("team.name")}
+      hint={t("onboarding.name.hint")}
+      error={isValid ? undefined : t("error.roomName.form", { max: MAX_ROOM_NAME })}
+      value={values.name}
+      onChange={(event) => change({ name: event.target.value })}
+    />
+  );
+}

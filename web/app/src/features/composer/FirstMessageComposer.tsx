@@ -1,0 +1,140 @@
+import type { Room, User } from "@kodama/client";
+import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { DropOverlay } from "@kodama/react/internal/features/attachments/DropOverlay";
+import { useDroppedFiles } from "@kodama/react/internal/features/attachments/useDroppedFiles";
+import { useUploads } from "@kodama/react/internal/features/attachments/useUploads";
+import { ComposerNote } from "@kodama/react/internal/features/composer/ComposerNote";
+import { ComposerForm } from "@kodama/react/internal/features/composer/layout/ComposerForm";
+import { LeadingButtons } from "@kodama/react/internal/features/composer/layout/LeadingButtons";
+import { SendButton } from "@kodama/react/internal/features/composer/SendButton";
+import { requestRecording } from "@kodama/react/internal/features/composer/voice/recordingRequest";
+import { VoiceButton } from "@kodama/react/internal/features/composer/voice/VoiceButton";
+import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
+import {
+  codePoints,
+  hasEmptyCodeBlock,
+  trimContent,
+} from "@kodama/react/internal/features/input/content";
+import type { Field } from "@kodama/react/internal/features/input/field";
+import { MessageInput } from "@kodama/react/internal/features/input/MessageInput";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useAction } from "@kodama/react/internal/requests/useAction";
+import { IconButton } from "@kodama/react/internal/ui/Button";
+import { hasKeyboard } from "@kodama/react/internal/ui/focus";
+import { Paperclip } from "lucide-react";
+import { useEffect, useId, useRef, useState } from "react";
+
+/**
+ * Creates a direct room with its first message. An upload, a recording or a slash command needs
+ * the room earlier, and continues in that room's composer.
+ */
+export function FirstMessageComposer({
+  user,
+  room,
+  onRoom,
+}: {
+  readonly user: User;
+  /** Set once the room exists, for example because the other user has written first. */
+  readonly room: Room | undefined;
+  /** Called when the room exists and has received the draft. Must be stable. */
+  readonly onRoom: (roomId: string) => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const drafts = draftsOf(chat);
+  const { userId, displayName: name } = user;
+  const [content, setContent] = useState(() => drafts.storage.read("firstMessage", userId));
+  const remaining = useChatState((state) => state.maxContent) - codePoints(content);
+  const isSendable = content.trim() !== "" && remaining >= 0;
+  const uploads = useUploads("").all;
+  const creating = useAction();
+  const field = useRef<Field>(null);
+  const form = useRef<HTMLFormElement>(null);
+  const noteId = useId();
+  const [isInBlock, setInBlock] = useState(false);
+
+  const roomId = creating.busy ? undefined : room?.roomId;
+  useEffect(() => {
+    if (roomId !== undefined) {
+      const unsent = drafts.storage.read("firstMessage", userId);
+      if (unsent !== "") {
+        drafts.append(roomId, unsent);
+        drafts.storage.write("firstMessage", userId, "");
+      }
+      onRoom(roomId);
+    }
+  }, [roomId, drafts, userId, onRoom]);
+  useEffect(() => {
+    if (hasKeyboard()) {
+      field.current?.focus();
+    }
+  }, []);
+
+  const write = (next: string) => {
+    setContent(next);
+    drafts.storage.write("firstMessage", userId, next);
+  };
+  const create = (then: (roomId: string) => void) =>
+    void creating.run(async () => then((await chat.rooms.direct(user)).roomId));
+  const send = () => {
+    if (isSendable) {
+      create((created) => {
+        if (!/^[/／]/.test(content) && !hasEmptyCodeBlock(content)) {
+          chat.client.send(created, trimContent(content));
+          // The user may have typed on while the room was created.
+          const typed = drafts.storage.read("firstMessage", userId);
+          write(typed.replace(content, ""));
+        }
+      });
+    }
+  };
+  const attach = (files: readonly File[]) =>
+    create((created) => uploads.add(created, created, files) || chat.notify(t("composer.files")));
+  const over = useDroppedFiles(form, attach);
+
+  return (
+    <ComposerForm ref={form} text={content} isEmpty={content === ""} onSubmit={send}>
+      <MessageInput
+        room={undefined}
+        field={field}
+        text={content}
+        aria-label={t("composer.label", { name })}
+        aria-describedby={noteId}
+        aria-invalid={remaining < 0}
+        placeholder={t("composer.placeholder", { name })}
+        onChange={write}
+        onBlockChange={setInBlock}
+        onSubmit={send}
+        onAttach={attach}
+        beforeSlot={
+          <LeadingButtons onAttach={attach}>
+            {(chooseFiles) => (
+              <IconButton
+                label={t("composer.attach")}
+                onClick={chooseFiles}
+                className="size-10 rounded-xl md:size-10"
+              >
+                <Paperclip size={18} aria-hidden="true" />
+              </IconButton>
+            )}
+          </LeadingButtons>
+        }
+        afterSlot={
+          <>
+            <VoiceButton
+              onClick={() => create((created) => form.current && requestRecording(chat, created))}
+            />
+            <SendButton disabled={!isSendable} />
+          </>
+        }
+      />
+      <ComposerNote
+        id={noteId}
+        isInBlock={isInBlock}
+        error={creating.error}
+        remaining={remaining}
+      />
+      {over && <DropOverlay over={over} title={name} />}
+    </ComposerForm>
+  );
+}

@@ -1,0 +1,83 @@
+import type { Message } from "@kodama/client";
+import { useChat } from "@kodama/react/internal/chat/context";
+import { knownPositions, markRead } from "@kodama/react/internal/chat/store/markAsRead";
+import { nameOfRoom } from "@kodama/react/internal/chat/store/names";
+import { useDates } from "@kodama/react/internal/i18n/dates";
+import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useState } from "react";
+import type { Selection } from "../listdetail/selection";
+import { type Change, mute, snooze, unfollow } from "./actions";
+import { type Entry, positionsOf } from "./entries";
+import { findPreview } from "./previews";
+import type { Filter } from "./useEntries";
+import type { Rows } from "./useRows";
+
+export type InboxActions = ReturnType<typeof useActions>;
+
+/** The actions that clear rows. Each is one step of Undo. */
+export function useActions(filter: Filter, rows: Rows, selection: Selection<Entry>) {
+  const t = useT();
+  const dates = useDates();
+  const chat = useChat();
+  const [snoozed, setSnoozed] = useState<{ readonly entry: Entry; readonly message: Message }>();
+
+  const clear = (entries: readonly Entry[], change?: Change, positions = positionsOf(entries)) => {
+    const reselect = selection.leave(entries);
+    // The other filters also list what has been read.
+    const putBack = filter === "all" ? rows.remove(entries) : undefined;
+    void markRead(chat, positions, {
+      text: t("inbox.marked", { count: Math.max(1, entries.length) }),
+      ...change,
+      onRevert() {
+        putBack?.();
+        reselect();
+      },
+    });
+  };
+  return {
+    clear: (entries: readonly Entry[]) => clear(entries),
+    /** Includes muted rooms, and mentions and threads that the list has not loaded. */
+    clearAll() {
+      const rooms = [...chat.store.getState().rooms.values()].filter(
+        (room) => room.role && (room.unread || room.unreadMentions || room.unreadThreads),
+      );
+      if (filter === "mentions") {
+        const positions = rooms.flatMap(({ roomId, mentions = [] }) =>
+          mentions.length > 0 ? { roomId, mentions: mentions.map(({ seq }) => seq) } : [],
+        );
+        void markRead(chat, positions);
+      } else if (filter === "threads") {
+        void markRead(chat, positionsOf(rows.entries));
+      } else if (rooms.length > 0 || rows.entries.length > 0) {
+        clear(
+          rows.entries,
+          undefined,
+          rooms.map((room) => knownPositions(room, true)),
+        );
+      }
+    },
+    mute(entry: Entry) {
+      const { room, root } = entry;
+      const name = nameOfRoom(room, chat.store.getState(), t);
+      if (root) {
+        clear([entry], { text: t("inbox.unfollowed"), undo: unfollow(chat, root) });
+      } else if (entry.to.root) {
+        clear([entry]); // The user does not follow this thread.
+      } else {
+        clear([entry], { text: t("inbox.muted", { name }), undo: mute(chat, room) });
+      }
+    },
+    /** Opens the dialog that asks for the time. */
+    snooze(entry: Entry) {
+      const message = findPreview(chat, entry) ?? entry.root ?? entry.room.lastMessage;
+      setSnoozed(message && { entry, message });
+    },
+    snoozeDialog: snoozed && {
+      onClose: () => setSnoozed(undefined),
+      async onSubmit(at: Date) {
+        const undo = await snooze(chat, snoozed.message, at);
+        clear([snoozed.entry], { text: t("reminder.at", { when: dates.dateTime(at) }), undo });
+      },
+    },
+  };
+}

@@ -1,0 +1,168 @@
+import { isNavigating, isWithin, startNavigating } from "@kodama/react/internal/browser/inputMode";
+import { useWidth } from "@kodama/react/internal/browser/page";
+import {
+  contextOf,
+  parseRoute,
+  pathOf,
+  type RoomRoute,
+} from "@kodama/react/internal/browser/routes";
+import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { useEffect, useLayoutEffect, useRef, useState } from "react";
+import { currentAddress, previousPath } from "../../browser/history";
+import { navigate, previousRoute } from "../../browser/router";
+
+/** A row of the list, and the conversation that it opens. */
+export interface Item {
+  readonly key: string;
+  readonly to: RoomRoute;
+}
+
+/** Set while the user works in the list by keyboard, so that a reload or Back resumes that. */
+const KEYBOARD_KEY = "kodama.listKeyboard";
+
+/** The room or thread beside the list. */
+export const CONVERSATION = "[data-conversation], [data-part=panel]";
+
+function rememberKeyboardUse(event: Event): void {
+  if (isWithin(event, `[data-row], ${CONVERSATION}`)) {
+    const isUsed = isNavigating() && isWithin(event, "[data-row]");
+    writeStorage(KEYBOARD_KEY, isUsed ? "1" : null, "sessionStorage");
+  }
+}
+
+export function focusList(): void {
+  document.querySelector<HTMLElement>("[data-part=rows]")?.focus();
+}
+
+export function rowElement(key: string | undefined): HTMLElement | null {
+  return document.getElementById(`row-${key}`);
+}
+
+/** Returns the current page with another conversation beside its list. */
+export function withContext(context: RoomRoute | undefined) {
+  const route = parseRoute(currentAddress());
+  return route.page === "inbox" || route.page === "later" || route.page === "search"
+    ? { ...route, context }
+    : ({ page: "inbox", context } as const);
+}
+
+export function closeContext(): void {
+  const cameFromHome = previousPath() !== undefined && previousRoute().page === "home";
+  const list = withContext(undefined);
+  const isHome = cameFromHome && pathOf(list) === pathOf({ page: "inbox" });
+  navigate(isHome && matchMedia("(width >= 44rem)").matches ? { page: "home" } : list, "up");
+}
+
+/** The chosen row stays selected while the user opens threads of its room. */
+function findSelected<T extends Item>(
+  items: readonly T[],
+  context: RoomRoute,
+  chosen: string | undefined,
+  isExact: boolean,
+) {
+  const inRoom = items.filter(({ to }) => to.roomId === context.roomId);
+  const inThread = inRoom.filter(({ to }) => to.root === context.root);
+  return (
+    inRoom.find(({ key }) => key === chosen) ??
+    inThread.find(({ to }) => to.seq === context.seq) ??
+    (isExact ? undefined : inThread[0])
+  );
+}
+
+export interface Selection<T extends Item = Item> {
+  /** The open conversation. It is part of the URL. */
+  readonly context: RoomRoute | undefined;
+  readonly selected: T | undefined;
+  /** The rows that the user is likely to open next, the most likely first. */
+  readonly upcoming: readonly T[];
+  select(item: T): void;
+  move(step: 1 | -1): void;
+  /**
+   * Call this before rows are removed. If one of them is selected, the selection advances. Returns a
+   * function that selects it again.
+   */
+  leave(removed: readonly T[]): () => void;
+}
+
+/**
+ * Derives the selected row from the URL. The focus follows it while the user navigates by keyboard.
+ * With `isExact`, a row stands only for its own message, not for the rest of its conversation.
+ */
+export function useSelection<T extends Item>(
+  items: readonly T[],
+  context: RoomRoute | undefined,
+  { isExact = false } = {},
+): Selection<T> {
+  const isNarrow = useWidth() === "narrow";
+  const [chosen, setChosen] = useState<string>();
+  const selected = context && findSelected(items, context, chosen, isExact);
+  const index = selected ? items.indexOf(selected) : -1;
+  const isMounted = useRef(false);
+  useEffect(() => {
+    isMounted.current = true;
+    addEventListener("focusin", rememberKeyboardUse);
+    return () => {
+      removeEventListener("focusin", rememberKeyboardUse);
+      isMounted.current = false;
+    };
+  }, []);
+
+  const resumes = useRef(!!context && readStorage(KEYBOARD_KEY, "sessionStorage") !== null);
+  const lastKey = useRef<string>(undefined);
+  const key = selected?.key;
+  useLayoutEffect(() => {
+    const row = rowElement(key ?? lastKey.current);
+    if (key && resumes.current) {
+      resumes.current = false;
+      startNavigating();
+    }
+    if (key) {
+      // A click must not move the row, even if it is only partly visible.
+      if (!row?.matches(":hover") || isNavigating()) {
+        row?.scrollIntoView({ block: "nearest" });
+      }
+      if (isNavigating()) {
+        row?.focus({ preventScroll: true });
+      }
+    } else if (lastKey.current && document.activeElement === document.body) {
+      focusList();
+      row?.focus({ preventScroll: true });
+    }
+    lastKey.current = key;
+  }, [key]);
+
+  const select = (item: T) => {
+    setChosen(item.key);
+    // All selections share one history entry, so Back returns to the list.
+    const isOpen = contextOf(parseRoute(location.pathname)) !== undefined;
+    navigate(withContext(item.to), isOpen ? "replace" : "push");
+  };
+  return {
+    context,
+    selected,
+    upcoming: selected ? [1, 2, -1].flatMap((step) => items[index + step] ?? []) : [],
+    select,
+    move(step) {
+      startNavigating();
+      const focused = items.find((item) => rowElement(item.key) === document.activeElement);
+      const item = selected ? (items[index + step] ?? selected) : (focused ?? items[0]);
+      if (item && item !== selected) {
+        select(item);
+      }
+      rowElement(item?.key)?.focus({ preventScroll: true });
+    },
+    leave(removed) {
+      if (!selected || !removed.some((item) => item.key === key)) {
+        return () => undefined;
+      }
+      // Opening a conversation marks it as read, so clearing a whole group opens none.
+      const next = removed.length === 1 && !isNarrow && (items[index + 1] ?? items[index - 1]);
+      if (next) {
+        select(next);
+      } else {
+        closeContext();
+      }
+      return () => isMounted.current && removed.length === 1 && select(selected);
+    },
+  };
+}

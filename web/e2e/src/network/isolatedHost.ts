@@ -1,0 +1,9 @@
+import { onTestFinished } from "vitest";
+import { Host } from "./host.js";
+
+/** Creates a host that can reach only the server, and that lasts for the current test. */
+export async function isolatedHost(url: string): Promise<Host> {
+  const host = await Host.isolated(url);
+  onTestFinished(() => host.close());
+  return host;
+}

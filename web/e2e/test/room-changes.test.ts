@@ -1,0 +1,97 @@
+import { expect, inject, test } from "vitest";
+import { sendMany } from "../src/accounts.js";
+import { composer, jump, message, NEW_CONTEXT, textIn } from "../src/browser.js";
+import { createReadRooms, instrument } from "../src/room-change.js";
+import { visitors } from "../src/visitors.js";
+
+const url = inject("url");
+const visit = visitors();
+const WINDOW = { ...NEW_CONTEXT, viewport: { width: 1360, height: 820 } };
+
+/** Opens the first of six rooms, one more than the app keeps mounted. */
+async function openSixRooms() {
+  const { reader, roomIds } = await createReadRooms(url, 6);
+  const room = (index: number) => roomIds[index] ?? "";
+  return { roomIds, room, ...(await instrument(await visit(reader, `/r/${room(0)}`, WINDOW))) };
+}
+
+test("a recent room opens without mounting a message, and an older one with few layouts", async () => {
+  const { roomIds, room, open, idle } = await openSixRooms();
+  for (const roomId of roomIds) {
+    await open(roomId);
+  }
+
+  await idle();
+  const recent = await open(room(4));
+  await idle();
+  const older = await open(room(0));
+  expect(recent.mountedRows).toBe(0);
+  expect(recent.commits).toBeLessThanOrEqual(2);
+  expect(recent.layouts).toBeLessThanOrEqual(3);
+  expect(older.mountedRows).toBeGreaterThan(0);
+  // This includes the rows outside the viewport, which are rendered after the first paint, and the editor.
+  expect(older.layouts).toBeLessThanOrEqual(7);
+});
+
+test("nodes and listeners do not grow over 200 room changes", { tags: "long" }, async () => {
+  const { room, open, size } = await openSixRooms();
+  // Each round opens both kept and evicted rooms.
+  const change = async (rounds: number) => {
+    for (let round = 0; round < rounds; round++) {
+      for (const index of [0, 1, 2, 1, 3, 2, 4, 3, 5, 4]) {
+        await open(room(index), round === rounds - 1 ? 8 : 4);
+      }
+    }
+    return size();
+  };
+
+  const before = await change(2);
+  const after = await change(20);
+
+  expect(after.nodes).toBeLessThanOrEqual(before.nodes);
+  // Background work that is in progress has a few listeners of its own.
+  await expect.poll(async () => (await size()).listeners).toBeLessThanOrEqual(before.listeners);
+});
+
+test("a hidden room reads and announces nothing, and reopens like a new visit", async () => {
+  const { reader, writer, roomIds } = await createReadRooms(url, 2);
+  const [kept = "", other = ""] = roomIds;
+  const page = await visit(reader, `/r/${kept}`, WINDOW);
+  const { open } = await instrument(page);
+  const hidden = page.locator("[data-hidden-pane]");
+  const unread = async () => (await reader.api.room(kept)).unread;
+  await composer(page).fill("A draft");
+  await open(other);
+
+  await sendMany(url, writer, kept, ["While hidden", `@${reader.username} too`]);
+  await hidden.getByText("While hidden").waitFor({ state: "attached" });
+  await sendMany(url, writer, other, ["While shown"]);
+  await expect.poll(async () => (await reader.api.room(other)).readSeq).toBe(61);
+  expect(await reader.api.room(kept)).toMatchObject({ unread: 2, mentions: [{ seq: 62 }] });
+  expect(await hidden.locator("#main, [aria-live], [data-message-input]").count()).toBe(0);
+  await hidden.locator("article").last().focus();
+  expect(await hidden.locator(":focus").count()).toBe(0);
+
+  expect((await open(kept)).mountedRows).toBe(0);
+  expect(await page.getByTestId("new-line").textContent()).toBe("2 new");
+  expect(await textIn(composer(page))).toBe("A draft");
+  await expect.poll(unread).toBe(0);
+
+  // Back restores the reading position. A click opens the end, without the old divider.
+  await page.getByRole("log").evaluate((log) => log.scrollBy(0, -900));
+  await jump(page).waitFor();
+  const topOfNote = async () => (await message(page, "Note 25 ").boundingBox())?.y;
+  const top = await topOfNote();
+  await open(other);
+  await page.goBack();
+  await jump(page).waitFor();
+  await expect.poll(topOfNote).toBe(top);
+  await open(other);
+  await open(kept);
+  await message(page, "While hidden").waitFor();
+  expect(await jump(page).count()).toBe(0);
+  expect(await page.getByTestId("new-line").count()).toBe(0);
+
+  await writer.api.removeMember(other, reader.userId);
+  await hidden.waitFor({ state: "detached" });
+});

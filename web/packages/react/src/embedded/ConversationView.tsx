@@ -1,0 +1,97 @@
+import { Suspense, useEffect, useState } from "react";
+import { createPortal } from "react-dom";
+import { CoveredContext } from "../browser/page";
+import { useChat, useChatState } from "../chat/context";
+import { CommandProvider } from "../commands/context";
+import { Layers } from "../conversation/Layers";
+import { MessageContexts } from "../conversation/MessageContexts";
+import { MessageDialogs } from "../features/messages/dialogs/MessageDialogs";
+import { useT } from "../i18n/i18n";
+import type { ConversationProps } from "../public/Conversation";
+import { useKodama } from "../public/context";
+import { useLoad } from "../requests/useLoad";
+import { Loading } from "../ui/Loading";
+import { Empty } from "../ui/Notice";
+import { usePortal } from "../ui/portal";
+import { RoomView } from "./RoomView";
+import { useLayerOwner } from "./useLayerOwner";
+
+/** Only the commands of bots are available, and they do not navigate. */
+const NO_COMMANDS = { load: async () => [], navigate: () => undefined };
+
+export default function ConversationView({ roomId, externalId, ...rest }: ConversationProps) {
+  const t = useT();
+  const found = useExternalRoom(roomId === undefined ? externalId : undefined);
+  const shownId = roomId ?? found;
+  const portal = usePortal();
+  const [ownsLayers, onUse] = useLayerOwner();
+  const [element, setElement] = useState<HTMLElement | null>(null);
+  const isInViewport = useIsInViewport(element);
+  const layersSlot =
+    ownsLayers &&
+    createPortal(
+      <Suspense>
+        <Layers />
+        <MessageDialogs />
+      </Suspense>,
+      portal,
+    );
+  return (
+    <MessageContexts extensions={useKodama().extensions}>
+      <CommandProvider {...NO_COMMANDS}>
+        <div
+          ref={setElement}
+          onPointerDownCapture={onUse}
+          onFocusCapture={onUse}
+          className="isolate flex min-h-0 flex-1 flex-col"
+        >
+          {shownId ? (
+            <CoveredContext value={!isInViewport}>
+              <RoomView key={shownId} {...rest} roomId={shownId} />
+            </CoveredContext>
+          ) : externalId !== undefined && found === undefined ? (
+            <Loading />
+          ) : (
+            <div className="m-auto">
+              <Empty title={t(shownId === undefined ? "list.select" : "room.gone")} />
+            </div>
+          )}
+        </div>
+        {layersSlot}
+      </CommandProvider>
+    </MessageContexts>
+  );
+}
+
+/** Returns the ID of the room with an external ID, null if the user has none, or undefined until that is known. */
+function useExternalRoom(externalId: string | undefined): string | null | undefined {
+  const chat = useChat();
+  const roomId = useChatState(({ rooms }) =>
+    externalId === undefined
+      ? undefined
+      : [...rooms.values()].find((room) => room.externalId === externalId)?.roomId,
+  );
+  const cursor = useChatState((state) => state.roomsCursor);
+  const isReady = useChatState((state) => state.roomsStatus === "ready");
+  const isSought = externalId !== undefined && roomId === undefined && isReady;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page has a new cursor
+  useLoad(() => chat.rooms.loadMore(), [chat, cursor], {
+    enabled: isSought && cursor !== undefined,
+  });
+  return isSought && cursor === undefined ? null : roomId;
+}
+
+/** Messages that the page has hidden or scrolled away must stay unread. */
+function useIsInViewport(element: Element | null): boolean {
+  const [isInViewport, setInViewport] = useState(false);
+  useEffect(() => {
+    const observer = new IntersectionObserver((entries) =>
+      setInViewport(entries.at(-1)?.isIntersecting ?? false),
+    );
+    if (element) {
+      observer.observe(element);
+    }
+    return () => observer.disconnect();
+  }, [element]);
+  return isInViewport;
+}

@@ -1,0 +1,61 @@
+import { type ReactNode, Suspense, useState } from "react";
+import { ChatProvider } from "../chat/context";
+import { LanguageProvider, useCurrentLanguage, useT } from "../i18n/i18n";
+import { directionOf } from "../i18n/languages";
+import { useKodama } from "../public/context";
+import { useConnection } from "../public/hooks";
+import { AvatarContext } from "../ui/avatars";
+import { Loading } from "../ui/Loading";
+import { PortalContext } from "../ui/portal";
+
+interface Props {
+  /** Whether to explain why the chat is unavailable. One component in a page is enough. */
+  readonly showsStatus?: boolean;
+  readonly children: ReactNode;
+}
+
+/** The inside of a component's root element. It renders its children while a user is signed in. */
+export function Frame(props: Props) {
+  return (
+    <LanguageProvider>
+      <TranslatedFrame {...props} />
+    </LanguageProvider>
+  );
+}
+
+function TranslatedFrame({ showsStatus, children }: Props) {
+  const t = useT();
+  const language = useCurrentLanguage();
+  const { chat } = useKodama();
+  const connection = useConnection();
+  const [portal, setPortal] = useState<HTMLElement | null>(null);
+  const status = {
+    connecting: !chat && t("embedded.connecting"),
+    online: false,
+    offline: t("embedded.offline"),
+    signed_out: t("embedded.signedOut"),
+  }[connection];
+  return (
+    <div lang={language} dir={directionOf(language)} className="flex min-w-0 flex-1 flex-col">
+      {showsStatus && (
+        <div role="status">
+          {status && (
+            <p className="comes-late bg-wash px-3 py-1.5 text-center text-fine text-ink-soft">
+              {status}
+            </p>
+          )}
+        </div>
+      )}
+      {chat && connection !== "signed_out" && (
+        <ChatProvider value={chat}>
+          <AvatarContext value={chat.avatars}>
+            <PortalContext value={portal}>
+              <Suspense fallback={<Loading />}>{children}</Suspense>
+            </PortalContext>
+          </AvatarContext>
+        </ChatProvider>
+      )}
+      <div ref={setPortal} className="relative z-1000" />
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+import type { Room } from "@kodama/client";
+import { ArrowLeft } from "lucide-react";
+import { Suspense, use, useId, useRef, useState, useSyncExternalStore } from "react";
+import { NavigationContext } from "../browser/navigation";
+import { CoveredContext } from "../browser/page";
+import type { RoomRoute } from "../browser/routes";
+import { useChatState } from "../chat/context";
+import { useRoomName } from "../chat/store/names";
+import { MESSAGE_SLOTS, Tools } from "../conversation/messageSlots";
+import { ThreadPane } from "../conversation/ThreadPane";
+import { RoomPage } from "../features/timeline/Conversation";
+import { useT } from "../i18n/i18n";
+import type { ConversationProps } from "../public/Conversation";
+import { IconButton } from "../ui/Button";
+import { Loading } from "../ui/Loading";
+import { roomNavigation } from "./roomNavigation";
+
+/** One room. An open thread covers it. */
+export function RoomView({
+  roomId,
+  onOpenRoom,
+  onBack,
+}: ConversationProps & { readonly roomId: string }) {
+  const t = useT();
+  const paneId = `kodama${useId()}`;
+  const room = useChatState(({ rooms }) => rooms.get(roomId));
+  const openRoom = useRef(onOpenRoom);
+  openRoom.current = onOpenRoom;
+  const [navigation] = useState(() => roomNavigation(roomId, (id) => openRoom.current?.(id)));
+  const { root, seq } = useSyncExternalStore(
+    navigation.onChange,
+    navigation.currentRoute,
+  ) as RoomRoute;
+  const hasThread = room !== undefined && root !== undefined;
+  const closeThread = () => {
+    navigation.navigate({ page: "room", roomId });
+    // The room is inert until the next render.
+    requestAnimationFrame(() => document.getElementById(paneId)?.focus({ preventScroll: true }));
+  };
+  return (
+    <NavigationContext value={navigation}>
+      {onBack && <Header room={room} onBack={onBack} />}
+      <div className="relative flex min-h-0 flex-1">
+        <div inert={hasThread} className="flex min-w-0 flex-1">
+          <CoveredContext value={use(CoveredContext) || hasThread}>
+            <RoomPage
+              roomId={roomId}
+              seq={hasThread ? undefined : seq}
+              threadSeq={root}
+              paneId={paneId}
+              messageSlots={MESSAGE_SLOTS}
+              Tools={Tools}
+            />
+          </CoveredContext>
+        </div>
+        {hasThread && (
+          <section
+            data-part="panel"
+            aria-label={t("thread.title")}
+            className="absolute inset-0 z-30 flex flex-col bg-paper px-[max(0px,50%-24rem)] [--around:var(--paper)]"
+          >
+            <Suspense fallback={<Loading onClose={closeThread} />}>
+              <ThreadPane key={root} room={room} rootSeq={root} seq={seq} onClose={closeThread} />
+            </Suspense>
+          </section>
+        )}
+      </div>
+    </NavigationContext>
+  );
+}
+
+function Header({
+  room,
+  onBack,
+}: {
+  readonly room: Room | undefined;
+  readonly onBack: () => void;
+}) {
+  const t = useT();
+  return (
+    <div className="flex shrink-0 items-center gap-1 border-b border-line p-1">
+      <IconButton label={t("app.toList")} onClick={() => onBack()}>
+        <ArrowLeft size={20} aria-hidden="true" />
+      </IconButton>
+      {room && <RoomName room={room} />}
+    </div>
+  );
+}
+
+function RoomName({ room }: { readonly room: Room }) {
+  return (
+    <bdi translate="no" className="truncate text-base font-bold">
+      {useRoomName(room)}
+    </bdi>
+  );
+}

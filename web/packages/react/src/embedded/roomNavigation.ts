@@ -1,0 +1,33 @@
+import { host } from "../browser/host";
+import { type Navigation, NO_NAVIGATION } from "../browser/navigation";
+import { pathOf, type Route } from "../browser/routes";
+
+/** Navigates between the messages and threads of one room, in memory. Other rooms go to `openRoom`. */
+export function roomNavigation(roomId: string, openRoom: (roomId: string) => void): Navigation {
+  let current: Route = { page: "room", roomId };
+  const events = new EventTarget();
+  const on = (type: string) => (listener: () => void) => {
+    events.addEventListener(type, listener);
+    return () => events.removeEventListener(type, listener);
+  };
+  return {
+    ...NO_NAVIGATION,
+    navigate(route) {
+      if (route.page !== "room") {
+        return;
+      }
+      if (route.roomId !== roomId) {
+        openRoom(route.roomId);
+      } else if (pathOf(route) === pathOf(current)) {
+        events.dispatchEvent(new Event("revisit"));
+      } else {
+        current = route;
+        events.dispatchEvent(new Event("change"));
+      }
+    },
+    pathOf: (route) => host.origin + pathOf(route),
+    currentRoute: () => current,
+    onChange: on("change"),
+    onRevisit: on("revisit"),
+  };
+}

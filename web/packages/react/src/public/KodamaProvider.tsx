@@ -1,0 +1,67 @@
+import type { Message } from "@kodama/client";
+import {
+  type ComponentType,
+  type ReactNode,
+  useEffect,
+  useEffectEvent,
+  useMemo,
+  useState,
+} from "react";
+import type { Chat } from "../chat/chat";
+import { KodamaContext, type Runtime } from "./context.js";
+
+export interface KodamaProviderProps {
+  /** The URL of the Kodama server, such as `https://chat.example.com`. */
+  readonly baseUrl: string;
+  /**
+   * Your token endpoint. It returns the signed-in user's access token as plain text, or 401 or 403
+   * if no user is signed in. Every other failure is retried.
+   */
+  readonly tokenUrl: string;
+  /** Sends the requests to `tokenUrl`, for example with your application's credentials. */
+  readonly tokenFetch?: typeof fetch | undefined;
+  /** The components that show your own message types, by `messageType`. */
+  readonly messageTypes?:
+    | Readonly<Record<string, ComponentType<{ readonly message: Message }>>>
+    | undefined;
+  /** A BCP 47 tag. Default: the page's `lang`. If Kodama lacks that language, the browser's. */
+  readonly language?: string | undefined;
+  readonly children?: ReactNode;
+}
+
+/**
+ * Connects to Kodama as the user of `tokenUrl`, and renders no element of its own. Use one in a
+ * page, and change its `key` when the user changes.
+ */
+export function KodamaProvider(props: KodamaProviderProps): ReactNode {
+  const { baseUrl, tokenUrl, language, messageTypes } = props;
+  const [runtime, setRuntime] = useState<Runtime>();
+  const [session, setSession] = useState<Chat | "signedOut">();
+  const tokenFetch = useEffectEvent<typeof fetch>((...request) =>
+    (props.tokenFetch ?? fetch)(...request),
+  );
+
+  useEffect(() => {
+    loadRuntime(language).then(setRuntime, reportError);
+  }, [language]);
+  useEffect(() => {
+    const close = runtime?.connect({ baseUrl, tokenUrl, tokenFetch }, setSession);
+    return () => {
+      close?.();
+      setSession(undefined);
+    };
+  }, [runtime, baseUrl, tokenUrl]);
+
+  const extensions = useMemo(() => ({ messageTypes }), [messageTypes]);
+  const kodama = useMemo(() => {
+    const isSignedOut = session === "signedOut";
+    return { runtime, chat: isSignedOut ? undefined : session, isSignedOut, extensions };
+  }, [runtime, session, extensions]);
+  return <KodamaContext value={kodama}>{props.children}</KodamaContext>;
+}
+
+async function loadRuntime(language: string | undefined): Promise<Runtime> {
+  const runtime = await import("../embedded/runtime");
+  await runtime.switchLanguage(language ?? document.documentElement.lang);
+  return runtime;
+}

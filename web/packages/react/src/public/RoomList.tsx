@@ -1,0 +1,26 @@
+import type { Room } from "@kodama/client";
+import type { ReactNode } from "react";
+import { useKodama } from "./context.js";
+
+export interface RoomListProps {
+  /** The ID of the highlighted room. */
+  readonly selected?: string | undefined;
+  readonly onSelect: (roomId: string) => void;
+  /** Returns a line that appears below a room's name, such as an order number. */
+  readonly subtitle?: ((room: Room) => ReactNode) | undefined;
+  readonly className?: string | undefined;
+}
+
+/** The user's rooms, most recently active first, with their last messages and unread counts. */
+export function RoomList({ className = "", ...props }: RoomListProps): ReactNode {
+  const { runtime } = useKodama();
+  return (
+    <div className={`kodama kodama-room-list ${className}`}>
+      {runtime && (
+        <runtime.Frame>
+          <runtime.RoomListView {...props} />
+        </runtime.Frame>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+import { createContext, use } from "react";
+import type { Chat } from "../chat/chat";
+import type { Extensions } from "../chat/extensions";
+
+export type Runtime = typeof import("../embedded/runtime");
+
+export interface Kodama {
+  /** Present once the code and the texts have loaded. */
+  readonly runtime: Runtime | undefined;
+  /** Present once the user is known. */
+  readonly chat: Chat | undefined;
+  /** Whether the token endpoint reported at the start that no user is signed in. */
+  readonly isSignedOut: boolean;
+  readonly extensions: Extensions;
+}
+
+export const KodamaContext = createContext<Kodama | null>(null);
+
+export function useKodama(): Kodama {
+  const kodama = use(KodamaContext);
+  if (kodama === null) {
+    throw new Error("Kodama's components and hooks must be inside a <KodamaProvider>.");
+  }
+  return kodama;
+}

@@ -1,0 +1,8 @@
+import { createContext, use } from "react";
+
+/** The element that contains dialogs and menus, if it is not the page's body. */
+export const PortalContext = createContext<HTMLElement | null>(null);
+
+export function usePortal(): HTMLElement {
+  return use(PortalContext) ?? document.body;
+}

@@ -1,0 +1,42 @@
+import { join } from "node:path";
+import tailwindcss from "@tailwindcss/vite";
+import react from "@vitejs/plugin-react";
+import { defineConfig } from "vite";
+import { checkBrowserSupport } from "./build/browsers/plugin.ts";
+import { BUILD_TARGET } from "./build/browsers/versions.ts";
+import { emoji } from "./build/emoji.ts";
+import { scopedStyles } from "./build/scope.ts";
+import { FROM_SOURCES, SOURCE } from "./build/sources.ts";
+import { textsOf } from "./build/texts/catalogs.ts";
+import { texts } from "./build/texts/plugin.ts";
+import { findUsage } from "./build/texts/usage.ts";
+import manifest from "./package.json" with { type: "json" };
+
+const usedTexts = findUsage(join(SOURCE, "index"), Object.keys(textsOf("en")));
+/** The client is bundled, so that its version always matches. */
+const external = [...Object.keys(manifest.dependencies), "react", "react-dom"];
+
+export default defineConfig({
+  base: "./",
+  plugins: [
+    react(),
+    tailwindcss(),
+    emoji(),
+    texts((key) => usedTexts.has(key)),
+    scopedStyles(),
+    checkBrowserSupport(),
+  ],
+  resolve: FROM_SOURCES,
+  build: {
+    target: BUILD_TARGET,
+    lib: { entry: { index: "src/index.ts", styles: "src/styles.css" }, formats: ["es"] },
+    cssCodeSplit: true,
+    cssMinify: true,
+    reportCompressedSize: false,
+    rolldownOptions: {
+      external: (id) => external.some((name) => id === name || id.startsWith(`${name}/`)),
+      // Marks the entry as client code for React Server Components.
+      output: { postBanner: ({ isEntry }) => (isEntry ? '"use client";' : "") },
+    },
+  },
+});
