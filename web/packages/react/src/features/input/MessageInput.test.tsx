@@ -49,6 +49,13 @@ function show(text = "") {
   return { box, paste, stored, ...handlers };
 }
 
+async function showWith(richText: boolean, text: string) {
+  addLayoutStubs();
+  await loadEditor();
+  usePreferences.setState({ richText });
+  return show(text);
+}
+
 describe("the text area", () => {
   test.each([
     ["- rake", "- rake\n- "],
@@ -106,16 +113,36 @@ describe("the text area", () => {
   });
 });
 
+describe("a key that arrives before the selectionchange event", () => {
+  async function pressAfterSelecting(text: string, key: KeyboardEventInit) {
+    const input = await showWith(true, text);
+    const firstLine = input.box.querySelector("p")?.firstChild as Text;
+    getSelection()?.setBaseAndExtent(firstLine, 0, firstLine, firstLine.length);
+    fireEvent.keyDown(input.box, key);
+    return input;
+  }
+
+  test("formats the new selection", async () => {
+    const { stored } = await pressAfterSelecting("ls", { key: "e", code: "KeyE", ctrlKey: true });
+    expect(stored()).toBe("`ls`");
+  });
+
+  test("links the new selection", async () => {
+    await pressAfterSelecting("docs", { key: "k", code: "KeyK", ctrlKey: true });
+    expect(screen.getAllByRole("textbox")).toHaveLength(2);
+  });
+
+  test("does not send from a list", async () => {
+    const { onSubmit } = await pressAfterSelecting("- a\n- b\n\nc", { key: "Enter" });
+    expect(onSubmit).not.toHaveBeenCalled();
+  });
+});
+
 describe.each([
   ["text area", false],
   ["editor", true],
 ])("the %s", (_, richText) => {
-  const open = async (text = "") => {
-    addLayoutStubs();
-    await loadEditor();
-    usePreferences.setState({ richText });
-    return show(text);
-  };
+  const open = (text = "") => showWith(richText, text);
 
   test.each([
     ["https://example.com/a", "<img src=a>", 1],

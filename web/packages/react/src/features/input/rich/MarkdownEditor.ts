@@ -155,7 +155,16 @@ export class MarkdownEditor implements Field {
   }
 
   usesKey(key: "Enter" | "Tab" | "Shift+Tab"): boolean {
-    return { Enter: continuesBlock, Tab: indent, "Shift+Tab": unindent }[key](this.view.state);
+    return { Enter: continuesBlock, Tab: indent, "Shift+Tab": unindent }[key](this.readState());
+  }
+
+  /**
+   * Returns the state with the current selection, for input that is handled before ProseMirror sees
+   * it. The browser reports a new selection in a later task, which can follow the input.
+   */
+  readState(): EditorState {
+    document.dispatchEvent(new Event("selectionchange"));
+    return this.view.state;
   }
 
   /** Makes a change for a button or a suggestion, which may interrupt a composition. */
@@ -222,14 +231,8 @@ export class MarkdownEditor implements Field {
       return false;
     }
     event.preventDefault();
-    this.#readSelection();
-    this.view.dispatch(pasteText(this.view.state, sanitizeText(text.replace(/\r\n?/g, "\n"))));
+    this.view.dispatch(pasteText(this.readState(), sanitizeText(text.replace(/\r\n?/g, "\n"))));
     return true;
-  }
-
-  /** The browser reports a new selection in a later task, which can follow the input. */
-  #readSelection(): void {
-    document.dispatchEvent(new Event("selectionchange"));
   }
 
   #toggleCheckbox(event: MouseEvent): boolean {
@@ -256,7 +259,6 @@ export class MarkdownEditor implements Field {
   #transfer(event: Event, data: DataTransfer | null): boolean {
     event.preventDefault();
     if (data && this.view.editable) {
-      this.#readSelection();
       this.#paste(readTransfer(data));
     }
     return true;
@@ -264,7 +266,7 @@ export class MarkdownEditor implements Field {
 
   #paste({ text, html }: Transferred): void {
     const { view } = this;
-    const before = view.state;
+    const before = this.readState();
     const isTooComplex = !isParsable(html);
     const formatted = pasteFormatted(before, text, isTooComplex ? "" : html, this.#owner.names());
     // A spreadsheet ends even one cell with a line break.

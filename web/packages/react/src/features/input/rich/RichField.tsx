@@ -94,8 +94,9 @@ export default function RichField(props: RichFieldProps) {
     name === "link" ? setLinking(true) : current.current?.run(toggleFormat(name));
   const onKeyDown = (event: KeyboardEvent) => {
     const name = formatShortcutOf(event);
+    const now = name && current.current?.readState();
     // Without a selection or a link, Ctrl+K opens the command palette.
-    if (name && (name !== "link" || link || state?.selection.empty === false)) {
+    if (now && (name !== "link" || !now.selection.empty || linkAt(now))) {
       event.preventDefault();
       event.stopPropagation();
       format(name);
