@@ -1,5 +1,7 @@
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { Upload, type UploadOptions } from "tus-js-client";
-import { expect } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { account } from "./accounts.js";
 
 interface Sent {
@@ -37,4 +39,44 @@ export async function tusUploader(url: string) {
   }
 
   return { ann, roomId, send, expectKept };
+}
+
+/**
+ * Starts a TCP proxy to a server, and returns its URL. When a connection has sent `maxBytes`, the
+ * proxy stops forwarding, waits for `onLimit` and cuts the connection. The progress events of the
+ * tus client cannot trigger that, because they are 100 ms apart.
+ */
+export async function cuttingProxy(
+  url: string,
+  maxBytes: number,
+  onLimit: () => unknown,
+): Promise<string> {
+  const sockets = new Set<Socket>();
+  const proxy = createServer((client) => {
+    const upstream = connect(Number(new URL(url).port), "127.0.0.1");
+    const cut = () => {
+      client.destroy();
+      upstream.destroy();
+    };
+    for (const socket of [client, upstream]) {
+      sockets.add(socket);
+      socket.on("error", cut);
+    }
+    client.pipe(upstream).pipe(client);
+    client.on("data", async function checkLimit() {
+      if (client.bytesRead >= maxBytes) {
+        client.off("data", checkLimit).unpipe(upstream);
+        await onLimit();
+        cut();
+      }
+    });
+  });
+  onTestFinished(() => {
+    proxy.close();
+    for (const socket of sockets) {
+      socket.destroy();
+    }
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  return `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
 }

@@ -28,7 +28,7 @@ import {
 } from "../src/calls.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
-import { tusUploader } from "../src/tus.js";
+import { cuttingProxy, tusUploader } from "../src/tus.js";
 
 const ALLOW_LOOPBACK = "--outbound.allowed-networks=127.0.0.1";
 
@@ -131,16 +131,17 @@ test("a call survives a server restart, and completes an ICE restart that began 
 });
 
 test("an upload resumes after a server crash", async () => {
-  const { send, expectKept } = await tusUploader(server.url);
+  const { roomId, send, expectKept } = await tusUploader(server.url);
   const bytes = randomBytes(60_000_000);
   let restarted: Promise<void> | undefined;
+  // The kernel can buffer 36 MiB of this, so the server has stored its first part of 8 MiB.
+  const proxy = await cuttingProxy(server.url, 50_000_000, () => {
+    restarted ??= server.kill().then(() => server.run(ALLOW_LOOPBACK));
+    return restarted;
+  });
   const offsets: number[] = [];
   const { fileId } = send(bytes, "crash.bin", {
-    onProgress: (sent) => {
-      if (sent > 30_000_000 && restarted === undefined) {
-        restarted = server.kill().then(() => server.run(ALLOW_LOOPBACK));
-      }
-    },
+    endpoint: `${proxy}/api/v1/rooms/${roomId}/uploads`,
     onAfterResponse: (request, response) => {
       if (request.getMethod() === "HEAD" && response.getStatus() === 200) {
         offsets.push(Number(response.getHeader("Upload-Offset")));

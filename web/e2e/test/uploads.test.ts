@@ -1,14 +1,7 @@
 import { randomBytes } from "node:crypto";
-import {
-  type AddressInfo,
-  createServer,
-  connect as dial,
-  type Server,
-  type Socket,
-} from "node:net";
 import type { PreviousUpload } from "tus-js-client";
 import { expect, inject, test } from "vitest";
-import { tusUploader } from "../src/tus.js";
+import { cuttingProxy, tusUploader } from "../src/tus.js";
 
 const url = inject("url");
 const { ann, roomId, send, expectKept } = await tusUploader(url);
@@ -48,47 +41,13 @@ test("resumes after a pause, also from another client", async () => {
   expect(before[0]).toBeGreaterThanOrEqual(10_000_000);
 });
 
-/** Starts a TCP proxy to the server whose connections can be cut. */
-async function line(): Promise<{ readonly port: number; cut(): void; close(): void }> {
-  const sockets = new Set<Socket>();
-  const between: Server = createServer((client) => {
-    const there = dial(Number(new URL(url).port), "127.0.0.1");
-    for (const socket of [client, there]) {
-      sockets.add(socket);
-      socket.on("error", () => undefined);
-    }
-    client.pipe(there).pipe(client);
-  });
-  await new Promise<void>((resolve) => between.listen(0, "127.0.0.1", resolve));
-  const cut = () => {
-    for (const socket of sockets) {
-      socket.destroy();
-    }
-  };
-  return {
-    port: (between.address() as AddressInfo).port,
-    cut,
-    close: () => {
-      cut();
-      between.close();
-    },
-  };
-}
-
 test("resumes after the connection is cut", async () => {
   const bytes = randomBytes(40_000_000);
-  const between = await line();
   let cuts = 0;
+  const proxy = await cuttingProxy(url, 12_000_000, () => cuts++);
   const { fileId } = send(bytes, "cut.bin", {
-    endpoint: `http://127.0.0.1:${between.port}/api/v1/rooms/${roomId}/uploads`,
-    onProgress: (sent) => {
-      if (sent > (cuts + 1) * 12_000_000) {
-        cuts++;
-        between.cut();
-      }
-    },
+    endpoint: `${proxy}/api/v1/rooms/${roomId}/uploads`,
   });
   await expectKept(await fileId, bytes);
   expect(cuts).toBeGreaterThan(1);
-  between.close();
 });
