@@ -61,9 +61,14 @@ test("the holiday data opens with two requests, stays small, and each group is c
     .waitFor();
   expect(await page.title()).toContain(`(${forUser})`);
   const channels = page.getByRole("group", { name: "Channels" });
+  const marked = page.waitForResponse(/inbox\/read$/);
   await button(channels, "Mark as read").click();
   await channels.waitFor({ state: "detached" });
-  await expect.poll(async () => (await unreadOf(ann))[0]).toBeLessThan(HOLIDAY.unreadMessages);
+  await marked;
+  expect((await unreadOf(ann))[0]).toBeLessThan(HOLIDAY.unreadMessages);
+  // The new name follows the `read` frames, which would hide the rooms again after the undo.
+  await ann.api.updateMe({ displayName: "Ann Lee" });
+  await sidebar(page).getByText("Ann Lee").waitFor();
   expect(await page.title()).toContain(`(${forUser})`);
   await page.keyboard.press("z");
   await expect.poll(() => unreadOf(ann)).toEqual(everything);
