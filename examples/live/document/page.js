@@ -57,7 +57,6 @@ client.start();
 await follow({ client, api: session.api, userId: session.user.userId }, "ROOM", doc);
 
 const awareness = new Awareness(doc);
-awareness.setLocalState({ name: me.name, line: 1 });
 const events = liveEvents(client);
 events.watch("ROOM", ({ name, data, from }) => {
   if (name === "awareness" && data !== null) applyAwarenessUpdate(awareness, fromText(data), from);
@@ -70,8 +69,13 @@ awareness.on("update", (_, origin) => {
   const all = [...awareness.getStates()].filter(([id]) => id !== doc.clientID);
   others.textContent = all.map(([, one]) => `${one.name} is on line ${one.line}`).join(", ");
 });
-document.onselectionchange = () =>
-  awareness.setLocalStateField("line", text.value.slice(0, text.selectionStart).split("\n").length);
+document.onselectionchange = shareCursor;
+shareCursor();
+
+function shareCursor() {
+  const line = text.value.slice(0, text.selectionStart).split("\n").length;
+  awareness.setLocalState({ name: me.name, line });
+}
 
 /** Caches the resources that were loaded before the service worker was active. */
 async function keepPage() {
