@@ -180,7 +180,7 @@ function SignedIn({
   }, [session, userId]);
   const language = useLanguage((state) => state.language);
   useEffect(() => {
-    syncLocale(session.api, userId, language);
+    void syncLocale(session.api, userId, language);
     renewPush(session.api, userId, language).catch(() => {
       // The push subscription is unchanged, and the settings page shows its state.
     });

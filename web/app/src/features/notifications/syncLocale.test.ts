@@ -12,8 +12,7 @@ test("reports the locale only after a change or a failure", async () => {
 
   for (const timeZone of ["Asia/Tokyo", "Asia/Tokyo", "Asia/Tokyo", "Europe/Berlin"]) {
     device.mockReturnValue({ ...options, timeZone });
-    syncLocale({ setLocale } as unknown as KodamaApi, "1", "ja");
-    await Promise.allSettled(setLocale.mock.results.map(({ value }) => value));
+    await syncLocale({ setLocale } as unknown as KodamaApi, "1", "ja");
   }
 
   expect(setLocale.mock.calls).toEqual([
@@ -22,4 +21,15 @@ test("reports the locale only after a change or a failure", async () => {
     ["ja", "Europe/Berlin"],
   ]);
   device.mockRestore();
+});
+
+test("ends with the language that was chosen last", async () => {
+  const setLocale = vi.fn().mockResolvedValue(undefined);
+  const choose = (language: "en" | "ja") =>
+    syncLocale({ setLocale } as unknown as KodamaApi, "2", language);
+
+  await choose("ja");
+  await Promise.all([choose("en"), choose("ja")]);
+
+  expect(setLocale.mock.calls.map(([language]) => language)).toEqual(["ja", "en", "ja"]);
 });

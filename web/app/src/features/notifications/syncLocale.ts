@@ -4,14 +4,19 @@ import type { Language } from "@kodama/react/internal/i18n/i18n";
 
 const KEY = "kodama.locale";
 
+/** Reports run in order, so that the server keeps the last choice. */
+let queue = Promise.resolve();
+
 /** Reports the language and time zone, unless this browser has already reported the same ones. */
-export function syncLocale(api: KodamaApi, userId: string, language: Language): void {
+export function syncLocale(api: KodamaApi, userId: string, language: Language): Promise<void> {
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
   const synced = `${userId} ${language} ${timeZone}`;
-  if (readStorage(KEY) !== synced) {
-    api.setLocale(language, timeZone).then(
-      () => writeStorage(KEY, synced),
-      () => undefined, // The next page load tries again.
-    );
-  }
+  const report = async () => {
+    if (readStorage(KEY) !== synced) {
+      await api.setLocale(language, timeZone);
+      writeStorage(KEY, synced);
+    }
+  };
+  queue = queue.then(report).catch(() => undefined); // The next page load tries again.
+  return queue;
 }
