@@ -1,6 +1,6 @@
-import { render, screen } from "@testing-library/react";
+import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
-import { focusComposer, hasKeyboard } from "./focus";
+import { focusComposer, hasKeyboard, isWorkingInList } from "./focus";
 
 /** Stubs `matchMedia` for a device with this pointer type. */
 function device(pointer: "fine" | "coarse" | "none"): void {
@@ -38,4 +38,19 @@ it("focuses the composer of the conversation in which a message was edited", () 
   expect(document.activeElement).toBe(field("Room"));
   focusComposer(field("Edit in the thread"));
   expect(document.activeElement).toBe(field("Thread"));
+});
+
+it("leaves the focus in a list's field, unless the user has tapped a row", () => {
+  render(
+    <div data-part="rows">
+      <input type="search" />
+      <a href="/r/1" data-row>
+        Garden
+      </a>
+    </div>,
+  );
+  screen.getByRole("searchbox").focus();
+  expect(isWorkingInList()).toBe(true);
+  fireEvent.pointerDown(screen.getByRole("link"));
+  expect(isWorkingInList()).toBe(false);
 });

@@ -1,5 +1,5 @@
 import { host } from "../browser/host";
-import { isNavigating } from "../browser/inputMode";
+import { FIELDS, isNavigating, lastClicked } from "../browser/inputMode";
 
 /** The text area or the rich text editor in which the user writes a message. */
 export const MESSAGE_INPUT = "[data-message-input]";
@@ -68,7 +68,13 @@ export function focusComposer(field: Element | null | undefined): void {
   mainRegion()?.focus();
 }
 
-/** Whether the user moves through a list by keyboard. The conversation beside it then leaves the focus there. */
-export function isMovingThroughRows(): boolean {
-  return isNavigating() && !!document.activeElement?.closest("[data-part=rows]");
+/**
+ * Whether the user moves through a list by keyboard, or types in its field. The conversation beside
+ * it can load late, and then leaves the focus there.
+ */
+export function isWorkingInList(): boolean {
+  const { activeElement } = document;
+  // A tap on a row does not always blur the field.
+  const isInField = !!activeElement?.matches(FIELDS) && !lastClicked()?.closest("[data-row]");
+  return (isNavigating() || isInField) && !!activeElement?.closest("[data-part=rows]");
 }

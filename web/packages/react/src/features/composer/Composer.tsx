@@ -13,7 +13,7 @@ import { host } from "../../browser/host";
 import { useChat, useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { useT } from "../../i18n/i18n";
-import { hasKeyboard, hasText, isMovingThroughRows } from "../../ui/focus";
+import { hasKeyboard, hasText, isWorkingInList } from "../../ui/focus";
 import { lazyComponent } from "../../ui/lazy";
 import { keyComboOf } from "../../ui/shortcuts";
 import { DropOverlay } from "../attachments/DropOverlay";
@@ -122,7 +122,7 @@ export function Composer({
     // application's page keeps its focus.
     const { activeElement } = document;
     const isTyping = lastTyped?.current?.element === activeElement && hasText(activeElement);
-    if (hasKeyboard() && !isTyping && !isMovingThroughRows() && (isReply || !host.isEmbedded)) {
+    if (hasKeyboard() && !isTyping && !isWorkingInList() && (isReply || !host.isEmbedded)) {
       field.current?.focus();
     }
   }, [isReply]);

@@ -1,7 +1,7 @@
 import { use, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { useNavigation } from "../../../browser/navigation";
 import { HiddenContext } from "../../../browser/page";
-import { isMovingThroughRows } from "../../../ui/focus";
+import { isWorkingInList } from "../../../ui/focus";
 import type { Row } from "../rows";
 import type { ScrollView } from "./scrollAnchor";
 import type { ScrollState } from "./useVirtualRows";
@@ -111,7 +111,7 @@ function isOnScreen(key: string, { rows, offset, viewport }: ScrollView): boolea
 
 /** Focuses a message, for its shortcuts and for screen readers, and highlights it briefly. */
 export function highlight(message: HTMLElement): void {
-  if (!isMovingThroughRows()) {
+  if (!isWorkingInList()) {
     message.focus({ preventScroll: true });
   }
   const [from, to] = [{ backgroundColor: HIGHLIGHT_COLOR }, { backgroundColor: "transparent" }];
