@@ -1,7 +1,7 @@
 import { contextOf, type Route } from "@kodama/react/internal/browser/routes";
 import { focusPage } from "@kodama/react/internal/ui/focus";
 import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
-import { useEffect } from "react";
+import { useLayoutEffect } from "react";
 import { navigate } from "../browser/router";
 import { redirectTyping } from "../features/composer/redirectTyping";
 
@@ -44,8 +44,8 @@ export function usePageShortcuts(
   route: Route,
   show: (overlay: "shortcuts" | "switcher") => void,
 ): void {
-  useEffect(() => redirectTyping(route.page === "room"), [route.page]);
-  useEffect(
+  useLayoutEffect(() => redirectTyping(route.page === "room"), [route.page]);
+  useLayoutEffect(
     () =>
       onShortcuts({
         nextPart: () => focusRegion(1),

@@ -6,7 +6,7 @@ import { Link } from "@kodama/react/internal/ui/Link";
 import { Loading } from "@kodama/react/internal/ui/Loading";
 import { Empty } from "@kodama/react/internal/ui/Notice";
 import { ArrowLeft, CircleHelp } from "lucide-react";
-import { Suspense, useEffect } from "react";
+import { Suspense, useLayoutEffect } from "react";
 import { BASE } from "../../browser/base";
 import { navigate } from "../../browser/router";
 import { Page } from "../../ui/Page";
@@ -41,7 +41,8 @@ export default function AdminPage({ route: requested }: { readonly route: AdminR
   });
   const { section, part } = find(allowed, route);
   const isUnknown = canAdminister && find(ADMIN_SECTIONS, route).part === undefined;
-  useEffect(() => {
+  // A passive effect could follow a click on a section, and undo it.
+  useLayoutEffect(() => {
     if (pathOf(route) !== pathOf(requested)) {
       navigate(route, "replace");
     }

@@ -11,7 +11,6 @@ import {
   type KeyboardEvent,
   type ReactNode,
   type Ref,
-  useEffect,
   useEffectEvent,
   useLayoutEffect,
   useRef,
@@ -197,7 +196,7 @@ function useConversationExits({ context, selected }: Selection, isCovered: boole
     return isThread;
   });
   const isOpen = context !== undefined;
-  useEffect(() => (isOpen ? onShortcuts({ close: () => onEscape() }) : undefined), [isOpen]);
-  useEffect(() => interceptNavigation((to) => intercept(to)), []);
+  useLayoutEffect(() => (isOpen ? onShortcuts({ close: () => onEscape() }) : undefined), [isOpen]);
+  useLayoutEffect(() => interceptNavigation((to) => intercept(to)), []);
   return close;
 }

@@ -111,7 +111,8 @@ export function isShortcut(event: KeyboardEvent, where: Scope): boolean {
 
 /**
  * Registers handlers for the global shortcuts, or for those of one context. A handler that returns
- * `false` leaves the event to other handlers. Returns a function that unregisters them.
+ * `false` leaves the event to other handlers. Returns a function that unregisters them. Call it in a
+ * layout effect, because a key press can come before the passive effects of a visible page.
  */
 export function onShortcuts<W extends Scope = "always">(
   actions: { readonly [Name in NameOf<W>]?: (event: KeyboardEvent) => unknown },

@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { useLayoutEffect } from "react";
 
 const LONG_PRESS_MS = 450;
 /** A touch that moves more than this many pixels is a scroll. */
@@ -9,7 +9,7 @@ export function useLongPress<T extends object>(
   find: (target: EventTarget | null) => T | null | undefined,
   onLongPress: (held: T) => void,
 ): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let from = { x: 0, y: 0 };
     let isHeld = false;

@@ -1,6 +1,6 @@
 import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
 import { useLongPress } from "@kodama/react/internal/ui/useLongPress";
-import { useEffect } from "react";
+import { useLayoutEffect } from "react";
 import { create } from "zustand";
 
 export interface MenuTarget {
@@ -36,6 +36,6 @@ function openForRow(event: Pick<Event, "target" | "preventDefault">): boolean {
 export function useRowMenu() {
   useLongPress(rowAt, openRoomMenu);
   // macOS does not turn the key into a `contextmenu` event.
-  useEffect(() => onShortcuts({ roomMenu: openForRow }), []);
+  useLayoutEffect(() => onShortcuts({ roomMenu: openForRow }), []);
   return { onContextMenu: openForRow };
 }

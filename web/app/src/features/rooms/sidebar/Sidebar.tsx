@@ -9,7 +9,7 @@ import { useListNavigation } from "@kodama/react/internal/ui/listNavigation";
 import { Menu } from "@kodama/react/internal/ui/Menu";
 import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
 import { ListFilter, PenLine } from "lucide-react";
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useLayoutEffect } from "react";
 import { useStore } from "zustand";
 import { BASE } from "../../../browser/base";
 import { useTeamName } from "../../../browser/teamName";
@@ -64,7 +64,7 @@ export function Sidebar({
   );
   usePrefetch(nextUnread(unread, openRoomId, 1)?.roomId);
   const choices = useListNavigation<HTMLElement>();
-  useEffect(() => {
+  useLayoutEffect(() => {
     const go = (next: Room | undefined) => {
       if (next) {
         navigate(routeTo(next));

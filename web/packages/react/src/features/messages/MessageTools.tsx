@@ -223,7 +223,7 @@ function useMessageShortcuts(
 ): void {
   const chat = useChat();
   const navigation = useNavigation();
-  useEffect(() => {
+  useLayoutEffect(() => {
     const focused = () => {
       const { activeElement } = document;
       return activeElement?.matches("article")
