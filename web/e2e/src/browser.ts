@@ -286,7 +286,7 @@ export async function numberedMessages(visitor: Visitor): Promise<readonly strin
 export async function chooseForMessage(page: Page, text: string, item: string): Promise<void> {
   await messageToolsReady(page);
   await message(page, text).hover();
-  await openMenu(page, () => button(page.getByRole("toolbar"), "More").click());
+  await openMenu(page, () => button(message(page, text), "More").click());
   const target = page.getByRole("menuitem", { name: item });
   if ((await target.count()) === 0) {
     await page.getByRole("menuitem", { name: "More actions" }).click();

@@ -4,6 +4,7 @@ import { beforeAll, expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
+  button,
   chooseForMessage,
   composer,
   message,
@@ -59,7 +60,7 @@ const act = (page: Page, name: string) =>
 
 async function choose(page: Page, text: string, name: string): Promise<void> {
   await message(page, text).hover();
-  await act(page, "More").click();
+  await button(message(page, text), "More").click();
   await page.getByRole("menuitem", { name }).click();
 }
 

@@ -52,9 +52,10 @@ class Traffic {
 
   async start(): Promise<void> {
     const page = this.#page;
+    // A script that loads late can make requests too.
     page.on(
       "request",
-      (request) => request.url().includes("/api/") && this.#requests.push(request),
+      (request) => /\/api\/|\.js$/.test(request.url()) && this.#requests.push(request),
     );
     await page.clock.install();
     await page.routeWebSocket(/\/ws$/, (socket) => {
@@ -86,7 +87,8 @@ class Traffic {
       idleRounds = this.#requests.length === count ? idleRounds + 1 : 0;
     }
     this.#frames.clear();
-    return this.#requests.splice(0).map(templateOf).sort();
+    const requests = this.#requests.splice(0).filter((request) => request.url().includes("/api/"));
+    return requests.map(templateOf).sort();
   }
 }
 
@@ -246,6 +248,7 @@ test.each(["unopened", "retained"])(
       await message(page, "Garden 1.").waitFor();
       await traffic.frame("head");
       await sidebar(page).getByRole("link", { name: "Later" }).click();
+      await page.getByRole("heading", { name: "Later" }).waitFor();
     }
     await traffic.take();
     const send = (content: string) =>

@@ -19,7 +19,8 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Builds" });
   await here.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page, "Settings");
-  await details(page).getByRole("button", { name: "Add an incoming webhook" }).click();
+  // A click can miss, because the section above the button is still loading.
+  await details(page).getByRole("button", { name: "Add an incoming webhook" }).press("Enter");
   await dialog.getByLabel("Webhook name").fill("Tanuki CI");
   await dialog.getByRole("button", { name: "Add an incoming webhook" }).click();
   const address = await dialog.getByLabel("Webhook URL").inputValue();
