@@ -17,9 +17,9 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
   // The account's level applies unless the room overrides it.
 
   const general = useChatState((state) => defaultLevel(room, state.notificationSettings));
-  const { run, error } = useAction();
+  const { enqueue, error } = useAction();
   const save = (change: RoomNotificationSettings) =>
-    void run(() => changeRoomSettings(chat, roomId, change));
+    void enqueue(() => changeRoomSettings(chat, roomId, change));
 
   return (
     <section className="px-5 pb-3">

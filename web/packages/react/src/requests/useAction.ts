@@ -2,21 +2,26 @@ import { useCallback, useRef, useState } from "react";
 import { useT } from "../i18n/i18n";
 import { describeError } from "./errors";
 
-/**
- * Tracks a user-triggered request: whether it is in progress, and its last error. Calls are ignored
- * while one is in progress. `run` resolves to whether the task succeeded.
- */
+/** Starts a task, and resolves to whether it succeeded. */
+type Start = (task: () => Promise<unknown>) => Promise<boolean>;
+
+/** Tracks a user-triggered request: whether it is in progress, and its last error. */
 export function useAction(describe = describeError): {
   readonly busy: boolean;
   readonly error: string | null;
-  readonly run: (task: () => Promise<unknown>) => Promise<boolean>;
+  /** Ignores the task while another is in progress. For a button, which may be clicked twice. */
+  readonly run: Start;
+  /** Waits for the tasks in progress. For menus and choices, where each call is a new decision. */
+  readonly enqueue: Start;
   readonly clear: () => void;
 } {
   const t = useT();
   const [busy, setBusy] = useState(false);
   const [failure, setFailure] = useState<{ readonly cause: unknown } | null>(null);
   const running = useRef(false);
-  const run = useCallback(async (task: () => Promise<unknown>) => {
+  /** Resumes the enqueued calls. */
+  const waiting = useRef<(() => void)[]>([]);
+  const run = useCallback<Start>(async (task) => {
     if (running.current) {
       return false;
     }
@@ -32,8 +37,16 @@ export function useAction(describe = describeError): {
     } finally {
       running.current = false;
       setBusy(false);
+      waiting.current.shift()?.();
     }
   }, []);
+  const enqueue = useCallback<Start>(
+    (task) =>
+      running.current
+        ? new Promise((resolve) => waiting.current.push(() => resolve(run(task))))
+        : run(task),
+    [run],
+  );
   const clear = useCallback(() => setFailure(null), []);
-  return { busy, error: failure && describe(failure.cause, t), run, clear };
+  return { busy, error: failure && describe(failure.cause, t), run, enqueue, clear };
 }

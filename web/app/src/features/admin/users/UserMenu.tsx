@@ -105,7 +105,7 @@ export function UserMenu({
                     <Shield size={16} aria-hidden="true" />
                   )
                 }
-                onSelect={() => void action.run(() => change({ admin: !user.admin }))}
+                onSelect={() => void action.enqueue(() => change({ admin: !user.admin }))}
               >
                 {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
               </MenuItem>
@@ -113,7 +113,9 @@ export function UserMenu({
             {!user.guest && (!user.admin || user.userManager) && (
               <MenuItem
                 icon={<UserCog size={16} aria-hidden="true" />}
-                onSelect={() => void action.run(() => change({ userManager: !user.userManager }))}
+                onSelect={() =>
+                  void action.enqueue(() => change({ userManager: !user.userManager }))
+                }
               >
                 {t(user.userManager ? "userTable.manager.revoke" : "userTable.manager.grant")}
               </MenuItem>
@@ -177,7 +179,7 @@ export function UserMenu({
           (isAdmin || canUserManagerReactivate(user)) && (
             <MenuItem
               icon={<UserCheck size={16} aria-hidden="true" />}
-              onSelect={() => void action.run(() => change({ deactivated: false }))}
+              onSelect={() => void action.enqueue(() => change({ deactivated: false }))}
             >
               {t("admin.return")}
             </MenuItem>
