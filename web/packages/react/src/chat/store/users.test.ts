@@ -100,3 +100,16 @@ it("gives a hidden user a placeholder name until they become visible", async () 
   users.update([looking("Ken")]);
   expect(nameOf(store.getState(), OTHER)).toBe("Ken");
 });
+
+it("refetches a profile if a response contradicts its last change", async () => {
+  const { store, fetchUsers, users } = setUp();
+  users.update([looking("Old")]);
+  users.applyChanges([looking("Ken")]);
+  users.update([looking("Ken")]);
+  await Promise.resolve();
+  expect(fetchUsers).not.toHaveBeenCalled();
+
+  users.update([looking("Old")]);
+  await until(() => expect(store.getState().users.get(OTHER)?.displayName).toBe("Ken"));
+  expect(fetchUsers).toHaveBeenCalledOnce();
+});

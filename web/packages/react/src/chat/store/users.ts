@@ -19,6 +19,8 @@ export class UserCache {
   readonly #requested = new Set<string>();
   /** The users whose profile is missing after a failure, or may have changed during a disconnect. */
   #stale = new Set<string>();
+  /** The last change of each profile. A response that the server built before it can arrive later. */
+  readonly #lastChanges = new Map<string, User>();
   readonly #queue: string[] = [];
   readonly #requestedNames = new Set<string>();
   /** The least recently used comes first. */
@@ -43,11 +45,24 @@ export class UserCache {
     const all = [...users];
     all.forEach(({ userId }) => void this.#use(userId));
     this.#put(all);
+    for (const user of all) {
+      const change = this.#lastChanges.get(user.userId);
+      if (change && !isSameProfile(userOf(user), change)) {
+        this.#lastChanges.delete(user.userId);
+        this.#stale.add(user.userId);
+        this.request(user.userId);
+      }
+    }
   }
 
   /** Applies changed profiles. An unknown user is fetched when shown. */
   applyChanges(users: readonly User[]): void {
-    this.#put(users.filter(({ userId }) => this.#store.getState().users.has(userId)));
+    const { users: known, self } = this.#store.getState();
+    const changed = users.filter(({ userId }) => known.has(userId));
+    this.#put(changed);
+    for (const user of changed.filter(({ userId }) => userId !== self.userId)) {
+      this.#lastChanges.set(user.userId, userOf(user));
+    }
   }
 
   #put(users: readonly User[]): void {
