@@ -197,6 +197,11 @@ export function message(page: Page, text: string) {
   return messages(page).filter({ hasText: text });
 }
 
+/** Locates a message once it is stored and has actions. That is later than its acknowledgment. */
+export function storedMessage(page: Page, text: string) {
+  return message(page, text).and(page.locator("[data-seq]"));
+}
+
 /** Locates the user's message in a delivery state: `queued`, `acked`, `read` or `refused`. */
 export function delivery(page: Page, text: string, state: string) {
   return message(page, text).locator(`[data-testid=delivery][data-delivery=${state}]`);

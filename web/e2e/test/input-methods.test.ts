@@ -1,6 +1,14 @@
 import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
-import { composer, delivery, message, sendMessage, textIn, Visitor } from "../src/browser.js";
+import {
+  composer,
+  delivery,
+  message,
+  sendMessage,
+  storedMessage,
+  textIn,
+  Visitor,
+} from "../src/browser.js";
 import { navigateTo } from "../src/keyboard.js";
 
 const url = inject("url");
@@ -91,7 +99,7 @@ test("shortcuts work on other keyboard layouts, and AltGr types letters", async 
 
   await box.clear();
   await sendMessage(page, "Bonjour");
-  await delivery(page, "Bonjour", "acked").waitFor();
+  await storedMessage(page, "Bonjour").waitFor();
   await navigateTo(message(page, "Bonjour"));
   await page.locator("[data-react]").waitFor();
   await press("1", "Digit1", { modifiers: SHIFT }); // AZERTY

@@ -1,6 +1,6 @@
 import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
-import { composer, delivery, messages, textIn, Visitor } from "../src/browser.js";
+import { composer, delivery, messages, storedMessage, textIn, Visitor } from "../src/browser.js";
 
 const url = inject("url");
 
@@ -28,7 +28,7 @@ test("copies messages as they were typed", async () => {
     await composer(page).fill(text);
     await page.keyboard.press("Enter");
   }
-  await delivery(page, "2*3*4", "acked").waitFor();
+  await storedMessage(page, "2*3*4").waitFor();
   await expect.poll(() => messages(page).locator("table").count()).toBe(1);
 
   await page.evaluate(() => {

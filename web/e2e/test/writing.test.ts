@@ -11,6 +11,7 @@ import {
   message,
   messageToolsReady,
   sendMessage,
+  storedMessage,
   textIn,
 } from "../src/browser.js";
 import { visitors } from "../src/visitors.js";
@@ -65,7 +66,7 @@ test("writes formatting, chips, a list and code, and an edit that changes nothin
   await page.keyboard.press("Enter");
   await page.keyboard.press("Enter");
 
-  await delivery(page, "rake", "acked").waitFor();
+  await storedMessage(page, "rake").waitFor();
   const [sent] = await stored();
   expect(sent).toMatchObject({
     content: `*Hi* @${ken.username} see [#${name}](${url}/r/${channel.roomId}) \n- rake\n- hoe\n\`\`\`sh\nls *.txt\n\`\`\`\n[docs](https://example.com/)`,
