@@ -156,8 +156,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await button(member, "Join channel").click();
   await member.getByText("This account is banned").waitFor();
   await selectDetailsTab(owner, "Settings");
-  // A click can miss, because the sections above the button are still loading.
-  await button(owner, "Banned users").press("Enter");
+  await button(owner, "Banned users").click();
   await owner.getByText(/^Until /).waitFor();
   await checkScreen(owner, "ban-list");
   await button(owner, "Lift ban").click();

@@ -164,8 +164,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
     ["Settings", "Delete"],
   ] as const) {
     await selectDetailsTab(page, tab);
-    // A click can miss, because the sections above the button are still loading.
-    await page.getByRole("complementary").getByRole("button", { name }).press("Enter");
+    await page.getByRole("complementary").getByRole("button", { name }).click();
     await dialog.waitFor();
     yield name;
     await giveUp();

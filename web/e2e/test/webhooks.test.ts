@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
+import type { Route } from "playwright-core";
 import { expect, inject, onTestFinished, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { details, message, openDetails, Visitor } from "../src/browser.js";
@@ -19,8 +20,7 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
   const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Builds" });
   await here.openSignedIn(ann, `/r/${roomId}`);
   await openDetails(page, "Settings");
-  // A click can miss, because the section above the button is still loading.
-  await details(page).getByRole("button", { name: "Add an incoming webhook" }).press("Enter");
+  await details(page).getByRole("button", { name: "Add an incoming webhook" }).click();
   await dialog.getByLabel("Webhook name").fill("Tanuki CI");
   await dialog.getByRole("button", { name: "Add an incoming webhook" }).click();
   const address = await dialog.getByLabel("Webhook URL").inputValue();
@@ -42,6 +42,28 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
     .waitFor({ state: "detached" });
   expect((await write()).status).toBe(404);
 });
+
+test.for(["retention", "webhooks", "listeners"])(
+  "hides the buttons that the response for %s would move",
+  async (resource) => {
+    const visitor = await Visitor.open(url);
+    const { page } = visitor;
+    const ann = await account(url, "Ann");
+    const { roomId } = await ann.api.createRoom({ roomType: "group", name: "Builds" });
+    const held: Route[] = [];
+    await page.route(`**/rooms/${roomId}/${resource}`, (route) => void held.push(route), {
+      times: 1,
+    });
+    await visitor.openSignedIn(ann, `/r/${roomId}`);
+    await openDetails(page, "Settings");
+    await expect.poll(() => held).not.toHaveLength(0);
+    const remove = details(page).getByRole("button", { name: "Delete" });
+    expect(await remove.isVisible()).toBe(false);
+
+    await held[0]?.continue();
+    await remove.waitFor();
+  },
+);
 
 test("shows a paused outgoing webhook to members, and lets an admin resume it", async () => {
   const ann = await account(url, "Ann");

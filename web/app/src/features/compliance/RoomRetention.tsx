@@ -27,7 +27,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
   const [requested, setRequested] = useState<{ readonly days: number | undefined }>();
 
   if (held === undefined) {
-    return <LoadStatus of={loaded} quiet />;
+    return <LoadStatus of={loaded} />;
   }
   if (!held.mayChange) {
     return held.retentionDays === 0 ? null : (

@@ -43,7 +43,9 @@ export function WebhookSection<T>({
   const { items, error, change, added, ...loaded } = useIntegrations(load);
   const [adding, setAdding] = useState(false);
   const isEmpty = items === undefined || (items.length === 0 && !mayAdd);
-  return isEmpty && loaded.failure == null ? null : (
+  return isEmpty && loaded.failure == null ? (
+    <LoadStatus of={{ ...loaded, value: items }} />
+  ) : (
     <>
       <section aria-label={title} className="px-5 pt-3">
         <h3 className="pb-1 text-sm font-bold">{title}</h3>

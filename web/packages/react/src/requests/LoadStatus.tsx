@@ -26,7 +26,7 @@ export function LoadStatus({
     );
   }
   return loading && value === undefined && !quiet ? (
-    <div className="flex justify-center py-4">
+    <div data-loading className="flex justify-center py-4">
       <Spinner label={t("app.loading")} />
     </div>
   ) : null;

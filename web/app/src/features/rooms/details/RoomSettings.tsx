@@ -34,7 +34,8 @@ export function RoomSettings({
       ? void archiving.run(() => chat.rooms.archive(room.roomId, false))
       : onChoose({ kind: "archive" });
   return (
-    <div className="pt-1 pb-5">
+    // A section that is loading hides those below it, so that no button moves under the pointer.
+    <div className="pt-1 pb-5 [&>[data-loading]~*]:hidden">
       <RoomNotifications room={room} />
       {manages && edits && <AnnouncementSetting room={room} />}
       {manages && edits && <SlowModeSetting room={room} />}
