@@ -197,7 +197,7 @@ export function message(page: Page, text: string) {
   return messages(page).filter({ hasText: text });
 }
 
-/** Locates a message once it is stored and has actions. That is later than its acknowledgment. */
+/** Locates a message after its `message` frame. An acknowledged message has no actions until then. */
 export function storedMessage(page: Page, text: string) {
   return message(page, text).and(page.locator("[data-seq]"));
 }

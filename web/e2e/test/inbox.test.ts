@@ -2,7 +2,15 @@ import { randomUUID } from "node:crypto";
 import type { Locator, Page } from "playwright-core";
 import { expect, inject, onTestFinished, test } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { button, composer, message, sidebar, textIn, Visitor } from "../src/browser.js";
+import {
+  button,
+  composer,
+  message,
+  sidebar,
+  storedMessage,
+  textIn,
+  Visitor,
+} from "../src/browser.js";
 import { holdConnection } from "../src/held-connection.js";
 import { createHolidayData, HOLIDAY } from "../src/holiday.js";
 import { openRow, rows } from "../src/inbox.js";
@@ -128,7 +136,7 @@ test("moves, replies, clears, snoozes, mutes and undoes by key", async () => {
   await selected("Ken");
   await page.keyboard.press("Enter");
   await page.keyboard.type("jem hz\n");
-  await message(page, "jem hz").and(page.locator("[data-seq]")).waitFor();
+  await storedMessage(page, "jem hz").waitFor();
   await page.keyboard.press("Escape");
   await selected("Ken");
   await checkScreen(page, "inbox");

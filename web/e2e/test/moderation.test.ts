@@ -12,6 +12,7 @@ import {
   openMenu,
   selectDetailsTab,
   sendMessage,
+  storedMessage,
   textIn,
 } from "../src/browser.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
@@ -186,7 +187,7 @@ test("a blocked word rejects a message and an edit, and both keep their text", a
   await button(message(page, "You Zorblat"), "Edit").click();
   await expect.poll(() => textIn(composer(page))).toBe("You Zorblat");
   await sendMessage(page, "You rock");
-  await page.locator("article[data-seq]").waitFor();
+  await storedMessage(page, "You rock").waitFor();
   await messageToolsReady(page);
   await composer(page).press("ArrowUp");
   await page.getByRole("log").getByRole("textbox").fill("このぞるぶらめ");

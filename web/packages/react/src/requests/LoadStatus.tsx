@@ -5,7 +5,10 @@ import { Spinner } from "../ui/Spinner";
 import { describeError } from "./errors";
 import type { LoadState } from "./useLoad";
 
-/** Shows a spinner until the first value arrives, or an error with a retry button. */
+/**
+ * Shows a spinner until the first value arrives, or an error with a retry button. The spinner has
+ * the attribute `data-loading`, for the CSS selectors of a parent.
+ */
 export function LoadStatus({
   of: { value, loading, failure, reload },
   quiet = false,
