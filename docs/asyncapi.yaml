@@ -1,7 +1,7 @@
 asyncapi: 3.0.0
 info:
   title: Kodama WebSocket API
-  version: 0.5.0-SNAPSHOT
+  version: 0.5.0
   license:
     name: Apache-2.0
   description: |

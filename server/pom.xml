@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.kodama</groupId>
     <artifactId>kodama-parent</artifactId>
-    <version>0.5.0-SNAPSHOT</version>
+    <version>0.5.0</version>
     <relativePath>../pom.xml</relativePath>
   </parent>
   <artifactId>kodama-server</artifactId>
