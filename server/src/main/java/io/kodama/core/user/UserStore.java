@@ -350,19 +350,21 @@ public record UserStore(ChatDatabase database) {
     if (usernames.isEmpty()) {
       return new PromotionResult(List.of(), List.of());
     }
-    List<PromotedUser> found =
-        database.transact(
-            "promote administrators",
-            connection -> {
-              List<PromotedUser> promoted = promoteToAdmin(connection, usernames);
-              AuditLogWriter log = new AuditLogWriter(connection, by, now);
-              for (PromotedUser one : promoted) {
-                if (!one.wasAdmin()) {
-                  log.add(Action.ADMIN_NAMED, one.id().toString());
-                }
-              }
-              return promoted;
-            });
+    return database.transact(
+        "promote administrators", connection -> promoteToAdmin(connection, usernames, by, now));
+  }
+
+  /** Like {@link #promoteToAdmin(Collection, Actor, Instant)}, in the caller's transaction. */
+  public static PromotionResult promoteToAdmin(
+      Connection connection, Collection<String> usernames, Actor by, Instant now)
+      throws SQLException {
+    List<PromotedUser> found = promoteToAdmin(connection, usernames);
+    AuditLogWriter log = new AuditLogWriter(connection, by, now);
+    for (PromotedUser one : found) {
+      if (!one.wasAdmin()) {
+        log.add(Action.ADMIN_NAMED, one.id().toString());
+      }
+    }
     Set<String> keys = found.stream().map(PromotedUser::key).collect(Collectors.toSet());
     return new PromotionResult(
         found.stream().filter(one -> !one.wasAdmin()).map(PromotedUser::username).toList(),
