@@ -8,6 +8,7 @@ import io.kodama.local.ClusterComponent;
 import io.kodama.local.NginxServer;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,19 +18,40 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a cluster's nginx behind a TLS-terminating proxy, as in {@code deploy/compose}. */
 @Tag("system")
 @Requires(Program.NGINX)
 class TwoProxiesIT extends SiteProxyIT {
 
+  private int serverPort;
   private int innerPort;
 
   @Test
+  void shouldTakeOnlyTheAddressThatTheTrustedProxyAdds() throws Exception {
+    assertThat(logOfFailedSignIn(innerPort, "203.0.113.7, 198.51.100.9"))
+        .contains("failed sign-in from 198.51.100.9,");
+  }
+
+  @Test
   void shouldIgnoreTheAddressThatAClientInTheTrustedRangeClaims() throws Exception {
+    assertThat(logOfFailedSignIn(innerPort, "203.0.113.7, 127.0.0.1"))
+        .contains("failed sign-in from 127.0.0.1,");
+  }
+
+  @Test
+  void shouldTrustNoClientByDefault(@TempDir Path folder) throws Exception {
+    int port = ClusterComponent.freePort();
+    try (NginxServer _ = startInner(folder, port, proxies())) {
+      assertThat(logOfFailedSignIn(port, "203.0.113.7")).contains("failed sign-in from 127.0.0.1,");
+    }
+  }
+
+  private static String logOfFailedSignIn(int port, String forwardedFor) throws Exception {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + innerPort + "/api/v1/auth/login"))
-            .header("X-Forwarded-For", "203.0.113.7, 127.0.0.1")
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/v1/auth/login"))
+            .header("X-Forwarded-For", forwardedFor)
             .POST(
                 HttpRequest.BodyPublishers.ofString(
                     "{\"username\":\"none\",\"password\":\"wrong\"}"))
@@ -37,24 +59,34 @@ class TwoProxiesIT extends SiteProxyIT {
     try (LogCapture log = new LogCapture();
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       http.send(request, HttpResponse.BodyHandlers.discarding());
-
-      assertThat(log.fullText()).contains("failed sign-in from 127.0.0.1,");
+      return log.fullText();
     }
+  }
+
+  /** Returns the shipped file, with the loopback address in place of Docker's range. */
+  private static String proxies() throws IOException {
+    String shipped = Files.readString(Path.of("../deploy/compose/nginx/proxies.conf"));
+    return changed(shipped, "172.16.0.0/12", "127.0.0.1");
+  }
+
+  private NginxServer startInner(Path folder, int port, String proxies) throws IOException {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("place")).resolve("proxies.conf"), proxies);
+    List<Integer> servers = List.of(serverPort);
+    NginxServer nginx =
+        new NginxServer("nginx", folder, port, ClusterComponent.freePort(), servers, servers);
+    nginx.start();
+    return nginx;
   }
 
   @Override
   Proxy start(Path folder, int port, LocalhostCertificate certificate) throws Exception {
     Path inner = Files.createDirectory(folder.resolve("inner"));
     Path outer = Files.createDirectory(folder.resolve("outer"));
-    String proxies = Files.readString(Path.of("../deploy/compose/nginx/proxies.conf"));
-    Files.writeString(
-        Files.createDirectory(inner.resolve("place")).resolve("proxies.conf"),
-        changed(proxies, "172.16.0.0/12", "127.0.0.1"));
+    serverPort = port;
     innerPort = ClusterComponent.freePort();
-    List<Integer> servers = List.of(port);
     NginxServer nginx =
-        new NginxServer("nginx", inner, innerPort, ClusterComponent.freePort(), servers, servers);
-    nginx.start();
+        startInner(inner, innerPort, changed(proxies(), "# set_real_ip_from", "set_real_ip_from"));
     Proxy outerProxy = super.start(outer, innerPort, certificate);
     return new Proxy(
         () -> {
