@@ -60,7 +60,7 @@ public final class AttachmentsFeature implements Feature {
     BlobStores.Backend place =
         BlobStores.open(core.config(), core.metrics(), clock, lifecycle, core.jobs()).orElse(null);
     if (core.config().roles().contains(ServerRole.API)) {
-      new StorageOwnership(core.config(), core.database(), place).acquire();
+      place = new StorageOwnership(core.config(), core.database(), place).acquire(core.jobs());
     }
     if (place == null) {
       return new AttachmentServices(store, usage, links, Optional.empty());

@@ -9,14 +9,19 @@ import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.Job;
+import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -44,36 +49,62 @@ public record StorageOwnership(
   private static final Sql LIST_NEWEST = Sql.of("list_newest_blobs");
   private static final Sql LIST_OLDEST = Sql.of("list_oldest_blobs");
   private static final int SAMPLE_SIZE = 20;
+  private static final Job RETRY = Job.delayed("file-storage-check", Duration.ofSeconds(10));
 
   /**
-   * Checks and marks the storage at startup. Does nothing while it is unavailable.
+   * Checks and marks the storage at startup, or as soon as it is available.
    *
+   * @return the backend to use, which fails until the check has passed
    * @throws StartupException if it is not the installation's
    */
-  void acquire() throws StartupException {
+  BlobStores.@Nullable Backend acquire(JobRunner jobs) throws StartupException {
     try {
-      if (isRestored()) {
-        claim();
-        Files.delete(restoredFile());
-        return;
-      }
-      Optional<FileStorageClaim> claim = identity().findFileStorage();
-      require(claim);
-      if (stores().isEmpty()) {
-        return;
-      }
-      if (claim.isEmpty()) {
-        if (!identity().addFileStorage(mark(claim))) {
-          require(identity().findFileStorage());
-        }
-      } else if (!claim.get().stores().equals(stores().keySet())
-          || !markedStores(claim.get()).equals(stores().keySet())) {
-        identity().replaceFileStorage(mark(claim));
-      }
+      checkAndMark();
+      return backend;
     } catch (IOException e) {
       LOG.warn(
-          "Failed to check that the file storage is this installation's: {}",
+          "Failed to check the file storage; uploads and downloads fail until that succeeds: {}",
           StartupException.rootMessage(e));
+    }
+    DeferredStorageCheck check = new DeferredStorageCheck(this::checkAndMark);
+    jobs.schedule(
+        RETRY,
+        () -> {
+          check.require();
+          jobs.find(RETRY.name()).ifPresent(ScheduledJob::close);
+        });
+    return backend == null ? null : check.guard(backend);
+  }
+
+  /**
+   * Checks the storage for a command, now or before its first use.
+   *
+   * @return the backend to use, which fails until the check has passed
+   * @throws StartupException if it is not the installation's
+   */
+  public BlobStores.Backend verifiedBackend() throws StartupException {
+    BlobStores.Backend storage = Objects.requireNonNull(backend);
+    return verify() ? storage : new DeferredStorageCheck(this::check).guard(storage);
+  }
+
+  private void checkAndMark() throws IOException, StartupException {
+    if (isRestored()) {
+      claim();
+      Files.delete(restoredFile());
+      return;
+    }
+    Optional<FileStorageClaim> claim = identity().findFileStorage();
+    require(claim);
+    if (stores().isEmpty()) {
+      return;
+    }
+    if (claim.isEmpty()) {
+      if (!identity().addFileStorage(mark(claim))) {
+        require(identity().findFileStorage());
+      }
+    } else if (!claim.get().stores().equals(stores().keySet())
+        || !markedStores(claim.get()).equals(stores().keySet())) {
+      identity().replaceFileStorage(mark(claim));
     }
   }
 
@@ -85,15 +116,19 @@ public record StorageOwnership(
    */
   public boolean verify() throws StartupException {
     try {
-      Optional<FileStorageClaim> claim = identity().findFileStorage();
-      if (!isRestored()) {
-        require(claim);
-      }
-      return claim.isPresent();
+      return check();
     } catch (IOException e) {
       LOG.debug("Failed to check the file storage", e);
       return false;
     }
+  }
+
+  private boolean check() throws IOException, StartupException {
+    Optional<FileStorageClaim> claim = identity().findFileStorage();
+    if (!isRestored()) {
+      require(claim);
+    }
+    return claim.isPresent();
   }
 
   /** Makes the storage the installation's, whichever uploads it lacks. */

@@ -25,6 +25,7 @@ import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.feature.users.UserAdminStore;
+import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.runtime.Lifecycle;
@@ -145,11 +146,12 @@ public final class ImportRunner {
     if (storage == null) {
       return null;
     }
-    var _ = new StorageOwnership(config, stores.database(), storage).verify();
+    BlobStore blobs =
+        new StorageOwnership(config, stores.database(), storage).verifiedBackend().files();
     FileWorker previews = new FileWorker(config.get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     return new FileReceiver(
-        storage.files(),
+        blobs,
         new FileStore(stores.database()),
         new StorageQuotas(new StorageUsageStore(stores.database()), teamSettings::current, clock),
         UploadPolicy.load(config, stores.database(), clock),

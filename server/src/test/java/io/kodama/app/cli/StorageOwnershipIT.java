@@ -2,13 +2,18 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.kodama.LogCapture;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
 import io.kodama.app.TestStandalone;
 import io.kodama.client.http.KodamaApi;
+import io.kodama.client.http.ProblemException;
 import io.kodama.local.PostgresServer;
 import io.kodama.local.S3Server;
+import io.kodama.platform.blob.s3.FaultyS3Proxy;
+import io.kodama.platform.blob.s3.FaultyS3Proxy.Fault;
 import io.kodama.platform.blob.s3.TestS3Server;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.runtime.FileTree;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -99,6 +105,45 @@ class StorageOwnershipIT {
   }
 
   @Test
+  void shouldCheckS3ThatWasDownAtStartupBeforeUsingIt() throws Exception {
+    postgres.start();
+    UUID own = UUID.randomUUID();
+    String file;
+    try (TestStandalone active = TestStandalone.start(config("first", s3(own)))) {
+      file = upload(active.api());
+    }
+    Path download = folder.resolve("download");
+    try (FaultyS3Proxy proxy = new FaultyS3Proxy(TestS3Server.port());
+        LogCapture log = new LogCapture()) {
+      proxy.setFault(new Fault.Busy());
+      try (TestStandalone wrong =
+          TestStandalone.start(config("second", s3(UUID.randomUUID(), proxy.port())))) {
+        proxy.setFault(new Fault.None());
+        await().untilAsserted(() -> assertThat(log.fullText()).contains(REFUSAL));
+
+        KodamaApi ann = wrong.api().as(token);
+        String room = ann.createGroup("More notes", List.of()).roomId();
+        assertUnavailable(() -> ann.files().send(room, "note.txt", folder.resolve("note")));
+        assertUnavailable(() -> ann.files().fetch(file, download));
+      }
+
+      proxy.setFault(new Fault.Busy());
+      try (TestStandalone right = TestStandalone.start(config("second", s3(own, proxy.port())))) {
+        proxy.setFault(new Fault.None());
+        await()
+            .ignoreExceptions()
+            .untilAsserted(() -> right.api().as(token).files().fetch(file, download));
+      }
+    }
+    assertThat(download).hasContent("sesame");
+  }
+
+  private static void assertUnavailable(ThrowingCallable call) {
+    assertThatThrownBy(call)
+        .isInstanceOfSatisfying(ProblemException.class, e -> assertThat(e.status()).isEqualTo(503));
+  }
+
+  @Test
   void shouldRefuseAMissingDiskButStartAfterARestoreWithoutUploads() throws Exception {
     Path data = Files.createDirectory(folder.resolve("data"));
     Path restored = folder.resolve("restored");
@@ -148,8 +193,11 @@ class StorageOwnershipIT {
   }
 
   private static String s3(UUID prefix) {
+    return s3(prefix, TestS3Server.port());
+  }
+
+  private static String s3(UUID prefix, int port) {
     return "files.s3: {endpoint: 'http://127.0.0.1:%d', bucket: %s, prefix: %s/, access-key: %s, secret-key: %s}"
-        .formatted(
-            TestS3Server.port(), S3Server.BUCKET, prefix, S3Server.ACCESS_KEY, S3Server.SECRET_KEY);
+        .formatted(port, S3Server.BUCKET, prefix, S3Server.ACCESS_KEY, S3Server.SECRET_KEY);
   }
 }
