@@ -222,7 +222,7 @@ paths:
       x-permission: user_write
       tags: [accounts]
       summary: Unlink an external identity
-      description: Revokes what the identity's groups granted. Returns 409 if the identity is the caller's only sign-in method.
+      description: Ends the caller's other sessions from this provider, and revokes what the identity's groups granted. Returns 409 if it is the only sign-in method.
       responses:
         "204": {description: The identity is unlinked.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -304,7 +304,7 @@ paths:
       tags: [administration]
       summary: Unlink a user's external identity
       description: |
-        Existing sessions stay valid. To revoke them, use `DELETE /admin/users/{user_id}/sign-ins`. Returns 409 if the identity is the
+        Revokes all sessions and tokens of the user, unless the user is the caller or the link is pending. Returns 409 if the identity is the
         user's only sign-in method. The server revokes what the identity's groups granted.
       security: [{access_token: []}, {api_key: []}]
       responses:

@@ -51,7 +51,11 @@ public record AdminExternalIdentityRoutes(
                 "/admin/users/:user_id/identities/:identity_id",
                 ADMIN_MANAGE,
                 this::unlink)
-            .audited(Action.IDENTITY_REMOVED, Action.GROUP_MEMBER_REMOVED, Action.ADMIN_ENDED));
+            .audited(
+                Action.IDENTITY_REMOVED,
+                Action.SIGN_IN_ENDED,
+                Action.GROUP_MEMBER_REMOVED,
+                Action.ADMIN_ENDED));
   }
 
   public record LinkIdentityRequest(

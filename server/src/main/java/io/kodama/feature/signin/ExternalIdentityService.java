@@ -52,6 +52,7 @@ final class ExternalIdentityService {
   private final ScimLinkStore scimLinks;
   private final AccountMatchStore matches;
   private final ProviderLogoutStore logouts;
+  private final TokenStore tokens;
   private final SignInRules rules;
   private final OpenIdProviders providers;
   private final RegistrationStore registrations;
@@ -73,7 +74,7 @@ final class ExternalIdentityService {
     this.matches = new AccountMatchStore(database);
     this.logouts = new ProviderLogoutStore(database);
     this.registrations = new RegistrationStore(database);
-    TokenStore tokens = new TokenStore(database);
+    this.tokens = new TokenStore(database);
     this.rules = rules;
     this.providers = providers;
     this.sessions = sessions;
@@ -196,8 +197,19 @@ final class ExternalIdentityService {
    * current.
    */
   Optional<SessionTokens> signIn(UserId user, ExternalIdentity external, SignInOrigin origin) {
-    return sessions.start(
-        user, origin, external.authentication(), external.session().requestedAt());
+    // In this order, an administrator's concurrent unlinking either is seen or outdates the epoch.
+    long epoch = tokens.getEpoch(user);
+    return store
+        .find(external.issuer(), external.subject())
+        .filter(link -> link.user().userId().equals(user))
+        .flatMap(
+            _ ->
+                sessions.start(
+                    user,
+                    origin,
+                    external.authentication(),
+                    epoch,
+                    external.session().requestedAt()));
   }
 
   /**

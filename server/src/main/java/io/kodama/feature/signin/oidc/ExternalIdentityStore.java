@@ -3,6 +3,7 @@ package io.kodama.feature.signin.oidc;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.UserStore;
@@ -38,6 +39,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
   private static final Sql HAS_PENDING_SUBJECTS = Sql.of("has_pending_subjects");
   private static final Sql RECORD_IDENTITY_USE = Sql.of("record_identity_use");
   private static final Sql DELETE = Sql.of("delete_identity");
+  private static final Sql REVOKE_OTHER_SESSIONS = Sql.of("revoke_other_sessions_of_provider");
   private static final Sql SET_EMAIL = Sql.of("set_email_if_none");
   private static final Sql FIND_ACTIVE_USER = Sql.of("find_active_user");
 
@@ -203,7 +205,7 @@ public record ExternalIdentityStore(ChatDatabase database) {
   }
 
   /**
-   * Unlinks an identity or deletes a pending link.
+   * Unlinks an identity and ends its sessions, or deletes a pending link.
    *
    * @param check runs after the removal of an identity, and throws to undo it
    */
@@ -235,8 +237,31 @@ public record ExternalIdentityStore(ChatDatabase database) {
           check.run(connection);
           new AuditLogWriter(connection, by, now)
               .add(Action.IDENTITY_REMOVED, user.toString(), identity.get().provider());
+          endSessions(connection, user, identity.get().provider(), by, now);
           return UnlinkResult.DONE;
         });
+  }
+
+  /**
+   * Users who unlink their own identity keep the current session and their tokens. An
+   * administrator's unlinking revokes every credential, because the identity may be another
+   * person's, who can have obtained any of them.
+   */
+  private static void endSessions(
+      Connection connection, UserId user, String provider, Actor by, Instant now)
+      throws SQLException {
+    if (user.equals(by.userId())) {
+      REVOKE_OTHER_SESSIONS
+          .on(connection)
+          .set("user_id", user)
+          .set("provider", provider)
+          .set("kept", by.credential().id())
+          .set("now", now)
+          .update();
+    } else {
+      new AuditLogWriter(connection, by, now).add(Action.SIGN_IN_ENDED, user.toString());
+      CredentialRevocation.revokeAllButResetLinks(connection, user, Credential.NONE, now);
+    }
   }
 
   /**

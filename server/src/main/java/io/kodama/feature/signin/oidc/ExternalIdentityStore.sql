@@ -45,6 +45,11 @@ WHERE identity_id = :identity_id
 -- name: delete_identity
 DELETE FROM identities WHERE user_id = :user_id AND identity_id = :identity_id
 
+-- name: revoke_other_sessions_of_provider
+-- A session records its provider, but not its identity.
+UPDATE refresh_families SET revoked_at = :now
+WHERE user_id = :user_id AND provider = :provider AND family_id <> :kept AND revoked_at IS NULL
+
 -- name: set_email_if_none
 UPDATE users SET email = :email WHERE user_id = :user_id AND email IS NULL
 

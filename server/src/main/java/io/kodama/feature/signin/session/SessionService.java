@@ -75,15 +75,6 @@ public final class SessionService {
   }
 
   /**
-   * Starts a session for single sign-on, which can reuse an authentication from before {@code
-   * startedAt}.
-   */
-  public Optional<SessionTokens> start(
-      UserId user, SignInOrigin origin, Authentication authentication, Instant startedAt) {
-    return start(user, origin, authentication, CURRENT_EPOCH, startedAt);
-  }
-
-  /**
    * Starts a session. Returns empty if the user is deactivated, the authentication has expired, or
    * the user's credentials were revoked after it.
    *
@@ -95,7 +86,11 @@ public final class SessionService {
     return start(user, origin, authentication, epoch, authentication.at());
   }
 
-  private Optional<SessionTokens> start(
+  /**
+   * Starts a session for single sign-on, which can reuse an authentication from before {@code
+   * startedAt}.
+   */
+  public Optional<SessionTokens> start(
       UserId user,
       SignInOrigin origin,
       Authentication authentication,
