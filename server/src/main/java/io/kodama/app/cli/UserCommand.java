@@ -9,6 +9,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.user.DeactivationSource;
 import io.kodama.core.user.UserStore.Credentials;
 import io.kodama.core.user.UserStore.User;
+import io.kodama.feature.admin.ConfiguredAdminStore;
 import io.kodama.feature.groups.Group;
 import io.kodama.feature.groups.GroupStore;
 import io.kodama.feature.signin.AccountCreator;
@@ -28,6 +29,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -126,6 +128,7 @@ final class UserCommand implements Runnable {
       String password = passwordFile == null ? null : firstLine(passwordFile);
       return switch (creator.createAccount(name, displayName, password, admin, Actor.OPERATOR)) {
         case Outcome.Created(User user) -> {
+          new ConfiguredAdminStore(stores.database()).assign(List.of(user));
           if (password == null) {
             out.println(link(config, resetPath(stores, user)));
           }

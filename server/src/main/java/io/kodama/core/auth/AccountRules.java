@@ -1,5 +1,6 @@
 package io.kodama.core.auth;
 
+import io.kodama.model.UsernameSyntax;
 import io.kodama.model.VisibleText;
 import java.text.Normalizer;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import java.util.regex.Pattern;
 public final class AccountRules {
 
   /** In code points. */
-  public static final int MAX_USERNAME_LENGTH = 64;
+  public static final int MAX_USERNAME_LENGTH = UsernameSyntax.MAX_LENGTH;
 
   /** In code points. */
   public static final int MAX_DISPLAY_NAME_LENGTH = 64;
@@ -28,22 +29,9 @@ public final class AccountRules {
 
   private AccountRules() {}
 
-  /**
-   * Returns the username in NFKC, so that each name has one spelling, or empty if it is invalid. A
-   * username has 1 to 64 letters or digits of any script, combining marks and {@code . _ -}, and
-   * starts with a letter or digit.
-   */
+  /** Returns the normalized username, or empty if it violates the {@link UsernameSyntax}. */
   public static Optional<String> username(String text) {
-    if (text.length() > 4 * MAX_USERNAME_LENGTH) {
-      return Optional.empty();
-    }
-    String name = Normalizer.normalize(text, Normalizer.Form.NFKC);
-    boolean wellFormed =
-        !name.isEmpty()
-            && name.codePointCount(0, name.length()) <= MAX_USERNAME_LENGTH
-            && Character.isLetterOrDigit(name.codePointAt(0))
-            && name.codePoints().allMatch(AccountRules::isUsernameCharacter);
-    return wellFormed ? Optional.of(name) : Optional.empty();
+    return UsernameSyntax.parse(text);
   }
 
   /** Validates a new username, which must also be visible. Some Unicode letters are not. */
@@ -84,16 +72,6 @@ public final class AccountRules {
     String password = OpaqueString.normalize(text);
     int length = password.codePointCount(0, password.length());
     return length >= MIN_PASSWORD_LENGTH && length <= MAX_PASSWORD_LENGTH;
-  }
-
-  private static boolean isUsernameCharacter(int c) {
-    int type = Character.getType(c);
-    return Character.isLetterOrDigit(c)
-        || type == Character.NON_SPACING_MARK
-        || type == Character.COMBINING_SPACING_MARK
-        || c == '.'
-        || c == '_'
-        || c == '-';
   }
 
   private static boolean isControlOrSurrogate(int c) {

@@ -99,7 +99,7 @@ public final class TeamPermissions {
         .contains(CONNECT_ASSISTANTS);
   }
 
-  /** Whether the next start of the server makes the account with this username an administrator. */
+  /** Whether {@code auth.admins} lists this username. */
   public boolean isAppointedAdmin(String username) {
     return config.get().auth().admins().stream()
         .map(SqlValues::nameKey)

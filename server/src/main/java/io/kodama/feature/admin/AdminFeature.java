@@ -112,7 +112,13 @@ public record AdminFeature(
             NetworkSettings.GROUP, (_, after, request) -> NetworkPolicyGuard.check(after, request));
     ApplicationUserStore applicationUsers = new ApplicationUserStore(core.database());
     api.add(
-        new ProvisioningRoutes(stores.users(), applicationUsers, externalIds, core.ids(), clock));
+        new ProvisioningRoutes(
+            stores.users(),
+            applicationUsers,
+            new ConfiguredAdminStore(core.database()),
+            externalIds,
+            core.ids(),
+            clock));
     api.add(
         new AdminRoutes(
             stores.users(), externalIds, signIn.credentials(), api.settings().accessTtl(), clock));
@@ -145,23 +151,20 @@ public record AdminFeature(
             clock));
   }
 
-  /**
-   * Promotes the users in {@code auth.admins}. A listed user who has not registered yet is not
-   * promoted until the next start, so that claiming the username grants nothing.
-   */
   private void appointAdmins(AuthConfig auth) {
     if (auth.admins().isEmpty()) {
       return;
     }
     PromotionResult result =
-        core.stores().users().promoteToAdmin(auth.admins(), Actor.OPERATOR, core.clock().instant());
+        new ConfiguredAdminStore(core.database()).promote(auth.admins(), core.clock().instant());
     if (!result.promoted().isEmpty()) {
       LOG.info("new administrators {}, named by auth.admins", result.promoted());
     }
     if (!result.unknown().isEmpty()) {
       LOG.warn(
-          "auth.admins lists users that do not exist: {}. Restart the server after they have"
-              + " registered",
+          "auth.admins lists {}, which had no account when listed or have passed to another one. They"
+              + " were not promoted. Check that each is the right person, and promote it under"
+              + " Administration > Users, or create it with `kodama user create --admin`",
           result.unknown());
     }
   }

@@ -34,12 +34,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Creates users in bulk for the backend of an application. */
 public record ProvisioningRoutes(
     UserStore users,
     ApplicationUserStore applicationUsers,
+    ConfiguredAdminStore configuredAdmins,
     ExternalIdMapper externalIds,
     LongSupplier ids,
     InstantSource clock)
@@ -82,6 +84,19 @@ public record ProvisioningRoutes(
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean managed,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant expiresAt) {}
 
+  /** Returns the new accounts, except an application's, whose users may choose their names. */
+  private static List<User> namedByAdmin(
+      ApiRequest request, List<Request> requests, List<User> all) {
+    Set<UserId> ids =
+        requests.stream()
+            .filter(one -> one.externalId() == null && !one.managed())
+            .map(one -> one.user().userId())
+            .collect(Collectors.toSet());
+    return request.actor().application() == null
+        ? all.stream().filter(user -> ids.contains(user.userId())).toList()
+        : List.of();
+  }
+
   private ApiResponse create(ApiRequest request) {
     CreateUsersRequest body = request.body(CreateUsersRequest.class);
     List<NewUser> requested =
@@ -104,6 +119,7 @@ public record ProvisioningRoutes(
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);
+        configuredAdmins.assign(namedByAdmin(request, requests, all));
         List<CreatedUser> views = new ArrayList<>(all.size());
         Map<UserId, DataChange> changes = new HashMap<>();
         Set<UserId> managedUsers =

@@ -39,7 +39,7 @@ public record InvitationPolicy(
     return permissions.apply(inviter).contains(permissionFor(guest));
   }
 
-  /** Otherwise an inviter could register an account that the next restart promotes. */
+  /** Keeps a listed name free for the administrator whom it means. */
   boolean reserves(Grantee inviter, String username) {
     return !inviter.admin() && appointedAdmins.test(username);
   }

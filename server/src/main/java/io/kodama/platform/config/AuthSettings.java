@@ -4,6 +4,7 @@ import static io.kodama.platform.config.SettingType.duration;
 import static io.kodama.platform.config.SettingType.path;
 import static io.kodama.platform.config.SettingType.stringList;
 
+import io.kodama.model.UsernameSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,10 +45,17 @@ public final class AuthSettings {
       SECTION.add(
           "auth.admins",
           "",
-          stringList(),
-          "Usernames that are made administrators, in addition to the first administrator.");
+          new SettingType<>("a list of usernames", AuthSettings::usernames),
+          "Accounts that are made administrators at each start. An account that takes a name after"
+              + " it was listed is promoted only if an administrator created it.");
 
   private AuthSettings() {}
+
+  private static List<String> usernames(String text) {
+    return stringList().parser().apply(text).stream()
+        .map(name -> UsernameSyntax.parse(name).orElseThrow(IllegalArgumentException::new))
+        .toList();
+  }
 
   static AuthConfig read(SettingValues v) {
     String apiKey = v.get(API_KEY);

@@ -6,7 +6,7 @@ installation:
   hold: omitted internal
   archive: omitted internal
   export: internal
-  expiry: limited. A nightly backup that you move or delete yourself leaves one row.
+  expiry: limited. A nightly backup that you move or delete yourself leaves one row, and so does each name in `auth.admins`.
 
 flyway_schema_history:
   erasure: none

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kodama.app.SettingsCatalog;
+import io.kodama.feature.attachments.AttachmentSettings;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -31,15 +32,17 @@ class ConfigFileTest {
         ".inf", ".5", "+1", "-0", "=", "a:b", "a#b", "é", "12:30:45.6", "0b11", "1,2"
       })
   void shouldReadValuesVerbatim(String written) throws IOException {
-    Config config = load("auth: {admins: [\"" + written + "\"]}\n" + cluster(written));
+    Config config = load("files: {heif-decoder: [\"" + written + "\"]}\n" + cluster(written));
 
     assertThat(config.db().orElseThrow().password()).isEqualTo(written);
-    assertThat(config.auth().admins()).isEqualTo(List.of(written.split(",")));
+    assertThat(config.get(AttachmentSettings.HEIF_DECODERS)).isEqualTo(List.of(written.split(",")));
   }
 
   @Test
   void shouldReadKeysAndListItemsVerbatim() throws IOException {
-    assertThat(load("auth:\n  admins: [007, no, ~, null, 2026-12-18]\n").auth().admins())
+    assertThat(
+            load("files:\n  heif-decoder: [007, no, ~, null, 2026-12-18]\n")
+                .get(AttachmentSettings.HEIF_DECODERS))
         .containsExactly("007", "no", "~", "null", "2026-12-18");
     assertThat(problems("on: 1\n")).singleElement().asString().startsWith("on: unknown setting");
   }
@@ -277,7 +280,9 @@ class ConfigFileTest {
   }
 
   private static String cluster(String password) {
-    return "db: {url: 'jdbc:postgresql://h/d'}\ndb.password: " + password + "\n";
+    return "composition: standalone\ndb: {url: 'jdbc:postgresql://h/d'}\ndb.password: "
+        + password
+        + "\n";
   }
 
   private Config load(String text) throws IOException {
