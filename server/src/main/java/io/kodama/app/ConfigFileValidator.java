@@ -10,7 +10,6 @@ import io.kodama.feature.notifications.push.PushConfig;
 import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.notifications.push.apns.ApnsService;
 import io.kodama.feature.notifications.push.fcm.FcmService;
-import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.HttpConfig;
@@ -44,10 +43,6 @@ public final class ConfigFileValidator {
 
   public ConfigFileValidator(Config config, InstantSource clock) {
     this.clock = clock;
-    if (config.composition() == Composition.EMBEDDED && config.db().isPresent()) {
-      problems.add(
-          "db.url: an embedded server stores its data in data.dir; set composition to standalone or cluster to use this database, or remove the setting");
-    }
     if (config.http().acme().isEmpty()) { // with ACME, the certificate is obtained automatically
       config.http().tls().ifPresent(this::validate);
     }

@@ -2,7 +2,6 @@ package io.kodama.app.cli;
 
 import io.kodama.app.SettingsCatalog;
 import io.kodama.app.demo.DemoSettings;
-import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.ConfigSources;
@@ -18,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -43,9 +41,6 @@ final class ConfigFlags {
           new VisibleFlag("http.host", "--host", "ADDRESS"),
           DATA_FLAG,
           new VisibleFlag("roles", "--roles", "ROLE,…"));
-
-  private static final List<String> CLUSTER_SERVICES =
-      List.of("db.read-url", "redis.url", "redis.live-url", "rabbit.urls", "cassandra.nodes");
 
   private ConfigFlags() {}
 
@@ -120,11 +115,10 @@ final class ConfigFlags {
       Map<String, String> defaults,
       Map<String, String> overrides) {
     ConfigSources sources = SettingsCatalog.sources().flags(defaults);
-    Config config = add(sources, parsed, environment).flags(overrides).load();
-    // The target of a move takes the flags of external services.
-    if (!(parsed.commandSpec().userObject() instanceof MoveCommand)) {
-      requireUsedServices(parsed, config.composition());
+    if (parsed.commandSpec().userObject() instanceof MoveCommand) {
+      sources.sharing(_ -> true); // TargetClusterConfig applies or rejects them
     }
+    Config config = add(sources, parsed, environment).flags(overrides).load();
     Logging.configure(config.logFormat());
     Logging.setLevel(config.get(LogSettings.LEVEL));
     config.get(OutboundSettings.PROXY).ifPresent(OutboundProxy::install);
@@ -133,20 +127,6 @@ final class ConfigFlags {
         .warnings()
         .forEach(warning -> LoggerFactory.getLogger("io.kodama.platform.config").warn(warning));
     return config;
-  }
-
-  /** A command must not work on the embedded database when a flag names another service. */
-  private static void requireUsedServices(ParseResult parsed, Composition composition) {
-    List<String> unused =
-        switch (composition) {
-          case EMBEDDED -> Stream.concat(Stream.of("db.url"), CLUSTER_SERVICES.stream()).toList();
-          case STANDALONE -> CLUSTER_SERVICES;
-          case CLUSTER -> List.of();
-        };
-    reject(
-        parsed,
-        unused,
-        "this server does not use the service; set composition to cluster, or to standalone for db.url alone");
   }
 
   /**

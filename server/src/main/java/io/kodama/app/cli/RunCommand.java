@@ -92,7 +92,7 @@ final class RunCommand implements Callable<Integer> {
       throws StartupException, InterruptedException {
     if (demo) {
       throw new StartupException(
-          "--demo would add accounts with a public password to the database at db.url. Add --composition=embedded to run it on its own database.");
+          "--demo would add accounts with a public password to the database at db.url. Add `--composition=embedded --db.url=` to run it on its own database.");
     }
     StandaloneProcess process = new StandaloneProcess(config);
     Thread hook = ShutdownHook.install(process, config.gateway().drain());

@@ -33,6 +33,7 @@ final class TargetClusterConfig {
         .file(file)
         .environment(variables(environment, TargetClusterConfig::isService))
         .commandLine(serviceFlags(parsed))
+        .sharing("db.url"::equals) // the source's, in a move to an embedded server
         .load();
   }
 

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +61,7 @@ public final class ConfigSources {
   private final Map<String, RawValue> rawValues = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
+  private Predicate<String> sharedKeys = _ -> false;
 
   /**
    * @param sections all settings, including those of this package
@@ -226,6 +228,15 @@ public final class ConfigSources {
   }
 
   /**
+   * Accepts the addresses of some services although this installation does not use them, for a
+   * command that applies them to a second installation.
+   */
+  public ConfigSources sharing(Predicate<String> keys) {
+    sharedKeys = keys;
+    return this;
+  }
+
+  /**
    * Lists the settings that are set. Shows only numbers, durations, flags and choices, because any
    * text can contain a secret.
    */
@@ -274,22 +285,14 @@ public final class ConfigSources {
    * @param validator returns further problems, each starting with a key and a colon
    */
   public Config load(Function<Config, List<String>> validator) {
-    Config config =
-        values()
-            .build(
-                all -> {
-                  Config built = Config.of(all, sections);
-                  validator
-                      .apply(built)
-                      .forEach(problem -> all.reject(problem + sourceSuffix(problem)));
-                  return built;
-                });
-    if (config.composition() != Composition.CLUSTER) {
-      for (SettingsSection section : sections) {
-        section.clusterOnlySettings().forEach(setting -> warnOfUnused(setting.key(), config));
-      }
-    }
-    return config;
+    return values()
+        .build(
+            all -> {
+              Config built = Config.of(all, sections);
+              Stream.concat(unusedServices(built.composition()), validator.apply(built).stream())
+                  .forEach(problem -> all.reject(problem + sourceSuffix(problem)));
+              return built;
+            });
   }
 
   /**
@@ -326,19 +329,31 @@ public final class ConfigSources {
     return value == null ? "" : " (" + value.source() + ")";
   }
 
-  private void warnOfUnused(String key, Config config) {
-    RawValue address = rawValues.get(key);
-    if (address == null || address.text().isEmpty()) {
-      return;
-    }
-    if (config.composition() == Composition.EMBEDDED) {
-      warnings.add(
-          "%s is ignored (%s): an embedded server uses its own database in data.dir; external services require composition: cluster, or standalone for PostgreSQL alone"
-              .formatted(key, address.source()));
-    } else if (!key.startsWith("db.") || key.equals(ServiceSettings.DB_READ_URL.key())) {
-      warnings.add(
-          "%s is ignored (%s): it requires composition: cluster".formatted(key, address.source()));
-    }
+  private Stream<String> unusedServices(Composition composition) {
+    return sections.stream()
+        .flatMap(section -> section.clusterOnlySettings().stream())
+        .map(Setting::key)
+        .filter(key -> !uses(composition, key) && !sharedKeys.test(key) && isSet(key))
+        .map(
+            key ->
+                "%s: %s server does not use this service; remove the setting, or set composition to %s"
+                    .formatted(
+                        key,
+                        composition == Composition.EMBEDDED ? "an embedded" : "a standalone",
+                        uses(Composition.STANDALONE, key) ? "standalone or cluster" : "cluster"));
+  }
+
+  private static boolean uses(Composition composition, String service) {
+    return switch (composition) {
+      case EMBEDDED -> false;
+      case STANDALONE -> service.equals(ServiceSettings.DB_URL.key());
+      case CLUSTER -> true;
+    };
+  }
+
+  private boolean isSet(String key) {
+    RawValue value = rawValues.get(key);
+    return value != null && !value.text().isEmpty();
   }
 
   private void put(String key, String value, String source) {

@@ -29,7 +29,7 @@ public sealed class SettingsSection permits SettingsGroup {
     return secret(key, defaultText, text(), description);
   }
 
-  /** Marks a setting that causes a warning if it is set for an embedded server. */
+  /** Marks the address of a service, which is an error on a server that does not use it. */
   public <T> Setting<T> clusterOnly(Setting<T> setting) {
     clusterOnly.add(setting);
     return setting;

@@ -114,14 +114,25 @@ class MainTest {
   }
 
   @Test
-  void shouldWarnAboutUnusedServiceSetting(@TempDir Path folder) throws IOException {
+  void shouldRejectUnusedServiceSetting(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("kodama.yaml");
     Files.writeString(file, "redis:\n  url: redis://cache\n");
+
+    assertThat(execute("check-config", file.toString())).isOne();
+    assertThat(execute("user", "list", "--config=" + file)).isOne();
+
+    assertThat(out.toString()).contains("redis.url: an embedded server", "line 2");
+    assertThat(err.toString()).contains("redis.url: an embedded server");
+  }
+
+  @Test
+  void shouldSayThatAValidFileHasWarnings(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("kodama.yaml"), "http.port: 1\nhttp.port: 2\n");
 
     assertThat(execute("check-config", file.toString())).isZero();
 
     assertThat(out.toString())
-        .startsWith("warning: redis.url is ignored")
+        .startsWith("warning: http.port is set twice")
         .contains("is valid, with warnings")
         .doesNotContain("is valid:");
   }

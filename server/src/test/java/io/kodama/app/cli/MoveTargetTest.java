@@ -1,6 +1,7 @@
 package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.S3Settings;
@@ -52,6 +53,20 @@ class MoveTargetTest {
         .containsExactly("kodama_owner", "sesame");
     assertThat(cluster.redisUrl()).isEqualTo("redis://cache");
     assertThat(cluster.get(S3Settings.GROUP).map(S3Config::secretKey)).contains("sesame");
+  }
+
+  @Test
+  void shouldAcceptTheServicesOfTheOtherInstallationOnly() throws IOException {
+    Path file = Files.writeString(folder.resolve("embedded.yaml"), "composition: embedded");
+    ParseResult parsed = Main.commandLine().parseArgs("move", "--to=" + file).subcommand();
+    Map<String, String> database = Map.of("KODAMA_DB_URL", "postgresql://db/kodama");
+    Map<String, String> redis = Map.of("KODAMA_REDIS_URL", "redis://cache");
+
+    assertThat(ConfigFlags.load(parsed, redis).composition()).isEqualTo(Composition.EMBEDDED);
+    assertThat(TargetClusterConfig.load(file, database, parsed).composition())
+        .isEqualTo(Composition.EMBEDDED);
+    assertThatThrownBy(() -> TargetClusterConfig.load(file, redis, parsed))
+        .hasMessageContaining("redis.url: an embedded server");
   }
 
   @Test

@@ -96,12 +96,10 @@ class CassandraSettingsTest {
 
   /** An embedded server must remain a single self-contained process. */
   @Test
-  void shouldWarnThatEmbeddedServerIgnoresCassandra() {
+  void shouldRejectCassandraOnAnEmbeddedServer() {
     ConfigSources embedded = SettingsCatalog.sources().flags(Map.of("cassandra.nodes", "one"));
 
-    assertThat(embedded.load().get(CassandraSettings.GROUP)).isEmpty();
-    assertThat(embedded.warnings())
-        .anySatisfy(warning -> assertThat(warning).startsWith("cassandra.nodes is ignored"));
+    assertThatThrownBy(embedded::load).hasMessageContaining("cassandra.nodes: an embedded server");
   }
 
   @Test

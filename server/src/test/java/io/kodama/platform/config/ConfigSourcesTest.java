@@ -12,9 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigSourcesTest {
 
@@ -176,16 +180,50 @@ class ConfigSourcesTest {
     assertThat(config.auth().apiKey()).contains("sesame");
   }
 
-  @Test
-  void shouldWarnOfServicesThatAnEmbeddedServerDoesNotUse() {
-    ConfigSources sources =
-        SettingsCatalog.sources().flags(Map.of("db.url", "jdbc:postgresql://h/d"));
-    sources.load();
+  @ParameterizedTest
+  @CsvSource({
+    "embedded, db.url, postgresql://h/d",
+    "embedded, redis.url, redis://h",
+    "embedded, rabbit.urls, amqp://h",
+    "standalone, db.read-url, postgresql://h/d",
+    "standalone, redis.url, redis://:hidden@h",
+    "standalone, redis.live-url, redis://h:1",
+    "standalone, rabbit.urls, amqp://h",
+    "standalone, cassandra.nodes, h"
+  })
+  void shouldRejectAServiceThatTheServerDoesNotUse(String composition, String key, String url)
+      throws IOException {
+    Map<String, String> server =
+        composition.equals("embedded")
+            ? Map.of()
+            : Map.of("composition", composition, "db.url", "postgresql://h/d");
+    String variable = "KODAMA_" + key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
 
-    assertThat(sources.warnings())
-        .singleElement()
-        .asString()
-        .startsWith("db.url is ignored (--db.url): an embedded server uses its own database");
+    for (ConfigSources sources :
+        List.of(
+            SettingsCatalog.sources().file(yaml("%s: '%s'".formatted(key, url))),
+            SettingsCatalog.sources().environment(Map.of(variable, url)),
+            SettingsCatalog.sources().flags(Map.of(key, url)))) {
+      assertThatThrownBy(() -> sources.flags(server).load())
+          .hasMessageContainingAll(key + ": ", composition + " server does not use")
+          .hasMessageNotContaining("hidden");
+      assertThat(sources.flags(Map.of(key, "")).load().composition().name())
+          .isEqualToIgnoringCase(composition);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ada@example.com", "@ada", "ada bo", "ada;bo", "*", "ada,-bo"})
+  void shouldRejectAdminsThatAreNoUsernames(String admins) {
+    assertThatThrownBy(() -> SettingsCatalog.sources().flags(Map.of("auth.admins", admins)).load())
+        .hasMessageContainingAll("auth.admins", "a list of usernames");
+  }
+
+  @Test
+  void shouldNormalizeAdminsLikeUsernames() {
+    Config config = SettingsCatalog.sources().flags(Map.of("auth.admins", "ａda, さくら")).load();
+
+    assertThat(config.auth().admins()).containsExactly("ada", "さくら");
   }
 
   @Test
@@ -265,6 +303,8 @@ class ConfigSourcesTest {
         SettingsCatalog.sources()
             .flags(
                 Map.of(
+                    "composition",
+                    "standalone",
                     "api-key",
                     "kdm_hidden",
                     "db.password",

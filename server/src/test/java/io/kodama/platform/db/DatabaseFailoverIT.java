@@ -103,7 +103,10 @@ class DatabaseFailoverIT {
     Path staged = Files.writeString(folder.resolve("url.new"), url);
     Path file = Files.move(staged, folder.resolve("url"), StandardCopyOption.ATOMIC_MOVE);
     Config config =
-        SettingsCatalog.sources().environment(Map.of("KODAMA_DB_URL_FILE", file.toString())).load();
+        SettingsCatalog.sources()
+            .environment(
+                Map.of("KODAMA_COMPOSITION", "standalone", "KODAMA_DB_URL_FILE", file.toString()))
+            .load();
     return new DbConfig(config.db().orElseThrow().login(), POOL_SIZE, TIMEOUT);
   }
 

@@ -35,9 +35,18 @@ class RabbitConnectorIT {
     Path password = Files.writeString(folder.resolve("password"), "planted");
     Map<String, String> environment =
         Map.of(
-            "KODAMA_RABBIT_URLS", "amqp://127.0.0.1:" + broker.port() + "/",
-            "KODAMA_RABBIT_USER_FILE", user.toString(),
-            "KODAMA_RABBIT_PASSWORD_FILE", password.toString());
+            "KODAMA_COMPOSITION",
+            "cluster",
+            "KODAMA_DB_URL",
+            "postgresql://db/kodama",
+            "KODAMA_REDIS_URL",
+            "redis://cache",
+            "KODAMA_RABBIT_URLS",
+            "amqp://127.0.0.1:" + broker.port() + "/",
+            "KODAMA_RABBIT_USER_FILE",
+            user.toString(),
+            "KODAMA_RABBIT_PASSWORD_FILE",
+            password.toString());
     var connector =
         new RabbitConnector(
             SettingsCatalog.sources().environment(environment).load().rabbitUrls(), "test");
