@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.kodama.app.cli.Main;
 import io.kodama.core.store.CassandraConfig;
 import io.kodama.core.store.RemoteMessageStoreProvider;
+import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.local.CassandraNode;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
+import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the store while nodes are killed, paused and restarted. The order saves restarts of the
@@ -85,7 +94,8 @@ class CassandraNodeFailureIT {
 
   @Test
   @Order(2)
-  void shouldReconnectToNodeAtNewAddressAndCheckItsSettings() {
+  void shouldReconnectToNodeAtNewAddressAndCheckItsSettings(@TempDir Path folder)
+      throws IOException {
     nodes = List.of(TestCassandra.sharedNode());
     CassandraNode node = nodes.getFirst();
     AtomicReference<String> address = new AtomicReference<>("127.0.0.1");
@@ -112,6 +122,41 @@ class CassandraNodeFailureIT {
           .singleElement()
           .satisfies(unmet -> assertThat(unmet.describe()).contains("periodic", "127.0.0.2"));
     }
+    assertRefusesPeriodicSync(folder, "127.0.0.2:" + node.port(), config.keyspace());
+  }
+
+  /** Servers and commands open the store in the same way. */
+  private static void assertRefusesPeriodicSync(Path folder, String node, String keyspace)
+      throws IOException {
+    DbConfig database = TestPostgres.databaseWithSchema();
+    Path file =
+        Files.writeString(
+            folder.resolve("kodama.yaml"),
+            """
+            composition: cluster
+            db: {url: "%s", user: %s, password: %s}
+            redis.url: redis://127.0.0.1:1
+            rabbit.urls: amqp://127.0.0.1:1
+            auth.key-file: %s
+            cassandra: {nodes: "%s", keyspace: %s}
+            """
+                .formatted(
+                    database.url(),
+                    database.user(),
+                    database.password(),
+                    folder.resolve("keys.json"),
+                    node,
+                    keyspace));
+    StringWriter errors = new StringWriter();
+
+    int status =
+        Main.commandLine()
+            .setErr(new PrintWriter(errors))
+            .execute("user", "list", "--config=" + file);
+
+    assertThat(errors.toString())
+        .contains("Cassandra does not meet a requirement", "commitlog_sync: periodic");
+    assertThat(status).isOne();
   }
 
   private static void assertUnavailable(RemoteMessageStoreProvider.ConnectedStore store) {
