@@ -31,6 +31,7 @@ CREATE INDEX audit_log_by_target ON audit_log (target, number) WHERE length(targ
 CREATE INDEX audit_log_by_user ON audit_log (user_id, number) WHERE user_id IS NOT NULL;
 CREATE INDEX audit_log_refusals ON audit_log (at) WHERE action = 'sign_in_refused'::text;
 CREATE INDEX audit_log_times ON audit_log (at) INCLUDE (number);
+-- Trigger group_message_created: core.room
 -- Trigger queue_audit_entries: core.audit
 -- Trigger queue_audit_entry: core.audit
 

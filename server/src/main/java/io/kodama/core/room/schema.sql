@@ -78,6 +78,7 @@ CREATE INDEX room_members_user ON room_members (user_id, room_id) WHERE left_at 
 -- Trigger bot_member_left: feature.slack
 -- Trigger bot_members_added: feature.slack
 -- Trigger bot_membership_changed: feature.slack
+-- Trigger group_message_claimed: core.room
 -- Trigger log_members_added: core.room
 -- Trigger log_members_changed: core.room
 -- Trigger log_room_access: core.room
@@ -265,6 +266,22 @@ CREATE TRIGGER check_room AFTER INSERT OR UPDATE OF room_type, name, direct_low,
   FOR EACH ROW
   EXECUTE FUNCTION check_room();
 
+-- Makes a new unnamed group a group message.
+CREATE FUNCTION convert_created_group()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM make_group_message(room_id) FROM rooms WHERE room_id = NEW.room_ids[1] AND name IS NULL;
+  RETURN NULL;
+END
+$function$;
+
+-- Removes the owner of a group message that 0.5.0 creates. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER group_message_created AFTER INSERT ON audit_log
+  FOR EACH ROW WHEN (new.action = 'room_created'::text AND new.operation <> 'POST /admin/rooms'::text)
+  EXECUTE FUNCTION convert_created_group();
+
 CREATE FUNCTION current_state_rev()
  RETURNS bigint
  LANGUAGE sql
@@ -289,6 +306,24 @@ $function$;
 CREATE TRIGGER room_members_bots_kept BEFORE INSERT OR UPDATE OF role ON room_members
   FOR EACH ROW WHEN (new.role <> 'member'::text)
   EXECUTE FUNCTION keep_bots_members();
+
+-- Keeps the role member in a group message.
+CREATE FUNCTION keep_equal_rights()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF EXISTS (SELECT FROM rooms WHERE room_id = NEW.room_id AND equal_rights) THEN
+    NEW.role := 'member';
+  END IF;
+  RETURN NEW;
+END
+$function$;
+
+-- Keeps 0.5.0 from giving a named group message an owner. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER group_message_claimed BEFORE UPDATE OF role ON room_members
+  FOR EACH ROW WHEN (new.role <> 'member'::text)
+  EXECUTE FUNCTION keep_equal_rights();
 
 CREATE FUNCTION keep_former_room_name()
  RETURNS trigger
@@ -395,3 +430,17 @@ CREATE TRIGGER log_rooms_changed AFTER UPDATE ON rooms REFERENCING NEW TABLE AS 
 CREATE TRIGGER log_rooms_deleted AFTER DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION log_room_change('rooms');
+
+-- Gives the members of a group equal rights, unless an application or a user group manages it. Drop it in 0.7.0.
+CREATE FUNCTION make_group_message(id_of_room bigint)
+ RETURNS void
+ LANGUAGE sql
+AS $function$
+  WITH converted AS (
+    UPDATE rooms r SET equal_rights = true, admins_only = false, slow_mode_s = 0, events_from = nullif(events_from, 'admins')
+    WHERE room_id = id_of_room AND room_type = 'group' AND (equal_rights OR NOT managed AND data IS NULL
+      AND NOT EXISTS (SELECT FROM external_ids WHERE kind = 'room' AND id = r.room_id)
+      AND NOT EXISTS (SELECT FROM group_rooms WHERE room_id = r.room_id))
+    RETURNING room_id)
+  UPDATE room_members SET role = 'member' WHERE room_id = (SELECT room_id FROM converted) AND role <> 'member'
+$function$;
