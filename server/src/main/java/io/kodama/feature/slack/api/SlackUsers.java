@@ -22,8 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Builds Slack's user objects. Email addresses, phone numbers and administrator status are details
- * that need the {@code users} right.
+ * Builds Slack's user objects. Email addresses, phone numbers, the time zones of devices and
+ * administrator status are details that need the {@code users} right. As in a profile, a user who
+ * has blocked the bot also hides the phone number and the device's zone.
  */
 public record SlackUsers(CoreServices core) {
   private static final List<Integer> IMAGE_SIZES = List.of(24, 32, 48, 72, 192, 512);
@@ -32,8 +33,9 @@ public record SlackUsers(CoreServices core) {
       DateTimeFormatter.ofPattern("zzzz", Locale.ENGLISH);
 
   /** Returns a user. The caller must check that the bot may see the user. */
-  public Optional<ObjectNode> find(UserId user, boolean withDetails, String baseUrl) {
-    return toJson(core.stores().profiles().findUserProfiles(List.of(user)), withDetails, baseUrl)
+  public Optional<ObjectNode> find(UserId bot, UserId user, boolean withDetails, String baseUrl) {
+    return toJson(
+            bot, core.stores().profiles().findUserProfiles(List.of(user)), withDetails, baseUrl)
         .stream()
         .findFirst();
   }
@@ -43,33 +45,39 @@ public record SlackUsers(CoreServices core) {
    */
   public List<ObjectNode> findVisible(SlackRequest request, List<UserId> users, String baseUrl) {
     return toJson(
+        request.userId(),
         core.stores().visibility().findProfiles(request.userId(), users),
         request.hasGrant(BotGrant.USERS) && !core.stores().visibility().isGuest(request.userId()),
         baseUrl);
   }
 
-  private List<ObjectNode> toJson(List<UserProfile> users, boolean withDetails, String baseUrl) {
+  private List<ObjectNode> toJson(
+      UserId bot, List<UserProfile> users, boolean withDetails, String baseUrl) {
     List<UserId> ids = users.stream().map(found -> found.user().userId()).toList();
-    var allDetails = new UserDirectoryStore(core.database()).findDetails(ids);
+    var allDetails = new UserDirectoryStore(core.database()).findDetails(bot, ids);
     List<ObjectNode> result = new ArrayList<>();
     for (UserProfile found : users) {
       ObjectNode profile = profileJson(found.user(), found.profile(), baseUrl);
       var details = allDetails.getOrDefault(found.user().userId(), UserDirectoryStore.Details.NONE);
-      if (withDetails) {
+      boolean withContact = withDetails && !details.blocksViewer();
+      if (withContact) {
         profile.put("phone", text(found.profile(), ProfileField.PHONE));
       }
       if (withDetails && details.email() != null) {
         profile.put("email", details.email());
       }
-      ObjectNode json = userJson(found.user(), found.profile(), details).set("profile", profile);
+      ObjectNode json =
+          userJson(found.user(), found.profile(), details, withContact).set("profile", profile);
       result.add(json.put("is_admin", withDetails && found.user().admin()));
     }
     return result;
   }
 
-  private ObjectNode userJson(User user, Profile profile, UserDirectoryStore.Details details) {
+  private ObjectNode userJson(
+      User user, Profile profile, UserDirectoryStore.Details details, boolean withContact) {
     Profile.WorkingHours hours = profile.workingHours();
-    ZoneId zone = hours == null ? details.deviceZone() : hours.zone();
+    ZoneId deviceZone = withContact ? details.deviceZone() : ZoneId.of("UTC");
+    ZoneId zone = hours == null ? deviceZone : hours.zone();
     return SlackJson.object()
         .put("id", SlackIds.user(user.userId()))
         .put("team_id", SlackIds.TEAM)

@@ -22,8 +22,13 @@ public record UserDirectoryStore(Database database) {
   private static final Sql FIND_BY_NAMES = Sql.of("find_users_by_name");
 
   /** The fields of Slack's user object that a profile lacks. */
-  record Details(@Nullable String email, Instant updatedAt, ZoneId deviceZone, String language) {
-    static final Details NONE = new Details(null, Instant.EPOCH, ZoneId.of("UTC"), "en");
+  record Details(
+      @Nullable String email,
+      Instant updatedAt,
+      ZoneId deviceZone,
+      String language,
+      boolean blocksViewer) {
+    static final Details NONE = new Details(null, Instant.EPOCH, ZoneId.of("UTC"), "en", false);
   }
 
   /**
@@ -73,9 +78,10 @@ public record UserDirectoryStore(Database database) {
             row -> new BotAuthor(row.getString(2), row.getBoolean(3)));
   }
 
-  Map<UserId, Details> findDetails(List<UserId> users) {
+  Map<UserId, Details> findDetails(UserId viewer, List<UserId> users) {
     return database
         .query(FIND_DETAILS)
+        .set("viewer", viewer)
         .setLongs("user_ids", users, UserId::value)
         .toMap(
             row -> new UserId(row.getLong("user_id")),
@@ -84,6 +90,7 @@ public record UserDirectoryStore(Database database) {
                     row.getString("email"),
                     SqlValues.instant(row, "updated_at"),
                     ZoneId.of(row.getString("time_zone")),
-                    row.getString("language")));
+                    row.getString("language"),
+                    row.getBoolean("blocks_viewer")));
   }
 }

@@ -49,7 +49,7 @@ record SlackEventJson(
     }
     Optional<ObjectNode> body =
         event.kind() == Kind.USER_CHANGED
-            ? userChange(event)
+            ? userChange(event, bot)
             : room.flatMap(
                 in ->
                     event.seq() == 0
@@ -85,10 +85,10 @@ record SlackEventJson(
     return callback.set("event", body);
   }
 
-  private Optional<ObjectNode> userChange(BotEvent event) {
+  private Optional<ObjectNode> userChange(BotEvent event, UserId bot) {
     boolean isNew = event.detail().equals("joined");
     return Optional.ofNullable(event.userId())
-        .flatMap(id -> users.find(id, true, messageJson.baseUrl()))
+        .flatMap(id -> users.find(bot, id, true, messageJson.baseUrl()))
         .filter(user -> !isNew || !user.path("deleted").asBoolean())
         .map(user -> start(isNew ? "team_join" : "user_change", event).set("user", user));
   }

@@ -97,8 +97,12 @@ class UserMethodsIT {
   }
 
   private UsersInfoResponse info() {
+    return info(plain);
+  }
+
+  private UsersInfoResponse info(SlackBot caller) {
     return GsonFactory.createSnakeCase()
-        .fromJson(plain.ok("users.info", "user", aliceId).toString(), UsersInfoResponse.class);
+        .fromJson(caller.ok("users.info", "user", aliceId).toString(), UsersInfoResponse.class);
   }
 
   @Test
@@ -123,10 +127,10 @@ class UserMethodsIT {
   @Test
   void shouldUseTheZoneOfTheWorkingHoursOrElseOfTheBrowser() {
     alice.put("/users/me/locale", Map.of("language", "ja", "time_zone", "Etc/Unknown"));
-    assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
+    assertThat(info(bot).getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
 
     alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
-    assertThat(info().getUser())
+    assertThat(info(bot).getUser())
         .extracting("tz", "tzOffset", "tzLabel", "locale")
         .containsExactly("Asia/Tokyo", 32_400, "Japan Standard Time", "en-US");
     assertThat(fixture.createUser().get("/users/" + alice.id()).body()).doesNotContain("Tokyo");
@@ -138,6 +142,24 @@ class UserMethodsIT {
             Map.of(
                 "days", List.of(1), "from", "09:00", "to", "17:00", "time_zone", "Europe/Berlin")));
     assertThat(info().getUser().getTz()).isEqualTo("Europe/Berlin");
+  }
+
+  @Test
+  void shouldWithholdWhatTheProfileWithholds() {
+    alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
+    alice.patch("/users/me", Map.of("phone", "555-0100"));
+    assertThat(info(plain).getUser())
+        .extracting("tz", "tzOffset", "tzLabel")
+        .containsExactly("UTC", 0, "Coordinated Universal Time");
+    assertThat(bot.ok("users.list", "limit", 5).toString()).contains("Asia/Tokyo", "555-0100");
+
+    assertThat(alice.put("/blocks/" + bot.user().id(), "").status()).isEqualTo(204);
+
+    assertThat(info(bot).getUser()).extracting("tz", "profile.phone").containsExactly("UTC", "");
+    assertThat(bot.ok("users.list", "limit", 5).get("members"))
+        .filteredOn(user -> user.get("id").asText().equals(aliceId))
+        .map(user -> user.get("tz").asText())
+        .containsExactly("UTC");
   }
 
   @Test
