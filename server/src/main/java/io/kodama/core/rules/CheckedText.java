@@ -22,7 +22,6 @@ public record CheckedText(RoomId roomId, UserId userId, @Nullable Long seq, Room
     return switch (action) {
       case RoomAction.React _ -> "reaction.adding";
       case RoomAction.PreviewLink _ -> "link_preview.adding";
-      case RoomAction.OverrideSender _ -> "sender_name.showing";
       default -> "ephemeral.showing";
     };
   }

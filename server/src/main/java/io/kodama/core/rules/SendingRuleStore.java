@@ -37,6 +37,7 @@ public record SendingRuleStore(ChatDatabase database) {
   private static final Sql FIND_SLOW_MODE_POSTS = Sql.of("find_slow_mode_posts");
   private static final Sql FIND_SENDER = Sql.of("find_sender");
   private static final Sql FIND_MANAGED = Sql.of("find_managed");
+  private static final Sql FIND_SHARED_MANAGED_ROOM = Sql.of("find_shared_managed_room");
   private static final Sql FIND_FILE_NAMES = Sql.of("find_file_names");
   private static final Sql FIND_USER_FACTS = Sql.of("find_user_facts");
   private static final Sql FIND_BLOCKED_WORDS = Sql.of("find_blocked_words");
@@ -126,6 +127,15 @@ public record SendingRuleStore(ChatDatabase database) {
   /** Returns whether a room is managed, or empty if it does not exist. */
   Optional<Boolean> findManaged(RoomId room) {
     return database.query(FIND_MANAGED).set("room_id", room).one(row -> row.getBoolean(1));
+  }
+
+  Optional<RoomId> findSharedManagedRoom(UserId one, UserId other, @Nullable RoomId preferred) {
+    return database
+        .query(FIND_SHARED_MANAGED_ROOM)
+        .set("one", one)
+        .set("other", other)
+        .set("preferred", preferred == null ? 0 : preferred.value())
+        .one(row -> new RoomId(row.getLong(1)));
   }
 
   Map<FileId, String> findFileNames(UserId uploader, List<FileId> files) {

@@ -27,6 +27,11 @@ WHERE m.room_id = :room_id AND m.user_id = :user_id AND (m.left_at IS NULL OR :o
 -- name: find_managed
 SELECT managed FROM rooms WHERE room_id = :room_id
 
+-- name: find_shared_managed_room
+SELECT room_id FROM room_members a JOIN room_members b USING (room_id) JOIN rooms r USING (room_id)
+WHERE a.user_id = :one AND a.left_at IS NULL AND b.user_id = :other AND b.left_at IS NULL AND r.managed
+ORDER BY room_id = :preferred DESC, room_id DESC LIMIT 1
+
 -- name: find_file_names
 SELECT file_id, name FROM files WHERE file_id = ANY (:file_ids) AND user_id = :user_id
 

@@ -75,6 +75,14 @@ public final class SendingRules implements AutoCloseable {
     return current != null && current.mayApplyTo(room) ? current : null;
   }
 
+  /**
+   * Returns a managed room of both users: the preferred one, or else the newest. Returns empty
+   * without a query if no check is configured.
+   */
+  public Optional<RoomId> findCheckedRoom(UserId one, UserId other, @Nullable RoomId preferred) {
+    return check == null ? Optional.empty() : store.findSharedManagedRoom(one, other, preferred);
+  }
+
   /** Runs a query. */
   public boolean isManaged(RoomId room) {
     return store.findManaged(room).orElse(false);

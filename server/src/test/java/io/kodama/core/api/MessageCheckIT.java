@@ -11,6 +11,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
+import io.kodama.feature.slack.events.TestSocketBot;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.platform.outbound.StandardWebhook;
@@ -18,6 +19,7 @@ import io.kodama.platform.outbound.TestWebhookReceiver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -275,6 +277,94 @@ class MessageCheckIT {
             "/rooms/" + room + "/ephemeral-messages",
             Map.of("user_id", buyer.id(), "content", "555-0100")),
         bot.put("/rooms/" + room + "/bot-status", Map.of("text", "555-0100")));
+  }
+
+  /** A webhook could post under any sender name, which the check does not receive. */
+  @Test
+  void shouldAllowNoIncomingWebhookInACheckedRoom() {
+    ApiUser seller = api.createUser();
+    String path = "/rooms/" + shop.createRoom(api.newUsername(), seller, buyer) + "/webhooks";
+    Map<String, String> webhook = Map.of("name", "CI");
+
+    Marketplace.assertManaged(
+        seller.post(path, webhook), shop.callAs(seller, "POST", path, webhook));
+  }
+
+  @Test
+  void shouldCheckTheReplyOfABot() {
+    BACKEND.handle(
+        "/bot",
+        call -> {
+          call.sendResponseHeaders(200, 0);
+          call.getResponseBody().write("{\"text\":\"Call 555-0100\"}".getBytes(UTF_8));
+        });
+    api.admin()
+        .patch(
+            "/admin/bots/" + bot.id(),
+            Map.of("url", BACKEND.url("/bot"), "commands", List.of(Map.of("name", "call"))));
+    String commands = "/rooms/" + room + "/commands";
+    assertThat(buyer.post(commands, Map.of("name", "call")).body()).contains("555-0100");
+
+    rejectNumberIn("texts");
+    TestResponse reply = buyer.post(commands, Map.of("name", "call"));
+
+    assertThat(reply.status()).isEqualTo(502);
+    assertThat(reply.body()).doesNotContain("555-0100");
+    assertThat(lastRequest().path("type").asText()).isEqualTo("ephemeral.showing");
+  }
+
+  @Test
+  void shouldCheckTheViewsOfABotThatSharesAManagedRoomWithTheUser() {
+    SlackBot slack = SlackBot.create(api, "read", "write");
+    SlackBot checked = new SlackBot(slack.user().withClient(SERVER));
+    RoomId id = shop.createRoom(api.newUsername(), buyer, slack.user());
+    RoomId newer = shop.createRoom(api.newUsername(), buyer, slack.user());
+    api.admin()
+        .patch(
+            "/admin/bots/" + slack.user().id(),
+            Map.of("commands", List.of(Map.of("name", "form"))));
+    List<?> blocks =
+        List.of(Map.of("type", "section", "text", Map.of("type", "mrkdwn", "text", "555-0100")));
+    Map<String, ?> home = Map.of("type", "home", "blocks", blocks);
+    rejectNumberIn("texts");
+
+    try (TestSocketBot socket = TestSocketBot.connect(slack.user())) {
+      buyer.withClient(api.client).post("/rooms/" + id + "/commands", Map.of("name", "form"));
+      String trigger = socket.frames("slash_commands").getLast().at("/payload/trigger_id").asText();
+      Function<String, Map<String, ?>> modal =
+          title ->
+              Map.of(
+                  "type",
+                  "modal",
+                  "title",
+                  Map.of("text", title),
+                  "blocks",
+                  List.of(Map.of("type", "divider")));
+
+      assertThat(
+              checked.error("views.open", "trigger_id", trigger, "view", modal.apply("555-0100")))
+          .isEqualTo("restricted_action");
+      assertThat(lastRequest().at("/data/room_id").asText()).isEqualTo(id.toString());
+      String view =
+          checked
+              .ok("views.open", "trigger_id", trigger, "view", modal.apply("Order"))
+              .at("/view/id")
+              .asText();
+      assertThat(checked.error("views.update", "view_id", view, "view", modal.apply("555-0100")))
+          .isEqualTo("restricted_action");
+
+      assertThat(
+              checked.error(
+                  "views.publish", "user_id", SlackIds.user(buyer.userId()), "view", home))
+          .isEqualTo("restricted_action");
+      assertThat(List.of("/type", "/data/room_id", "/data/user_id"))
+          .map(path -> lastRequest().at(path).asText())
+          .containsExactly("ephemeral.showing", newer.toString(), buyer.id());
+      checked.ok(
+          "views.publish", "user_id", SlackIds.user(api.createUser().userId()), "view", home);
+    } finally {
+      api.admin().delete("/admin/bots/" + slack.user().id());
+    }
   }
 
   @Test

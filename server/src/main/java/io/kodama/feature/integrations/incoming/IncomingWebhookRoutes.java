@@ -19,7 +19,6 @@ import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rules.CheckedText;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.integrations.bots.BotClient;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
@@ -219,9 +218,7 @@ public final class IncomingWebhookRoutes implements Routes {
     RoomGuard guard = access.guard();
     texts.forEach(
         text -> guard.requireTexts(new RoomAction.Post(text, true, buttons, content.extras())));
-    RoomAction customName = new RoomAction.OverrideSender(senderName("", payload));
-    guard.requireTexts(customName);
-    guard.requireApproval(new CheckedText(webhook.roomId(), webhook.madeBy(), null, customName));
+    guard.requireTexts(new RoomAction.OverrideSender(senderName("", payload)));
     int count = texts.size();
     UserId sender = senders.resolve(webhook, senderName(webhook.name(), payload), texts);
     List<UUID> clientIds = splitIds.clientIds(webhook.roomId(), sender, body, count);

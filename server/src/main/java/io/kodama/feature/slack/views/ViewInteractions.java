@@ -163,7 +163,7 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
         case "push" -> store.push(view, next.get(), null);
         case "errors" -> {
           if (!ack.path("errors").isEmpty()) {
-            return fieldErrors(ack.path("errors"), controls);
+            return fieldErrors(view, ack.path("errors"), controls);
           }
           store.close(view, false);
         }
@@ -180,7 +180,8 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
     }
   }
 
-  private List<FieldError> fieldErrors(JsonNode byBlockId, Collection<SlackControl> controls) {
+  private List<FieldError> fieldErrors(
+      BotView view, JsonNode byBlockId, Collection<SlackControl> controls) {
     if (!byBlockId.isObject()) {
       throw SlackException.invalidArguments("errors must be an object");
     }
@@ -198,7 +199,7 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
                         RemoteText.sanitize(error.getValue().asText(), MAX_ERROR_LENGTH)))
             .toList();
     String texts = errors.stream().map(FieldError::message).collect(Collectors.joining("\n"));
-    parser.access().guard().requireTexts(new RoomAction.ShowEphemeral(texts));
+    parser.requireTexts(view.placement(), new RoomAction.ShowEphemeral(texts));
     return errors;
   }
 

@@ -3,7 +3,9 @@ package io.kodama.feature.slack.views;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
+import io.kodama.core.api.RoomGuard;
 import io.kodama.core.rest.ApiJson;
+import io.kodama.core.rules.CheckedText;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.messages.SlackContentParser;
@@ -24,7 +26,7 @@ record ViewParser(SlackContentParser parser, RoomAccess access) {
   /**
    * @param onUnsupported receives the types of the blocks and elements that cannot be shown
    * @throws SlackException if the view is invalid
-   * @throws ApiException if it contains a blocked word
+   * @throws ApiException if it contains a blocked word, or the backend rejects it
    */
   ViewContent parse(JsonNode view, ViewPlacement placement, Consumer<Set<String>> onUnsupported) {
     ObjectNode fields = ViewFields.read(view, placement.isHome());
@@ -34,10 +36,9 @@ record ViewParser(SlackContentParser parser, RoomAccess access) {
             placement.user(),
             placement.isHome() ? Surface.HOME : Surface.MODAL,
             fields);
-    access
-        .guard()
-        .requireTexts(
-            new RoomAction.ShowEphemeral(layout.markdown(), List.of(), layout.source().toString()));
+    requireTexts(
+        placement,
+        new RoomAction.ShowEphemeral(layout.markdown(), List.of(), layout.source().toString()));
     onUnsupported.accept(layout.unsupported());
     selectCurrentRoom(layout.blocks(), placement);
 
@@ -55,6 +56,20 @@ record ViewParser(SlackContentParser parser, RoomAccess access) {
       shown.put("clear_on_close", true);
     }
     return new ViewContent(layout.source(), shown);
+  }
+
+  /**
+   * Throws if texts of a view have a blocked word, or if the backend rejects them. A view is in no
+   * room, so the backend checks it if the bot and the user share a managed room.
+   */
+  void requireTexts(ViewPlacement placement, RoomAction.ShowEphemeral texts) {
+    RoomGuard guard = access.guard();
+    guard.requireTexts(texts);
+    guard
+        .rules()
+        .findCheckedRoom(placement.bot(), placement.user(), placement.room())
+        .ifPresent(
+            room -> guard.requireApproval(new CheckedText(room, placement.user(), null, texts)));
   }
 
   /**
