@@ -133,8 +133,9 @@ paths:
         Returns an image for use in an `img` element, for as long as its message or view shows it. The server downloads and re-encodes an
         external image on demand, and returns 404 if that fails.
 
-        The URL in a message has a `key` that works for one to two hours, and ends with the reader's access. Live frames and `last_message`
-        have no key. Without a current key, an image needs a member's access token once any reader has lost access to its room.
+        The URL in a message or a view has a `key` that works for one to two hours, and ends with the reader's access. Live frames and `last_message`
+        have no key. Without a current key, a message's image needs a member's access token once the message is an hour old, or any reader has
+        signed out or lost access. A view's image needs its user's token.
         After a 404, read the message again to get a new URL.
       security: []
       responses:

@@ -15,9 +15,9 @@ const pathOf = (url: string) => url.split("?")[0] ?? url;
 export function useMessageImage(received: string) {
   const { api } = useChat().client;
   const owner = use(ImageOwnerContext);
-  // Another key for the same image must not load it again.
+  // Another key for the same image must not load it again. A view cannot renew a key, so it takes the newest.
   const [kept, setKept] = useState(received);
-  const url = pathOf(kept) === pathOf(received) ? kept : received;
+  const url = owner && pathOf(kept) === pathOf(received) ? kept : received;
   const renew = async () => {
     const message =
       owner &&

@@ -76,6 +76,8 @@ CREATE TABLE issued_tokens (
   -- Copied, with authenticated_at, from the credential that created the token.
   sign_in_method text,
   authenticated_at timestamptz,
+  -- Null if the token is valid, or if a release before 0.6.0 revoked it.
+  revoked_at timestamptz,
   CONSTRAINT issued_tokens_pkey PRIMARY KEY (token_id),
   CONSTRAINT issued_tokens_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );

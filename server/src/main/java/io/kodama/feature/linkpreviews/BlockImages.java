@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.Api;
+import io.kodama.core.store.Viewer;
 import io.kodama.feature.attachments.StagedFileStore;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
@@ -75,6 +76,14 @@ public final class BlockImages {
   /** Like {@link #bind(JsonNode, ImageOwner)}, for {@link io.kodama.model.MessageExtras#blocks}. */
   public @Nullable String bind(@Nullable String blocks, ImageOwner owner) {
     return edit(blocks, tree -> bind(tree, owner));
+  }
+
+  /** Adds the reader's key to each image of a view, whose path does not work without one. */
+  public void addKeys(JsonNode view, Viewer reader) {
+    var links = new ReaderLinks(database, database.clock());
+    for (Element image : elementsOf(view)) {
+      image.json().put("url", links.addKey(reader, image.json().path("url").asText()));
+    }
   }
 
   /** Returns whether blocks show the image at a URL. */

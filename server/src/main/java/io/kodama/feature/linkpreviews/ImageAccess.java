@@ -10,6 +10,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.ids.IdGenerator;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,8 +23,11 @@ record ImageAccess(CoreStores stores, InstantSource clock) {
   private static final Sql HAS_LOST_READER = Sql.of("has_lost_reader");
   private static final Sql IS_ACTIVE_MEMBER = Sql.of("is_active_member");
   private static final Sql LIST_VIEWS_OF_USER = Sql.of("list_views_of_user");
-  private static final Sql FIND_VIEW = Sql.of("find_view");
+  private static final Sql HAS_SIGNED_OUT = Sql.of("has_signed_out");
   private static final Sql MAY_STILL_PREVIEW = Sql.of("may_still_preview");
+
+  /** How long after a message was sent its paths work without a key or an access token. */
+  static final Duration SHARED_LIFETIME = Duration.ofHours(1);
 
   boolean allowsBlockImage(ImageSource source, String token, @Nullable Reader reader) {
     return switch (source.owner()) {
@@ -32,16 +36,35 @@ record ImageAccess(CoreStores stores, InstantSource clock) {
           findShowing(stores.messages().findStored(List.of(key)), token)
               .filter(message -> allows(message, shownAt(message, source), inChannel, reader))
               .isPresent();
-      case ImageOwner.EphemeralMessage(RoomId room, UserId recipient, Instant expiresAt) ->
-          clock.instant().isBefore(expiresAt) && isActiveMember(room, recipient);
+      case ImageOwner.EphemeralMessage message -> allowsEphemeral(message, reader);
       case ImageOwner.View(UserId viewer) ->
-          stores
-              .database()
-              .query(LIST_VIEWS_OF_USER)
-              .set("viewer", viewer)
-              .set("token", token)
-              .exists();
+          reader != null && reader.user().equals(viewer) && isInView(viewer, token);
     };
+  }
+
+  /** All sessions of the recipient get the same path, so a sign-out of any of them ends it. */
+  private boolean allowsEphemeral(ImageOwner.EphemeralMessage message, @Nullable Reader reader) {
+    Instant now = clock.instant();
+    if (!now.isBefore(message.expiresAt()) || !isActiveMember(message.room(), message.reader())) {
+      return false;
+    }
+    return (reader != null && reader.user().equals(message.reader()))
+        || !stores
+            .database()
+            .query(HAS_SIGNED_OUT)
+            .set("user_id", message.reader())
+            .set("since", message.expiresAt().minus(ImageOwner.EphemeralMessage.LIFETIME))
+            .set("now", now)
+            .exists();
+  }
+
+  private boolean isInView(UserId viewer, String token) {
+    return stores
+        .database()
+        .query(LIST_VIEWS_OF_USER)
+        .set("viewer", viewer)
+        .set("token", token)
+        .exists();
   }
 
   boolean allowsLinkImage(RoomId room, long seq, @Nullable Reader reader) {
@@ -51,14 +74,15 @@ record ImageAccess(CoreStores stores, InstantSource clock) {
 
   /**
    * A stored path of 0.4.0 belongs to the message that a key names, to the message that has its
-   * file, or to the views that show it.
+   * file, or to the reader's views that show it.
    */
   private boolean allowsWithoutOwner(ImageSource source, String token, @Nullable Reader reader) {
     ReaderLinks.Key key = reader == null ? null : reader.key();
     List<Message> owners;
-    if (key != null) {
-      owners = read(key.room(), key.seq());
-    } else if (stores.database().query(FIND_VIEW).set("token", token).exists()) {
+    RoomId room = key == null ? null : key.room();
+    if (key != null && room != null) {
+      owners = read(room, key.seq());
+    } else if (reader != null && isInView(reader.user(), token)) {
       return true;
     } else {
       owners = source.file().map(file -> findOrigin(file.id())).orElse(List.of());
@@ -96,7 +120,7 @@ record ImageAccess(CoreStores stores, InstantSource clock) {
 
   /**
    * A live frame gives all readers the same path, without a key. That path is its own credential
-   * until any of them loses access.
+   * while the message is new, and until any of them loses access or signs out.
    */
   private boolean allows(
       Message message, Instant shownAt, boolean wasChannel, @Nullable Reader reader) {
@@ -114,14 +138,16 @@ record ImageAccess(CoreStores stores, InstantSource clock) {
           .set("since", key.notBefore())
           .exists();
     }
-    return !stores
-        .database()
-        .query(HAS_LOST_READER)
-        .set("room_id", room)
-        .set("author_id", message.userId())
-        .set("since", shownAt)
-        .set("was_channel", wasChannel)
-        .exists();
+    Instant now = clock.instant();
+    return now.isBefore(message.timestamp().plus(SHARED_LIFETIME))
+        && !stores
+            .database()
+            .query(HAS_LOST_READER)
+            .set("room_id", room)
+            .set("now", now)
+            .set("since", shownAt)
+            .set("was_channel", wasChannel)
+            .exists();
   }
 
   private boolean isActiveMember(RoomId room, UserId user) {

@@ -5,10 +5,22 @@ SELECT FROM rooms r WHERE r.room_id = :room_id AND (
   OR r.made_private_at >= :since
   OR EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND left_at >= :since)
   OR EXISTS (SELECT FROM room_bans WHERE room_id = r.room_id AND banned_at >= :since)
+  OR EXISTS (SELECT FROM api_keys WHERE revoked_at BETWEEN :since AND :now)
   OR EXISTS (
-    SELECT FROM users u WHERE u.standing_at >= :since AND u.user_id <> :author_id AND (
+    SELECT FROM (
+      SELECT user_id FROM refresh_families WHERE revoked_at BETWEEN :since AND :now
+      UNION ALL
+      SELECT user_id FROM issued_tokens WHERE revoked AND revoked_at BETWEEN :since AND :now) s
+    WHERE r.room_type = 'channel' OR EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND user_id = s.user_id AND left_at IS NULL))
+  OR EXISTS (
+    SELECT FROM users u WHERE u.standing_at >= :since AND (
       r.room_type = 'channel' AND (u.deactivated OR u.former OR u.is_guest)
       OR EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND user_id = u.user_id AND left_at IS NULL))))
+
+-- name: has_signed_out
+SELECT FROM users WHERE user_id = :user_id AND (standing_at >= :since
+  OR EXISTS (SELECT FROM refresh_families WHERE user_id = :user_id AND revoked_at BETWEEN :since AND :now)
+  OR EXISTS (SELECT FROM issued_tokens WHERE user_id = :user_id AND revoked AND revoked_at BETWEEN :since AND :now))
 
 -- name: may_still_preview
 -- A key that the user may have obtained as a member ends with the membership.
@@ -22,8 +34,3 @@ WHERE room_id = :room_id AND user_id = :user_id AND m.left_at IS NULL AND NOT u.
 -- name: list_views_of_user
 SELECT FROM bot_views v JOIN users reader ON reader.user_id = v.user_id JOIN users u ON u.user_id = v.bot_id
 WHERE v.user_id = :viewer AND strpos(v.content, :token) > 0 AND NOT reader.deactivated AND NOT u.deactivated AND {user_visible}
-
--- name: find_view
-SELECT FROM bot_views v JOIN users reader ON reader.user_id = v.user_id
-WHERE strpos(v.content, :token) > 0 AND NOT reader.deactivated
-LIMIT 1

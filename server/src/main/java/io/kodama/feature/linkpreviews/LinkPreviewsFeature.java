@@ -57,7 +57,7 @@ public record LinkPreviewsFeature(
 
   /** Gateways also return messages to a single reader. */
   private ReaderLinks useReaderLinks() {
-    ReaderLinks links = new ReaderLinks(core.database());
+    ReaderLinks links = new ReaderLinks(core.database(), core.clock());
     core.database().useImageKeys(links::addKeys);
     return links;
   }

@@ -2,6 +2,7 @@ package io.kodama.feature.linkpreviews;
 
 import static io.kodama.feature.slack.SlackBot.imageBlock;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
@@ -23,6 +24,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +104,7 @@ class AccessEndsIT {
     showLinkPreview();
     showResponses(blocks);
     readMessages(reader); // first, so that a URL that a view shares must end with the message
-    readResponses();
+    readResponses(reader);
     assertThat(seen.keySet()).allMatch(url -> status(url, null) == 200);
   }
 
@@ -144,10 +147,10 @@ class AccessEndsIT {
         Map.of("response_type", "in_channel", "blocks", blocks));
   }
 
-  private void readResponses() {
+  private void readResponses(ApiUser user) {
     collect(api.deliveries.awaitEphemeral(room, reader.userId(), 0), Content.EPHEMERAL);
-    collect(reader.get("/views").json(), Content.VIEW);
-    collect(reader.get("/bots/" + bot.user().id() + "/home").json(), Content.VIEW);
+    collect(user.get("/views").json(), Content.VIEW);
+    collect(user.get("/bots/" + bot.user().id() + "/home").json(), Content.VIEW);
   }
 
   private void readMessages(ApiUser user) {
@@ -244,7 +247,111 @@ class AccessEndsIT {
 
   @Test
   void shouldServeThePathsOfALiveFrameWhileAllReadersHaveAccess() {
+    seen.values().removeIf(content -> content == Content.VIEW);
     assertThat(seen.keySet()).allMatch(url -> status(withoutKey(url), null) == 200);
+  }
+
+  @Test
+  void shouldServeTheImagesOfAViewOnlyToItsUser() {
+    seen.values().removeIf(content -> content != Content.VIEW);
+
+    assertThat(seen.keySet()).isNotEmpty().allMatch(url -> status(withoutKey(url), null) == 404);
+    assertThat(seen.keySet()).allMatch(url -> status(withoutKey(url), owner.token()) == 404);
+    assertThat(seen.keySet()).allMatch(url -> status(withoutKey(url), reader.token()) == 200);
+  }
+
+  @Test
+  void shouldEndWithTheReadersToken() {
+    String token =
+        ok(api.admin().post("/admin/tokens", Map.of("user_ids", List.of(reader.id()))))
+            .json()
+            .at("/tokens/0/access_token")
+            .asText();
+    var session = new ApiUser(SERVER, reader.userId(), reader.username(), token);
+    seen.clear();
+    readMessages(session);
+    readResponses(session);
+
+    String credentials = "/admin/users/" + reader.id() + "/credentials";
+    String id = api.admin().get(credentials).json().findPath("credential_id").asText();
+    ok(api.admin().delete(credentials + "/" + id));
+    await().until(() -> session.get("/users/me").status() == 401);
+
+    assertThat(seen.values()).contains(Content.values());
+    assertThat(seen.keySet()).allMatch(url -> status(url, null) != 200);
+    assertThat(seen.keySet()).allMatch(url -> status(withoutKey(url), null) != 200);
+  }
+
+  @Test
+  void shouldEndWithASignOut() {
+    ApiUser member = api.registerUser().withClient(SERVER);
+    ok(owner.put(path + "/members/" + member.id(), Map.of("role", "member")));
+    seen.clear();
+    readMessages(member);
+
+    ok(
+        member.delete(
+            "/auth/sign-ins/"
+                + member.get("/auth/sign-ins").json().findPath("sign_in_id").asText()));
+    await().until(() -> member.get("/users/me").status() == 401);
+
+    assertThat(seen.keySet()).allMatch(url -> status(url, null) != 200);
+    assertThat(seen.keySet()).allMatch(url -> status(withoutKey(url), null) != 200);
+  }
+
+  @Test
+  void shouldEndWithTheDeactivationOfTheAuthor() {
+    seen.clear();
+    readMessages(owner);
+    api.updateUser(owner, "deactivated", true);
+
+    assertThat(status(withoutKey(linkImage()), null)).isEqualTo(404);
+  }
+
+  @Test
+  void shouldExpireAKeyAtTheEndOfTheNextHour() {
+    String url = linkImage();
+    String key = url.substring(url.indexOf('=') + 1);
+    Function<Instant, Optional<ReaderLinks.Key>> verifyAt =
+        time ->
+            new ReaderLinks(api.database, InstantSource.fixed(time)).verify(withoutKey(url), key);
+    Instant end =
+        verifyAt.apply(ApiFixture.now()).orElseThrow().notBefore().plus(Duration.ofHours(2));
+
+    assertThat(verifyAt.apply(end.minusMillis(1))).isPresent();
+    assertThat(verifyAt.apply(end)).isEmpty();
+  }
+
+  /** A request with an expired key counts as one without a key. */
+  @Test
+  void shouldExpireThePathsOfALiveFrameAfterAnHour() {
+    var later =
+        new ImageAccess(
+            api.stores(), InstantSource.offset(InstantSource.system(), Duration.ofHours(1)));
+    var member = new ImageReaders.Reader(reader.userId(), null);
+    long seq =
+        new LinkPreviewStore(api.database).findImage(tokenOf(linkImage())).orElseThrow().seq();
+    assertThat(later.allowsLinkImage(room, seq, null)).isFalse();
+    assertThat(later.allowsLinkImage(room, seq, member)).isTrue();
+
+    String token =
+        tokenOf(reader.get(path + "/messages/2").json().at("/blocks/2/element/url").asText());
+    ImageSource source =
+        ImageSource.decode(new BlockImages(api.database).tokens().verify(token).orElseThrow());
+    assertThat(source.target()).isEqualTo(WEB_IMAGE);
+    assertThat(later.allowsBlockImage(source, token, null)).isFalse();
+    assertThat(later.allowsBlockImage(source, token, member)).isTrue();
+  }
+
+  private String linkImage() {
+    return seen.keySet().stream()
+        .filter(url -> url.contains("/link-images/"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String tokenOf(String url) {
+    return withoutKey(url).replaceFirst(".*/", "");
   }
 
   @Test
@@ -257,11 +364,7 @@ class AccessEndsIT {
             .toList();
     seen.clear();
     readMessages(owner);
-    String other =
-        seen.keySet().stream()
-            .filter(url -> url.contains("/link-images/"))
-            .findFirst()
-            .orElseThrow();
+    String other = linkImage();
 
     assertThat(images)
         .allMatch(

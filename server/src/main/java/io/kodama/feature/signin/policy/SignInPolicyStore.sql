@@ -40,7 +40,7 @@ WITH found AS (
     SELECT family_id FROM refresh_families WHERE family_id IN (TABLE found) AND revoked_at IS NULL FOR UPDATE SKIP LOCKED)
   RETURNING user_id
 ), access_tokens AS (
-  UPDATE issued_tokens SET revoked = true WHERE token_id IN (
+  UPDATE issued_tokens SET revoked = true, revoked_at = :now WHERE token_id IN (
     SELECT token_id FROM issued_tokens WHERE token_id IN (TABLE found) AND NOT revoked FOR UPDATE SKIP LOCKED)
   RETURNING user_id
 ), mcp_tokens AS (

@@ -30,7 +30,7 @@ WHERE id < :before ORDER BY id DESC LIMIT :limit
 
 -- name: revoke_credential
 WITH sessions AS (UPDATE refresh_families SET revoked_at = :now WHERE user_id = :user_id AND family_id = :id AND revoked_at IS NULL),
-  access_tokens AS (UPDATE issued_tokens SET revoked = true WHERE user_id = :user_id AND token_id = :id),
+  access_tokens AS (UPDATE issued_tokens SET revoked = true, revoked_at = :now WHERE user_id = :user_id AND token_id = :id),
   mcp_tokens AS (DELETE FROM assistant_tokens WHERE user_id = :user_id AND token_id = :id),
   bots AS (UPDATE bot_tokens SET ended_at = :now WHERE user_id = :user_id AND token_id = :id AND ended_at IS NULL)
 DELETE FROM codes WHERE user_id = :user_id AND code_id = :id

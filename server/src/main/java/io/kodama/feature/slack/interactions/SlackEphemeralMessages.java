@@ -29,9 +29,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.slack.SlackButton;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,8 +42,6 @@ record SlackEphemeralMessages(
     SlackChannels channels,
     InstantSource clock)
     implements SlackMethods {
-  /** Counts from the start of the hour, so that a replacement usually keeps the paths. */
-  private static final Duration IMAGE_LIFETIME = Duration.ofHours(25);
 
   @Override
   public List<SlackMethod> methods() {
@@ -87,7 +83,7 @@ record SlackEphemeralMessages(
     SlackContent content = parser.parse(new SlackAudience(bot, room, reader), message);
     var owner =
         new ImageOwner.EphemeralMessage(
-            room, reader, clock.instant().truncatedTo(ChronoUnit.HOURS).plus(IMAGE_LIFETIME));
+            room, reader, clock.instant().plus(ImageOwner.EphemeralMessage.LIFETIME));
     MessageControls controls = MessageControls.parse(content.source());
     List<String> shown = content.buttons().stream().map(Button::id).toList();
     Map<String, String> actions =

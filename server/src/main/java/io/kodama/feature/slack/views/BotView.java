@@ -1,9 +1,12 @@
 package io.kodama.feature.slack.views;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.store.Viewer;
+import io.kodama.feature.linkpreviews.BlockImages;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Database;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,12 +54,14 @@ record BotView(
         .put("bot_id", SlackIds.bot(bot()));
   }
 
-  ObjectNode toClientJson() {
+  ObjectNode toClientJson(Database database, Viewer reader) {
+    ObjectNode shown = content.shown().deepCopy();
+    new BlockImages(database).addKeys(shown, reader);
     return SlackJson.object()
         .put("view_id", Long.toString(id))
         .put("root_view_id", Long.toString(rootId))
         .put("user_id", bot().toString())
         .put("version", version)
-        .setAll(content.shown());
+        .setAll(shown);
   }
 }

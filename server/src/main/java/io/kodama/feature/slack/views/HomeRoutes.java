@@ -72,7 +72,11 @@ public record HomeRoutes(
       return ApiResponse.ok(new HomeResponse(false, false, false, null));
     }
     BotFeatures features = interactions.requireUsable(request.userId(), bot).features();
-    ObjectNode view = store.findHome(bot, request.userId()).map(BotView::toClientJson).orElse(null);
+    ObjectNode view =
+        store
+            .findHome(bot, request.userId())
+            .map(home -> home.toClientJson(core.database(), request.viewer()))
+            .orElse(null);
     return ApiResponse.ok(
         new HomeResponse(
             features.homeTab() || view != null || store.hasHome(bot),

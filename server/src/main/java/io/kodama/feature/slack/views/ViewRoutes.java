@@ -47,7 +47,7 @@ public record ViewRoutes(ViewStore store, ViewInteractions views, SlackInteracti
         new ViewList(
             store.listModals(request.userId(), tabId).stream()
                 .filter(view -> interactions.mayUse(view.user(), view.bot()))
-                .map(BotView::toClientJson)
+                .map(view -> view.toClientJson(store.database(), request.viewer()))
                 .toList()));
   }
 
