@@ -63,7 +63,14 @@ class RemoteMessagesIT {
   }
 
   private StoreFixture open() {
-    ChatDatabase database = new ChatDatabase(config);
+    return open(TestPostgres.withLongTransactions(config));
+  }
+
+  private StoreFixture openWithDefaultTimeouts() {
+    return open(new ChatDatabase(config));
+  }
+
+  private StoreFixture open(ChatDatabase database) {
     database.migrate();
     database.useRemoteStore(failing, true, Duration.ofMinutes(1));
     return new StoreFixture(database);
@@ -195,27 +202,31 @@ class RemoteMessagesIT {
   /** PostgreSQL terminates a session that holds locks and is idle for five seconds. */
   @Test
   void shouldReleaseRoomLockWhenStoreHangs() {
-    failing.hangAfterPut();
+    try (StoreFixture hanging = openWithDefaultTimeouts()) {
+      failing.hangAfterPut();
 
-    assertThatThrownBy(() -> store.send(room, ann, "slow"))
-        .isInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("timed out with rooms locked");
+      assertThatThrownBy(() -> hanging.send(room, ann, "slow"))
+          .isInstanceOf(StoreUnavailableException.class)
+          .hasMessageContaining("timed out with rooms locked");
 
-    assertThat(store.database.remoteTimeoutInTransaction)
-        .isLessThan(DbConfig.IDLE_IN_TRANSACTION_TIMEOUT);
+      assertThat(hanging.database.remoteTimeoutInTransaction)
+          .isLessThan(DbConfig.IDLE_IN_TRANSACTION_TIMEOUT);
+    }
     assertThat(store.send(room, ann, "next").seq()).isEqualTo(1);
   }
 
   @Test
   @Tag("long")
   void shouldTimeOutOnHangingStoreWithinFiveSeconds() {
-    failing.hangAfterPut();
-    long began = System.nanoTime();
+    try (StoreFixture hanging = openWithDefaultTimeouts()) {
+      failing.hangAfterPut();
+      long began = System.nanoTime();
 
-    assertThatThrownBy(() -> store.send(room, ann, "slow"))
-        .isInstanceOf(StoreUnavailableException.class);
+      assertThatThrownBy(() -> hanging.send(room, ann, "slow"))
+          .isInstanceOf(StoreUnavailableException.class);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+      assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(5));
+    }
   }
 
   @Test

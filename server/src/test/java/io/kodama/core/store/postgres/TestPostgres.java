@@ -180,11 +180,13 @@ public final class TestPostgres {
 
   /** Like {@link #withoutRemote}, but a stalled JVM does not end its open transactions. */
   static ChatDatabase withLongTransactions() {
-    return open(
-        config ->
-            new ChatDatabase(
-                new DbConfig(
-                    config.login(), config.poolSize(), config.timeout(), config.timeout())));
+    return open(TestPostgres::withLongTransactions);
+  }
+
+  /** Connects to an existing database, with the same tolerance. */
+  static ChatDatabase withLongTransactions(DbConfig config) {
+    return new ChatDatabase(
+        new DbConfig(config.login(), config.poolSize(), config.timeout(), config.timeout()));
   }
 
   private static ChatDatabase open(Function<DbConfig, ChatDatabase> constructor) {
