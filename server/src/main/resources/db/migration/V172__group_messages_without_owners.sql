@@ -1,6 +1,9 @@
--- Naming a group message made it a private channel with an owner, which it remains.
+-- On 0.5.0, naming a group message made it a private channel with an owner. It remains one if an application or a user group manages it.
 CALL backfill('named_group_messages', 'rooms', 'equal_rights AND name IS NOT NULL', $$
-  UPDATE rooms SET equal_rights = NULL WHERE ctid = ANY ($1)
+  UPDATE rooms r SET equal_rights = NULL
+  WHERE ctid = ANY ($1) AND (data IS NOT NULL
+    OR EXISTS (SELECT FROM external_ids WHERE kind = 'room' AND id = r.room_id)
+    OR EXISTS (SELECT FROM group_rooms WHERE room_id = r.room_id))
 $$);
 
 -- Unnamed groups lose their roles, and the settings that depend on a role. Those that the administration API created, gave data or linked to

@@ -68,6 +68,8 @@ class RoomMigrationsIT {
     rename(create("named by its owner", null, "POST /rooms"), null);
     rename(insert(6, "of 0.3.0, named by its owner", null, "owner"), null);
 
+    execute("DELETE FROM audit_log WHERE target = '%d'".formatted(imported)); // by retention
+
     migrateTo(LATEST);
 
     assertThat(query(WITH_EQUAL_RIGHTS))
