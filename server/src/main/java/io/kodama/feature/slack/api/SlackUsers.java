@@ -22,9 +22,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Builds Slack's user objects. Email addresses, phone numbers, the time zones of devices and
- * administrator status are details that need the {@code users} right. As in a profile, a user who
- * has blocked the bot also hides the phone number and the device's zone.
+ * Builds Slack's user objects. Email addresses, phone numbers and administrator status are details
+ * that need the {@code users} right. As in a profile, a bot that is a guest or that the user has
+ * blocked sees neither the phone number nor the time zone of the user's device.
  */
 public record SlackUsers(CoreServices core) {
   private static final List<Integer> IMAGE_SIZES = List.of(24, 32, 48, 72, 192, 512);
@@ -59,24 +59,21 @@ public record SlackUsers(CoreServices core) {
     for (UserProfile found : users) {
       ObjectNode profile = profileJson(found.user(), found.profile(), baseUrl);
       var details = allDetails.getOrDefault(found.user().userId(), UserDirectoryStore.Details.NONE);
-      boolean withContact = withDetails && !details.blocksViewer();
-      if (withContact) {
+      if (withDetails && !details.hidesContact()) {
         profile.put("phone", text(found.profile(), ProfileField.PHONE));
       }
       if (withDetails && details.email() != null) {
         profile.put("email", details.email());
       }
-      ObjectNode json =
-          userJson(found.user(), found.profile(), details, withContact).set("profile", profile);
+      ObjectNode json = userJson(found.user(), found.profile(), details).set("profile", profile);
       result.add(json.put("is_admin", withDetails && found.user().admin()));
     }
     return result;
   }
 
-  private ObjectNode userJson(
-      User user, Profile profile, UserDirectoryStore.Details details, boolean withContact) {
+  private ObjectNode userJson(User user, Profile profile, UserDirectoryStore.Details details) {
     Profile.WorkingHours hours = profile.workingHours();
-    ZoneId deviceZone = withContact ? details.deviceZone() : ZoneId.of("UTC");
+    ZoneId deviceZone = details.hidesContact() ? ZoneId.of("UTC") : details.deviceZone();
     ZoneId zone = hours == null ? deviceZone : hours.zone();
     return SlackJson.object()
         .put("id", SlackIds.user(user.userId()))

@@ -27,7 +27,7 @@ public record UserDirectoryStore(Database database) {
       Instant updatedAt,
       ZoneId deviceZone,
       String language,
-      boolean blocksViewer) {
+      boolean hidesContact) {
     static final Details NONE = new Details(null, Instant.EPOCH, ZoneId.of("UTC"), "en", false);
   }
 
@@ -91,6 +91,6 @@ public record UserDirectoryStore(Database database) {
                     SqlValues.instant(row, "updated_at"),
                     ZoneId.of(row.getString("time_zone")),
                     row.getString("language"),
-                    row.getBoolean("blocks_viewer")));
+                    row.getBoolean("hides_contact")));
   }
 }

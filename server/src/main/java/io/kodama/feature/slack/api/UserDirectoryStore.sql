@@ -15,5 +15,6 @@ FROM users u LEFT JOIN bots b USING (user_id) WHERE user_id = ANY (:user_ids) AN
 -- name: find_details
 SELECT user_id, u.email, greatest(u.created_at, u.shown_at) AS updated_at, coalesce(e.time_zone, 'UTC') AS time_zone,
   coalesce(e.language, 'en') AS language,
-  EXISTS (SELECT FROM user_blocks b WHERE b.user_id = u.user_id AND b.blocked_id = :viewer) AS blocks_viewer
+  EXISTS (SELECT FROM user_blocks b WHERE b.user_id = u.user_id AND b.blocked_id = :viewer)
+    OR EXISTS (SELECT FROM users viewer WHERE viewer.user_id = :viewer AND viewer.is_guest) AS hides_contact
 FROM users u LEFT JOIN email_recipients e USING (user_id) WHERE user_id = ANY (:user_ids)

@@ -127,10 +127,10 @@ class UserMethodsIT {
   @Test
   void shouldUseTheZoneOfTheWorkingHoursOrElseOfTheBrowser() {
     alice.put("/users/me/locale", Map.of("language", "ja", "time_zone", "Etc/Unknown"));
-    assertThat(info(bot).getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
+    assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
 
     alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
-    assertThat(info(bot).getUser())
+    assertThat(info().getUser())
         .extracting("tz", "tzOffset", "tzLabel", "locale")
         .containsExactly("Asia/Tokyo", 32_400, "Japan Standard Time", "en-US");
     assertThat(fixture.createUser().get("/users/" + alice.id()).body()).doesNotContain("Tokyo");
@@ -149,8 +149,8 @@ class UserMethodsIT {
     alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
     alice.patch("/users/me", Map.of("phone", "555-0100"));
     assertThat(info(plain).getUser())
-        .extracting("tz", "tzOffset", "tzLabel")
-        .containsExactly("UTC", 0, "Coordinated Universal Time");
+        .extracting("tz", "profile.phone")
+        .containsExactly("Asia/Tokyo", "");
     assertThat(bot.ok("users.list", "limit", 5).toString()).contains("Asia/Tokyo", "555-0100");
 
     assertThat(alice.put("/blocks/" + bot.user().id(), "").status()).isEqualTo(204);
