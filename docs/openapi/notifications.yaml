@@ -684,7 +684,11 @@ components:
       required: [language]
       properties:
         language: {type: string, description: "A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-        time_zone: {type: string, description: An IANA time zone. An absent or unknown one clears the stored value.}
+        time_zone:
+          type: string
+          description: |
+            An IANA time zone. An absent or empty one clears the stored value. One that the server does not know returns 422. To store
+            only the language, use `PATCH /users/me/notifications/email`.
     EmailNotificationChange:
       type: object
       description: Absent fields stay unchanged.

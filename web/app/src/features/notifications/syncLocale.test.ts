@@ -1,4 +1,4 @@
-import type { KodamaApi } from "@kodama/client";
+import { type KodamaApi, ProblemError } from "@kodama/client";
 import { expect, test, vi } from "vitest";
 import { syncLocale } from "./syncLocale";
 
@@ -32,4 +32,16 @@ test("ends with the language that was chosen last", async () => {
   await Promise.all([choose("en"), choose("ja")]);
 
   expect(setLocale.mock.calls.map(([language]) => language)).toEqual(["ja", "en", "ja"]);
+});
+
+test("stores the language if the server does not know the time zone", async () => {
+  const api = {
+    setLocale: vi.fn().mockRejectedValue(new ProblemError(422, "invalid", "time_zone", undefined)),
+    changeEmailNotificationSettings: vi.fn().mockResolvedValue(undefined),
+  };
+
+  await syncLocale(api as unknown as KodamaApi, "3", "ja");
+  await syncLocale(api as unknown as KodamaApi, "3", "ja");
+
+  expect(api.changeEmailNotificationSettings.mock.calls).toEqual([[{ language: "ja" }]]);
 });

@@ -10,6 +10,7 @@ import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,16 +27,17 @@ public record LocaleRoutes(EmailRecipients recipients) implements Routes {
             .notAudited(Exemption.PERSONAL));
   }
 
-  /** A device can know a newer zone than the server. An error would lose its language too. */
   private ApiResponse put(ApiRequest request) {
     LocaleRequest body = request.body(LocaleRequest.class);
-    if (body.timeZone() != null && !body.timeZone().matches("[\\w+:/-]{0,64}")) {
-      throw ApiException.invalid("time_zone must be an IANA time zone such as Asia/Tokyo");
+    String zone = Objects.requireNonNullElse(body.timeZone(), "");
+    if (!zone.isEmpty() && !ZoneId.getAvailableZoneIds().contains(zone)) {
+      throw ApiException.invalid(
+          "time_zone must be an IANA time zone that the server knows, such as Asia/Tokyo");
     }
     recipients.setLocale(
         request.userId(),
         RequestFields.language(RequestFields.required(body.language(), "language")),
-        ZoneId.getAvailableZoneIds().contains(body.timeZone()) ? body.timeZone() : null);
+        zone.isEmpty() ? null : zone);
     return ApiResponse.noContent();
   }
 }
