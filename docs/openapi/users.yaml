@@ -182,8 +182,8 @@ paths:
         Returns the users whose profile changed since the request that returned `cursor`. Get the first cursor before reading any
         profile. A change can be returned more than once. New users can be omitted.
 
-        `reset` is true without a valid cursor, after more than 500 users have changed, after a restart, failover or restore of the
-        database, and always for a guest.
+        `reset` is true without a cursor, after more than 500 users have changed, after a restart, failover or restore of the
+        database, and always for a guest. A malformed cursor returns 422.
       parameters:
         - {name: cursor, in: query, description: The `next_cursor` of the previous response., schema: {type: string, maxLength: 256}}
       responses:

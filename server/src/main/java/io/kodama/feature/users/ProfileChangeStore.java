@@ -4,9 +4,9 @@ import io.kodama.model.Ids;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.UnknownCursorException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +27,22 @@ record ProfileChangeStore(Database database) {
     /** Belongs to no epoch, and follows every change. */
     static final Cursor NONE = new Cursor(0, Long.MAX_VALUE);
 
-    /** Returns {@link #NONE} for any text that is not a cursor. */
+    /**
+     * Parses the result of {@link #encode}. Null is {@link #NONE}.
+     *
+     * @throws UnknownCursorException for any other text
+     */
     static Cursor parse(@Nullable String text) {
-      String[] fields = Objects.requireNonNullElse(text, "").split("-", -1);
-      return fields.length == 2
-          ? new Cursor(
-              Ids.parse(fields[0]).orElse(NONE.epoch), Ids.parse(fields[1]).orElse(NONE.xid))
-          : NONE;
+      if (text == null || text.equals(NONE.encode())) {
+        return NONE;
+      }
+      String[] fields = text.split("-", -1);
+      if (fields.length != 2) {
+        throw new UnknownCursorException();
+      }
+      return new Cursor(
+          Ids.parse(fields[0]).orElseThrow(UnknownCursorException::new),
+          Ids.parse(fields[1]).orElseThrow(UnknownCursorException::new));
     }
 
     String encode() {

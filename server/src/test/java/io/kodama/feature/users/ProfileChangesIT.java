@@ -83,9 +83,15 @@ class ProfileChangesIT {
     Cursor valid = Cursor.parse(cursor());
 
     assertReset(viewer.get("/profile-changes").json());
-    assertReset(since("x-y"));
     assertReset(since(new Cursor(valid.epoch() + 1, valid.xid()).encode()));
     assertReset(since(new Cursor(valid.epoch(), Long.MAX_VALUE).encode()));
+  }
+
+  @Test
+  void shouldRejectAMalformedCursor() {
+    for (String cursor : List.of("", "undefined", "x-y", "1-", "1-2-3", "1-" + "9".repeat(19))) {
+      assertThat(since(cursor).path("detail").asText()).as(cursor).contains("cursor must be");
+    }
   }
 
   @Test
