@@ -47,8 +47,8 @@ paths:
         topic or data.
 
         A known `external_id` returns that room and updates its name, topic and data. It returns 422 if the room is less restricted than
-        requested, or is the direct room of other users. `member_ids` are the first members of a new room: later members stay, and
-        former members are not added again.
+        requested, or is the direct room of other users. It also returns 422 for a listed user who has never been a member. The
+        request can therefore be repeated: later members stay, and former members are not added again.
 
         A managed room is a group without an owner. Only an API key with the `manage` right changes its members and settings, and deletes
         other users' messages. The key uses the ordinary operations with the `Kodama-User` header.

@@ -44,6 +44,8 @@ public final class PostgresRoomStore implements RoomStore {
   private static final Sql COUNT_UNREAD = Sql.of("count_unread");
   private static final Sql LIST_CHANNELS = Sql.of("list_channels");
   private static final Sql SEARCH_CHANNELS = Sql.of("search_channels");
+  private static final Sql FILTER_CURRENT_AND_FORMER_MEMBERS =
+      Sql.of("filter_current_and_former_members");
   private static final Sql FILTER_MEMBERS = Sql.of("filter_members");
   private static final Sql HAS_EQUAL_RIGHTS = Sql.of("has_equal_rights");
   private static final Sql RENAME = Sql.of("rename_room");
@@ -193,6 +195,15 @@ public final class PostgresRoomStore implements RoomStore {
   public List<UserId> filterMembers(RoomId room, Collection<UserId> users) {
     return database
         .query(FILTER_MEMBERS)
+        .set("room_id", room)
+        .setLongs("user_ids", users, UserId::value)
+        .all(row -> new UserId(row.getLong(1)));
+  }
+
+  @Override
+  public List<UserId> filterCurrentAndFormerMembers(RoomId room, Collection<UserId> users) {
+    return database
+        .query(FILTER_CURRENT_AND_FORMER_MEMBERS)
         .set("room_id", room)
         .setLongs("user_ids", users, UserId::value)
         .all(row -> new UserId(row.getLong(1)));

@@ -86,6 +86,9 @@ ORDER BY archived_at IS NOT NULL,
          CASE WHEN strpos(names, E'\n' || :part || E'\n') > 0 THEN 0 WHEN strpos(names, E'\n' || :part) > 0 THEN 1
               WHEN strpos(names, ' ' || :part) > 0 THEN 2 ELSE 3 END, name_key USING ~<~, room_id LIMIT :limit
 
+-- name: filter_current_and_former_members
+SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id = ANY (:user_ids)
+
 -- name: filter_members
 SELECT user_id FROM room_members WHERE room_id = :room_id AND user_id = ANY (:user_ids) AND left_at IS NULL
 

@@ -112,6 +112,9 @@ public interface RoomStore {
   /** Returns the given users that are members of the room. */
   List<UserId> filterMembers(RoomId room, Collection<UserId> users);
 
+  /** Returns those of the users who are or ever were members of the room. */
+  List<UserId> filterCurrentAndFormerMembers(RoomId room, Collection<UserId> users);
+
   /** Returns whether the room began as a group message, and so has no owner. */
   boolean hasEqualRights(Room room);
 

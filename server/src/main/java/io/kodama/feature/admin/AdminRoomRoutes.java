@@ -197,6 +197,19 @@ public record AdminRoomRoutes(
           "The room with external_id %s exists and %s. Use another external_id."
               .formatted(plan.externalId(), problem));
     }
+    requireNoNewMembers(existing, plan);
+  }
+
+  /** A repeated request lists users who have left since. They must not return to the room. */
+  private void requireNoNewMembers(Room existing, PlannedRoom plan) {
+    Set<UserId> others = new LinkedHashSet<>(plan.room().members());
+    rooms.filterCurrentAndFormerMembers(existing.roomId(), others).forEach(others::remove);
+    if (!others.isEmpty()) {
+      throw ApiException.invalid(
+          ("member_ids and member_external_ids cannot add the user %s to the existing room with"
+                  + " external_id %s. Use PUT /rooms/%s/members/{user_id}.")
+              .formatted(others.iterator().next(), plan.externalId(), existing.roomId()));
+    }
   }
 
   /**
