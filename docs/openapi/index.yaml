@@ -24,7 +24,8 @@ info:
     - The server ignores unknown fields. Clients must do the same, because responses can gain new fields.
     - The server applies every known field and parameter, or rejects the request with a 4xx status that names it. A field of the
       resource that the operation does not write returns 422, unless it has its default or current value. You can therefore send a
-      resource back as you read it, even if values such as `last_seq` have changed since.
+      resource back as you read it, even if activity has changed values such as `last_seq` or `reactions` since. A message counts as
+      current, and must be unchanged, if it has the current `rev`.
     - A repeated field, or a query parameter with several values, returns 422. Separate the items of a list parameter with commas.
     - An optional field that is `null` is treated as omitted.
     - A string that contains a NUL character or an unpaired surrogate cannot be stored and returns 422.

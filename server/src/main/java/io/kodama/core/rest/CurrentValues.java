@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * are added.
  */
 public final class CurrentValues {
+  private static final Pattern READER_KEY = Pattern.compile("\\?key=.*");
+
   private final Map<String, Endpoint.Handler> readers = new HashMap<>();
   private final Map<String, Comparison> comparisons = new HashMap<>();
 
@@ -38,8 +41,13 @@ public final class CurrentValues {
     routes.comparisons().forEach(one -> comparisons.put(one.path() + " " + one.field(), one));
   }
 
-  /** Returns those of the fields whose value in the body differs from the current one. */
-  List<String> findChanged(ApiRequest request, String path, JsonNode body, List<String> fields) {
+  /**
+   * Returns those of the fields whose value in the body differs from the current one.
+   *
+   * @param changing those of the fields that may have an {@linkplain StaleValues outdated value}
+   */
+  List<String> findChanged(
+      ApiRequest request, String path, JsonNode body, List<String> fields, List<String> changing) {
     if (fields.isEmpty()) {
       return fields;
     }
@@ -47,6 +55,8 @@ public final class CurrentValues {
     return fields.stream()
         .filter(field -> !isSame(body.path(field), resource.path(field)))
         .filter(field -> !isSameOption(field, body.path(field), resource))
+        .filter(
+            field -> !changing.contains(field) || !StaleValues.mayBeStale(field, body, resource))
         .filter(field -> !matches(comparisons.get(path + " " + field), request, body.path(field)))
         .toList();
   }
@@ -101,7 +111,21 @@ public final class CurrentValues {
       return sent.size() == current.size()
           && IntStream.range(0, sent.size()).allMatch(i -> isSame(sent.path(i), current.path(i)));
     }
-    return sent.equals(current) || (isBlank(sent) && isBlank(current)) || isSameTime(sent, current);
+    return sent.equals(current)
+        || (isBlank(sent) && isBlank(current))
+        || isSameTime(sent, current)
+        || isSameImage(sent, current);
+  }
+
+  /** The URL of an image ends with a key that depends on the reader and on the time. */
+  private static boolean isSameImage(JsonNode sent, JsonNode current) {
+    return sent.isTextual()
+        && current.isTextual()
+        && READER_KEY
+            .matcher(sent.asText())
+            .replaceFirst("")
+            .equals(READER_KEY.matcher(current.asText()).replaceFirst(""))
+        && sent.asText().contains("-images/");
   }
 
   static boolean isBlank(JsonNode value) {

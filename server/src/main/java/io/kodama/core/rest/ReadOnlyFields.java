@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Rejects the fields of a resource that an operation does not write, unless they have their current
@@ -21,7 +22,7 @@ final class ReadOnlyFields {
       Map.ofEntries(
           rule(
               "PATCH /users/me",
-              "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password | offline_storage server_retention_days permissions"),
+              "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password offline_storage server_retention_days permissions"),
           rule("PUT /users/me/email", "managed available | pending_email"),
           rule("PUT /users/me/notifications", "keywords large_channel_level paused_until"),
           rule("PATCH /users/me/notifications/email", "available delay_s email | language_tag"),
@@ -36,7 +37,7 @@ final class ReadOnlyFields {
                   + " | poll mentions group_mentions files confirmations forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies"),
           rule(
               "PATCH /scheduled/:scheduled_id",
-              "scheduled_id poll " + MESSAGE_OPTIONS + " | state reason"),
+              "scheduled_id poll " + MESSAGE_OPTIONS + " state reason"),
           rule(
               "PATCH /admin/users/:user_id",
               "user_id created_at bot password external_id managed source two_factor | last_seen deactivated_by"),
@@ -44,7 +45,7 @@ final class ReadOnlyFields {
               "PATCH /admin/rooms/:room_id",
               "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private managed external_id | owner archived_at members_count last_message_at files_count files_bytes"),
           rule("PATCH /admin/settings", "fixed"),
-          rule("PATCH /admin/bots/:user_id", "user_id username created_at | used_at secret token"),
+          rule("PATCH /admin/bots/:user_id", "user_id username created_at secret token | used_at"),
           rule("PATCH /admin/groups/:group_id", "group_id source | members_count"),
           rule(
               "PATCH /admin/reports/:report_id",
@@ -138,7 +139,12 @@ final class ReadOnlyFields {
     JsonNode body = parse(request);
     List<String> stable = rule.stable().stream().filter(body::hasNonNull).toList();
     List<String> changing = rule.changing().stream().filter(body::hasNonNull).toList();
-    return current.findChanged(request, path, body, stable.isEmpty() ? changing : stable);
+    return current.findChanged(
+        request,
+        path,
+        body,
+        Stream.concat(stable.stream(), changing.stream()).toList(),
+        stable.isEmpty() ? List.of() : changing);
   }
 
   private static List<String> findSet(ApiRequest request, Creation creation) {

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.docs.ApiSpecification;
+import io.kodama.feature.slack.SlackBot;
+import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.model.RoomId;
+import io.kodama.model.RoomType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -218,6 +222,124 @@ class ReadOnlyFieldsIT {
   private TestResponse provision(String username, String field, Object value) {
     return admin.post(
         "/admin/users", Map.of("users", List.of(Map.of("username", username, field, value))));
+  }
+
+  private String sendPoll() {
+    Map<String, Object> body = new HashMap<>(ApiFixture.newMessage("Tea?"));
+    body.put("poll", Map.of("options", List.of("Yes", "No")));
+    body.put("confirm", true);
+    admin.post("/rooms/" + room + "/messages", body);
+    return "/rooms/" + room + "/messages/1";
+  }
+
+  private void assertRejectsChange(String path, JsonNode resource, String field, Object value) {
+    ObjectNode changed = resource.deepCopy();
+    changed.putPOJO(field, value);
+    assertThat(admin.patch(path, changed).body()).contains(field + " cannot be changed");
+  }
+
+  @Test
+  void shouldRejectAChangedPartOfAMessageThatIsSentBack() {
+    String path = sendPoll();
+    JsonNode first = admin.get(path).json();
+    ObjectNode otherPoll = first.get("poll").deepCopy();
+    otherPoll.withObject("/options/0").put("text", "Never");
+    ann.put(path + "/vote", Map.of("options", List.of(0)));
+    JsonNode current = admin.get(path).json();
+
+    for (JsonNode message : List.of(first, current)) {
+      assertRejectsChange(path, message, "poll", otherPoll);
+      assertRejectsChange(path, message, "pinned_at", "2026-01-01T00:00:00Z");
+      assertRejectsChange(path, message, "edited_at", "2026-01-01T00:00:00Z");
+      assertRejectsChange(path, message, "reactions", List.of(Map.of("reaction", "yes")));
+    }
+    assertRejectsChange(path, current, "poll", first.get("poll"));
+    assertRejectsChange(path, current, "blocks", List.of(Map.of("type", "divider")));
+    assertRejectsChange(path, current, "files", List.of(Map.of("file_id", "1")));
+    assertThat(admin.get(path).json()).isEqualTo(current);
+  }
+
+  @Test
+  void shouldAcceptAMessageThatWasReadBeforeAChange() {
+    String path = sendPoll();
+    Map<String, Object> reply = new HashMap<>(ApiFixture.newMessage("Yes"));
+    reply.put("thread_seq", 1);
+    List<Supplier<TestResponse>> changes =
+        List.of(
+            () -> ann.post("/rooms/" + room + "/messages", reply),
+            () -> ann.put(path + "/vote", Map.of("options", List.of(0))),
+            () -> ann.put(path + "/reactions/yes", ""),
+            () -> ann.put(path + "/confirmation", ""),
+            () -> admin.put(path + "/pin", ""),
+            () -> admin.delete(path + "/pin"),
+            () -> ann.delete(path + "/reactions/yes"),
+            () -> ann.delete("/rooms/" + room + "/messages/2"));
+
+    for (Supplier<TestResponse> change : changes) {
+      String before = admin.get(path).body();
+      MarkedRoom.ok(change.get());
+      MarkedRoom.ok(admin.patch(path, before));
+    }
+  }
+
+  @Test
+  void shouldRejectAChangedStateInAResourceThatIsSentBack() {
+    ApiFixture.sendMessages(ann, room, 1);
+    String path = "/rooms/" + room;
+    String scheduled = instance("/scheduled/{scheduled_id}");
+    String email = "/users/me/notifications/email";
+    JsonNode listed = admin.patch("/admin" + path, Map.of()).json();
+
+    assertRejectsChange(path, admin.get(path).json(), "last_seq", 9);
+    assertRejectsChange(path, admin.get(path).json(), "read_seq", 1);
+    assertRejectsChange(path, admin.get(path).json(), "unread", 0);
+    assertRejectsChange("/admin" + path, listed, "archived_at", "2026-01-01T00:00:00Z");
+    assertRejectsChange("/admin" + path, listed, "owner", Map.of("user_id", ann.id()));
+    assertRejectsChange(scheduled, admin.patch(scheduled, Map.of()).json(), "state", "failed");
+    assertRejectsChange(email, admin.get(email).json(), "language_tag", "pt-BR");
+    assertRejectsChange("/users/me", admin.get("/users/me").json(), "server_retention_days", 7);
+  }
+
+  @Test
+  void shouldAcceptOnlyTheCurrentCredentialsOfABot() {
+    JsonNode bot =
+        admin
+            .post(
+                "/admin/bots",
+                Map.of(
+                    "username",
+                    api.newUsername(),
+                    "display_name",
+                    "Bot",
+                    "url",
+                    "http://127.0.0.1/bot"))
+            .json();
+    String path = "/admin/bots/" + bot.get("user_id").asText();
+    created.add(path);
+
+    assertThat(bot.has("secret")).isTrue();
+    MarkedRoom.ok(admin.patch(path, bot));
+    assertRejectsChange(path, bot, "token", "chosen");
+    assertRejectsChange(path, bot, "secret", "chosen");
+  }
+
+  @Test
+  void shouldAcceptImageUrlsWithAnotherReaderKey() {
+    SlackBot bot = SlackBot.create(api, "read", "write");
+    RoomId shared = api.createGroup(ann, bot.user());
+    String path = "/rooms/" + shared + "/messages/1";
+    Object image =
+        Map.of("type", "image", "alt_text", "Chart", "image_url", "https://charts.example/a.png");
+    bot.ok(
+        "chat.postMessage",
+        "channel",
+        SlackIds.channel(shared, RoomType.GROUP),
+        "blocks",
+        List.of(image));
+    String read = ann.get(path).body();
+
+    assertThat(read).contains("?key=");
+    MarkedRoom.ok(bot.user().patch(path, read));
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.kodama.feature.integrations.bots;
 
 import static io.kodama.core.rest.Permission.ADMIN_MANAGE;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
@@ -11,6 +13,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
+import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
@@ -21,6 +24,7 @@ import io.kodama.feature.integrations.bots.BotStore.Update;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +49,25 @@ public record BotRoutes(
             ApiResponse.ok(
                 BotView.of(
                     bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound), null, null)));
+  }
+
+  @Override
+  public List<Comparison> comparisons() {
+    return List.of(
+        new Comparison(ITEM_PATH, "token", this::hasToken),
+        new Comparison(ITEM_PATH, "secret", this::hasSecret));
+  }
+
+  private boolean hasToken(ApiRequest request, JsonNode sent) {
+    return bots.isTokenOf(request.userInPath(), sent.asText());
+  }
+
+  private boolean hasSecret(ApiRequest request, JsonNode sent) {
+    return bots.find(request.userInPath())
+        .map(bot -> secret(bot.callback()))
+        .filter(
+            secret -> MessageDigest.isEqual(secret.getBytes(UTF_8), sent.asText().getBytes(UTF_8)))
+        .isPresent();
   }
 
   @Override

@@ -132,6 +132,14 @@ public final class BotService implements AccessTokens.TokenVerifier {
     return found;
   }
 
+  /** Returns whether a text is the bot's valid token. This does not count as a use. */
+  boolean isTokenOf(UserId bot, String token) {
+    return store
+        .findByToken(Secrets.hash(token))
+        .filter(owner -> owner.userId().equals(bot))
+        .isPresent();
+  }
+
   /** Returns the ID of the bot's valid token, or empty if it has none or is deactivated. */
   public Optional<Long> findTokenId(UserId user) {
     return store.findTokenId(user);
