@@ -3,7 +3,6 @@ package io.kodama.feature.integrations.incoming;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiException;
-import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.linkpreviews.BlockImages;
 import io.kodama.feature.linkpreviews.ImageOwner;
 import io.kodama.model.Button;
@@ -48,6 +47,7 @@ record WebhookContent(
    * @throws ApiException if the payload is invalid or has no text
    */
   static WebhookContent of(JsonNode payload, boolean hasCallback, Database database) {
+    WebhookFieldTypes.check(payload);
     ObjectNode sent = keptFields(payload);
     Optional<Rejection> rejection = BlockKitValidator.check(Surface.MESSAGE, sent);
     if (rejection.isPresent() && !rejection.get().isOversized()) {
@@ -74,7 +74,6 @@ record WebhookContent(
       String source = layout.source().toString();
       String blocks = layout.messageBlocks();
       if (Layout.fits(source)
-          && ApiJson.isText(source)
           && (blocks == null || Layout.fits(blocks))
           && MessageText.checkLong(layout.markdown()) == MessageText.Check.OK) {
         return new WebhookContent(
@@ -99,24 +98,13 @@ record WebhookContent(
             .bind(extras.blocks(), new ImageOwner.StoredMessage(message, false)));
   }
 
-  /** Bots read these fields back, so the lists must be arrays of objects. */
+  /** Returns the fields that are stored, and that bots read back. */
   private static ObjectNode keptFields(JsonNode payload) {
-    for (String name : List.of("text", "username", "icon_emoji")) {
-      if (payload.path(name).isContainerNode()) {
-        throw ApiException.invalid(name + " must be a string");
-      }
-    }
     ObjectNode kept = Json.JSON.createObjectNode().put("text", payload.path("text").asText(""));
     for (String name : List.of("blocks", "attachments")) {
-      JsonNode list = payload.path(name);
-      if (list.isEmpty() && list.asText("").isEmpty()) {
-        continue; // Scripts send "" or {} for none.
+      if (!payload.path(name).isEmpty()) {
+        kept.set(name, payload.path(name).deepCopy());
       }
-      if (!list.isArray() || !list.valueStream().allMatch(JsonNode::isObject)) {
-        throw ApiException.invalid(
-            "invalid_%1$s: %1$s must be an array of objects".formatted(name));
-      }
-      kept.set(name, list.deepCopy());
     }
     return kept;
   }

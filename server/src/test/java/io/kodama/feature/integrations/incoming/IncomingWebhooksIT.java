@@ -195,6 +195,30 @@ public class IncomingWebhooksIT {
   }
 
   @Test
+  void shouldNameAFieldOfTheWrongTypeInAnAttachment() {
+    String url = createWebhook("Builds").text("url");
+
+    Map.of(
+            "title: {a: 1}", "attachments[0].title",
+            "text: ['a']", "attachments[0].text",
+            "fields: 'a'", "attachments[0].fields",
+            "fields: [{value: [1]}]", "attachments[0].fields[0].value",
+            "actions: [1]", "attachments[0].actions",
+            "blocks: 'a'", "/attachments/0/blocks",
+            "footer: '\\ud800'", "attachments must not")
+        .forEach(
+            (field, name) -> {
+              HttpResponse<String> reply = post(url, "{text: 'a', attachments: [{" + field + "}]}");
+              assertThat(reply.statusCode()).as(field).isEqualTo(422);
+              assertThat(reply.body()).contains(name);
+            });
+    assertThat(messages()).isEmpty();
+
+    post(url, "{text: null, blocks: [], attachments: [{fields: [{title: 'Load', value: 7}]}]}");
+    assertThat(messages()).singleElement().asString().contains("Load", "7");
+  }
+
+  @Test
   void shouldRevokeWebhookPermanently() {
     TestResponse created = createWebhook("Builds");
     post(created.text("url"), "{\"text\":\"one\"}");
