@@ -104,9 +104,10 @@ record ResumableUploadRoutes(
   }
 
   private Upload requireUpload(ApiRequest request, RoomId room) {
-    return UploadId.parse(request.path().getOrDefault("upload_id", ""))
-        .flatMap(id -> uploads().find(id, room, request.userId()))
-        .orElseThrow(ResumableUploadRoutes::notFound);
+    UploadId id =
+        UploadId.parse(request.path().getOrDefault("upload_id", ""))
+            .orElseThrow(() -> ApiException.malformedId("upload_id"));
+    return uploads().find(id, room, request.userId()).orElseThrow(ResumableUploadRoutes::notFound);
   }
 
   private static ApiException notFound() {

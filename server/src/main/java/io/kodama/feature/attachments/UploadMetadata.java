@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The parsed tus {@code S3Uploader-Metadata} header: comma-separated pairs of a name and a base64
+ * The parsed tus {@code Upload-Metadata} header: comma-separated pairs of a name and a base64
  * value, separated by a space.
  *
  * @param values the decoded values by name

@@ -162,7 +162,7 @@ final class EmojiRoutes implements Routes {
     Image image =
         store
             .findImage(request.keyInPath("picture_id"))
-            .orElseThrow(() -> ApiException.notFound("emoji image"));
+            .orElseThrow(() -> ApiException.notFound("emoji image with this picture_id"));
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);
     uploads.requireDownloadable(bytes);

@@ -49,6 +49,7 @@ record ImportExportRoutes(
     InstantSource clock)
     implements Routes {
 
+  private static final int MAX_KEY_LENGTH = 2_048;
   private static final Logger LOG = LoggerFactory.getLogger(ImportExportRoutes.class);
   private static final String DEFAULT_TIME_ZONE = "Asia/Tokyo";
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
@@ -196,7 +197,10 @@ record ImportExportRoutes(
    */
   private ApiResponse downloadExport(ApiRequest request) {
     long id = request.idInPath("export_id");
-    String key = request.query().getOrDefault("key", "");
+    String key = request.queryText("key", MAX_KEY_LENGTH);
+    if (key == null) {
+      throw ApiException.notFound("export link without a key");
+    }
     Credential owner =
         links
             .verify(linkSubject(id), key)

@@ -38,13 +38,13 @@ record BlockImageRoutes(
 
   private ApiResponse get(ApiRequest request) {
     String token = request.path().getOrDefault("token", "");
+    ImageReaders.Reader reader = imageReaders.identify(request, BlockImages.PREFIX + token);
     ImageSource source =
         new ImageKeyStore(database)
             .find()
             .flatMap(key -> new ImageTokens(key).verify(token))
             .map(ImageSource::decode)
             .orElseThrow(BlockImageRoutes::notFound);
-    ImageReaders.Reader reader = imageReaders.identify(request, BlockImages.PREFIX + token);
     if (!access.allowsBlockImage(source, token, reader)) {
       throw notFound();
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Identifies the user who requests an image. Thread-safe and blocking. */
 record ImageReaders(ReaderLinks links, RequestAuthenticator authenticator) {
+  private static final int MAX_KEY_LENGTH = 2_048;
 
   /**
    * @param key null if the user sent an access token instead
@@ -23,7 +24,7 @@ record ImageReaders(ReaderLinks links, RequestAuthenticator authenticator) {
    * @throws ApiException if its credential was revoked
    */
   @Nullable Reader identify(ApiRequest request, String path) {
-    String text = request.query().get("key");
+    String text = request.queryText("key", MAX_KEY_LENGTH);
     ReaderLinks.Key key = text == null ? null : links.verify(path, text).orElse(null);
     if (key != null) {
       Credential.Holder owner = key.credential().owner();

@@ -139,7 +139,7 @@ public final class AvatarRoutes implements Routes {
     byte[] bytes =
         profiles
             .findAvatar(request.keyInPath("picture_id"), large)
-            .orElseThrow(() -> ApiException.notFound("avatar"));
+            .orElseThrow(() -> ApiException.notFound("avatar with this picture_id"));
     uploads.requireDownloadable(bytes);
     return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }

@@ -59,7 +59,7 @@ record ActionRoutes(
 
   private ApiResponse act(ApiRequest request) {
     Room room = requireResponder(request).room();
-    ControlAction action = request.body(ControlAction.class);
+    ControlAction action = request.body(ControlAction.class).checked();
     String controlId = RequestFields.required(action.controlId(), "control_id");
     Message message =
         findMessage(messages, room, request.seqInPath())
@@ -89,6 +89,7 @@ record ActionRoutes(
   private ApiResponse actOnEphemeral(ApiRequest request) {
     Membership member = requireResponder(request);
     EphemeralAction body = request.body(EphemeralAction.class);
+    ControlAction action = body.toAction();
     String controlId = RequestFields.required(body.controlId(), "control_id");
     Received message =
         services
@@ -101,8 +102,7 @@ record ActionRoutes(
     if (bot.protocol() == BotProtocol.SLACK) {
       return services.show(
           request,
-          slack.act(
-              slack.origin(interaction, bot, message.address()), controls.byId(), body.toAction()));
+          slack.act(slack.origin(interaction, bot, message.address()), controls.byId(), action));
     }
     return press(
         request,

@@ -14,6 +14,6 @@ public record EphemeralAction(
     @Nullable String tabId) {
 
   ControlAction toAction() {
-    return new ControlAction(controlId, values, state, tabId);
+    return new ControlAction(controlId, values, state, tabId).checked();
   }
 }

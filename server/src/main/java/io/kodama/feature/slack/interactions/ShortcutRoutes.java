@@ -114,9 +114,7 @@ public record ShortcutRoutes(
 
   private ObjectNode messagePayload(
       ApiRequest request, Bot bot, RunRequest body, String callbackId, long seq) {
-    RoomId roomId =
-        RoomId.parse(RequestFields.required(body.roomId(), "room_id"))
-            .orElseThrow(RoomAccess::notFound);
+    RoomId roomId = RequestFields.room(RequestFields.required(body.roomId(), "room_id"), "room_id");
     Room room = rooms.require(roomId, request.userId(), new RoomAction.Respond()).room();
     if (!services.access().mayInteract(bot, roomId, request.userId())) {
       throw ApiException.notAllowed("The bot is banned from this room.");
