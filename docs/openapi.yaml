@@ -25,7 +25,8 @@ info:
     - The server ignores unknown fields. Clients must do the same, because responses can gain new fields.
     - The server applies every known field and parameter, or rejects the request with a 4xx status that names it. A field of the
       resource that the operation does not write returns 422, unless it has its default or current value. You can therefore send a
-      resource back as you read it, even if values such as `last_seq` have changed since.
+      resource back as you read it, even if activity has changed values such as `last_seq` or `reactions` since. A message counts as
+      current, and must be unchanged, if it has the current `rev`.
     - A repeated field, or a query parameter with several values, returns 422. Separate the items of a list parameter with commas.
     - An optional field that is `null` is treated as omitted.
     - A string that contains a NUL character or an unpaired surrogate cannot be stored and returns 422.
@@ -2121,8 +2122,8 @@ paths:
         Returns the users whose profile changed since the request that returned `cursor`. Get the first cursor before reading any
         profile. A change can be returned more than once. New users can be omitted.
 
-        `reset` is true without a valid cursor, after more than 500 users have changed, after a restart, failover or restore of the
-        database, and always for a guest.
+        `reset` is true without a cursor, after more than 500 users have changed, after a restart, failover or restore of the
+        database, and always for a guest. A malformed cursor returns 422.
       parameters:
         - {name: cursor, in: query, description: The `next_cursor` of the previous response., schema: {type: string, maxLength: 256}}
       responses:
@@ -5365,13 +5366,19 @@ paths:
       summary: Start a resumable upload
       description: |
         Implements [tus 1.0](https://tus.io/protocols/resumable-upload) with the creation, creation-with-upload, expiration and
-        termination extensions. Standard tus clients work unchanged if they send the token in a header. `Upload-Length` is required. The
-        server reads only `filename` from `Upload-Metadata`.
+        termination extensions. Standard tus clients work unchanged if they send the token in a header.
 
         Continue the upload at the URL in `Location`, on any server of a cluster. The upload is complete when a response includes
         `Kodama-File-Id`. The file then behaves like one from `POST /rooms/{room_id}/files`.
 
         An upload expires after a day without new data. The server keeps each user's 200 most recent uploads.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: Upload-Length, in: header, required: true, description: The size of the file in bytes., schema: {type: integer, format: int64, minimum: 0}}
+        - name: Upload-Metadata
+          in: header
+          description: Pairs of a key and a Base64 value, separated by commas. The server reads only `filename`.
+          schema: {type: string, maxLength: 4096, example: filename YS50eHQ=}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -5411,6 +5418,8 @@ paths:
       description: |
         `Upload-Offset` is the byte position at which to resume. This request cancels any request that is still writing to the upload,
         because an interrupted connection may not have closed yet.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
       responses:
         "200":
           description: The current offset. If `Kodama-File-Id` is present, the upload is complete.
@@ -5459,6 +5468,9 @@ paths:
       description: |
         Appends data at `Upload-Offset`, which must equal the current offset (otherwise 409). Received data is kept even if the request
         is interrupted. After 30 seconds without data, the request returns 408. A newer request replaces an older one that has stalled.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: Upload-Offset, in: header, required: true, description: The position of the data in bytes., schema: {type: integer, format: int64, minimum: 0}}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -5486,7 +5498,11 @@ paths:
       x-permission: write
       tags: [files]
       summary: Send an upload request with a method override
-      description: For clients behind a proxy that blocks `PATCH`. Set `X-HTTP-Method-Override` to the intended method.
+      description: For clients behind a proxy that blocks `PATCH`.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: X-HTTP-Method-Override, in: header, required: true, description: The intended method., schema: {type: string, enum: [PATCH, HEAD, DELETE]}}
+        - {name: Upload-Offset, in: header, description: The position of the data in bytes. Required for `PATCH`., schema: {type: integer, format: int64, minimum: 0}}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -5512,6 +5528,8 @@ paths:
       tags: [files]
       summary: Cancel a resumable upload
       description: Deletes the data received so far. If the upload is already complete, the resulting file is kept.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
       responses:
         "204": {description: The upload is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -7023,7 +7041,7 @@ paths:
 
         | Item | Result |
         |---|---|
-        | A known `external_id` | That account, with its profile, `email` and `data` updated. It keeps its username. |
+        | A known `external_id` | That account, with its `username`, profile, `email` and `data` updated. A taken username returns 409. One of its own former usernames is not restored, so that a repeated request undoes no change. |
         | A new `external_id` and an existing username (ignoring case) | 409. With `reject_existing: false`, that account receives the ID, unless it is an administrator, a user manager or a bot (409), or has another ID (422). |
         | Only an existing username | That account. Returns 409 if its profile, `email` or `data` differs from the item's, or with `reject_existing: true`. An administrator, a user manager or a bot needs `reject_existing: false`. |
 
@@ -7316,8 +7334,8 @@ paths:
         topic or data.
 
         A known `external_id` returns that room and updates its name, topic and data. It returns 422 if the room is less restricted than
-        requested, or is the direct room of other users. `member_ids` are the first members of a new room: later members stay, and
-        former members are not added again.
+        requested, or is the direct room of other users. It also returns 422 for a listed user who has never been a member. The
+        request can therefore be repeated: later members stay, and former members are not added again.
 
         A managed room is a group without an owner. Only an API key with the `manage` right changes its members and settings, and deletes
         other users' messages. The key uses the ordinary operations with the `Kodama-User` header.
@@ -9448,6 +9466,12 @@ components:
       required: true
       description: The ID of one of the caller's views.
       schema: {type: string, example: "18236051738900"}
+    TusResumable:
+      name: Tus-Resumable
+      in: header
+      required: true
+      description: The version of the tus protocol.
+      schema: {type: string, enum: ["1.0.0"]}
     HoldId:
       name: hold_id
       in: path
@@ -12561,7 +12585,11 @@ components:
       required: [language]
       properties:
         language: {type: string, description: "A BCP 47 tag. The server uses its closest variant, and rejects a language that it lacks."}
-        time_zone: {type: string, description: An IANA time zone. An absent or unknown one clears the stored value.}
+        time_zone:
+          type: string
+          description: |
+            An IANA time zone. An absent or empty one clears the stored value. One that the server does not know returns 422. To store
+            only the language, use `PATCH /users/me/notifications/email`.
     EmailNotificationChange:
       type: object
       description: Absent fields stay unchanged.

@@ -52,7 +52,7 @@ paths:
 
         | Item | Result |
         |---|---|
-        | A known `external_id` | That account, with its profile, `email` and `data` updated. It keeps its username. |
+        | A known `external_id` | That account, with its `username`, profile, `email` and `data` updated. A taken username returns 409. One of its own former usernames is not restored, so that a repeated request undoes no change. |
         | A new `external_id` and an existing username (ignoring case) | 409. With `reject_existing: false`, that account receives the ID, unless it is an administrator, a user manager or a bot (409), or has another ID (422). |
         | Only an existing username | That account. Returns 409 if its profile, `email` or `data` differs from the item's, or with `reject_existing: true`. An administrator, a user manager or a bot needs `reject_existing: false`. |
 

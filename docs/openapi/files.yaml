@@ -133,13 +133,19 @@ paths:
       summary: Start a resumable upload
       description: |
         Implements [tus 1.0](https://tus.io/protocols/resumable-upload) with the creation, creation-with-upload, expiration and
-        termination extensions. Standard tus clients work unchanged if they send the token in a header. `Upload-Length` is required. The
-        server reads only `filename` from `Upload-Metadata`.
+        termination extensions. Standard tus clients work unchanged if they send the token in a header.
 
         Continue the upload at the URL in `Location`, on any server of a cluster. The upload is complete when a response includes
         `Kodama-File-Id`. The file then behaves like one from `POST /rooms/{room_id}/files`.
 
         An upload expires after a day without new data. The server keeps each user's 200 most recent uploads.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: Upload-Length, in: header, required: true, description: The size of the file in bytes., schema: {type: integer, format: int64, minimum: 0}}
+        - name: Upload-Metadata
+          in: header
+          description: Pairs of a key and a Base64 value, separated by commas. The server reads only `filename`.
+          schema: {type: string, maxLength: 4096, example: filename YS50eHQ=}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -179,6 +185,8 @@ paths:
       description: |
         `Upload-Offset` is the byte position at which to resume. This request cancels any request that is still writing to the upload,
         because an interrupted connection may not have closed yet.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
       responses:
         "200":
           description: The current offset. If `Kodama-File-Id` is present, the upload is complete.
@@ -227,6 +235,9 @@ paths:
       description: |
         Appends data at `Upload-Offset`, which must equal the current offset (otherwise 409). Received data is kept even if the request
         is interrupted. After 30 seconds without data, the request returns 408. A newer request replaces an older one that has stalled.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: Upload-Offset, in: header, required: true, description: The position of the data in bytes., schema: {type: integer, format: int64, minimum: 0}}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -254,7 +265,11 @@ paths:
       x-permission: write
       tags: [files]
       summary: Send an upload request with a method override
-      description: For clients behind a proxy that blocks `PATCH`. Set `X-HTTP-Method-Override` to the intended method.
+      description: For clients behind a proxy that blocks `PATCH`.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
+        - {name: X-HTTP-Method-Override, in: header, required: true, description: The intended method., schema: {type: string, enum: [PATCH, HEAD, DELETE]}}
+        - {name: Upload-Offset, in: header, description: The position of the data in bytes. Required for `PATCH`., schema: {type: integer, format: int64, minimum: 0}}
       requestBody:
         content:
           application/offset+octet-stream:
@@ -280,6 +295,8 @@ paths:
       tags: [files]
       summary: Cancel a resumable upload
       description: Deletes the data received so far. If the upload is already complete, the resulting file is kept.
+      parameters:
+        - $ref: "#/components/parameters/TusResumable"
       responses:
         "204": {description: The upload is deleted.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -487,6 +504,13 @@ paths:
         "503": {$ref: "#/components/responses/Busy"}
 
 components:
+  parameters:
+    TusResumable:
+      name: Tus-Resumable
+      in: header
+      required: true
+      description: The version of the tus protocol.
+      schema: {type: string, enum: ["1.0.0"]}
   responses:
     FileTaken:
       description: The file is attached to a message. Delete the message to delete the file.
