@@ -30,7 +30,8 @@ import org.junit.jupiter.api.TestInstance;
 /**
  * Sends each operation of the OpenAPI description with one invalid field or parameter at a time.
  * Each request must get a 4xx status that names it, and must not change the database. The {@link
- * ValidRequest} is sent last, which proves that the others had no second fault.
+ * ValidRequest} is sent last, which proves that the others had no second fault. If it cannot
+ * succeed here, no other request may get its error.
  */
 @Tag("system")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -43,8 +44,6 @@ class InvalidInputIT {
   /** Values that the schemas exclude, but that the server applies as its description states. */
   private static final Set<String> APPLIED =
       Set.of(
-          // The response has `reset`.
-          "GET /profile-changes cursor not%20valid%21",
           // An empty string clears the value.
           "PATCH /users/me status.emoji \"\"",
           "PATCH /users/me status.text \"\"",
@@ -55,9 +54,6 @@ class InvalidInputIT {
           "PUT /users/me/notifications large_channel_level {}",
           "PUT /users/me/notifications paused_until \"\"",
           "PUT /users/me/notifications paused_until {}");
-
-  /** Its body follows Slack's rules, not the conventions of this API. */
-  private static final String INCOMING_WEBHOOK = Api.BASE + "/webhooks/{secret}";
 
   private final ApiFixture api = new ApiFixture();
   private final FakeIdentityProvider provider = new FakeIdentityProvider();
@@ -83,15 +79,18 @@ class InvalidInputIT {
     Set<Operation> aliases = api.description().deprecatedAliases().keySet();
     return api.description().operations().stream()
         .filter(operation -> !aliases.contains(operation))
-        .filter(operation -> !operation.path().equals(INCOMING_WEBHOOK))
         .filter(
             operation -> !parameters(operation).isEmpty() || !bodySchema(operation).isMissingNode())
         .map(operation -> dynamicTest(operation.name(), () -> check(operation)));
   }
 
   private void check(Operation operation) {
-    ValidRequest valid = ValidRequest.of(operation, api.description());
-    RequestScene scene = new RequestScene(api, server, provider);
+    try (RequestScene scene = new RequestScene(api, server, provider)) {
+      check(operation, ValidRequest.of(operation, api.description()), scene);
+    }
+  }
+
+  private void check(Operation operation, ValidRequest valid, RequestScene scene) {
     scene.prepare(valid);
     TestResponse refusal = valid.isAccepted() ? null : scene.send(valid);
     Set<String> before = readChecksums();
@@ -134,10 +133,8 @@ class InvalidInputIT {
     if (invalid.request().method().equals("HEAD")) {
       return "";
     }
-    if (refusal != null
-        && reply.status() == refusal.status()
-        && (reply.status() != 422 || reply.body().equals(refusal.body()))) {
-      return "";
+    if (refusal != null && reply.body().equals(refusal.body())) {
+      return "the unrelated error " + reply.body();
     }
     String detail = reply.body().startsWith("{") ? reply.text("detail") : reply.body();
     boolean namesMissingField = invalid.value().equals("{}") && detail.endsWith(" is required");
@@ -155,6 +152,12 @@ class InvalidInputIT {
       JsonNode schema = parameter.get("schema");
       List<String> texts = new ArrayList<>(values.ofParameter(schema, name));
       texts.removeIf(text -> text.length() > MAX_QUERY_VALUE_LENGTH);
+      if (place.equals("header")) {
+        texts.removeIf(text -> text.contains("\0")); // HTTP cannot carry it
+      }
+      if (!place.equals("path") && parameter.path("required").asBoolean()) {
+        cases.add(new Case(List.of(name), "", valid.without(name)));
+      }
       if (place.equals("path")) {
         // An empty segment selects another route, and a secret has no format.
         texts.removeIf(text -> text.isEmpty() || text.contains("\0"));
@@ -163,7 +166,8 @@ class InvalidInputIT {
         }
       }
       for (String text : texts) {
-        String encoded = URLEncoder.encode(text, UTF_8).replace("+", "%20");
+        String encoded =
+            place.equals("header") ? text : URLEncoder.encode(text, UTF_8).replace("+", "%20");
         cases.add(new Case(List.of(name), encoded, valid.with(place, name, encoded)));
       }
       if (place.equals("query")) {

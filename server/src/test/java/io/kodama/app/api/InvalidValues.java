@@ -26,6 +26,7 @@ record InvalidValues(ApiSpecification specification) {
   /** The strings whose format only their description states. */
   private static final Set<String> FORMATTED =
       Set.of(
+          "Upload-Metadata",
           "action",
           "cursor",
           "email",

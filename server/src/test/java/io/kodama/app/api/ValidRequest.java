@@ -35,7 +35,8 @@ record ValidRequest(
     int status) {
 
   private static final Pattern LINE =
-      Pattern.compile("(\\w+) (\\w+) ([^ ?]+)(?:\\?(\\S+))?(?: (?!=>)(.*?))?(?: => (\\d+))?");
+      Pattern.compile(
+          "(\\w+) (\\w+) ([^ ?]+)(?:\\?(\\S+))?(?: <(.*?)>)?(?: (?!=>)(.*?))?(?: => (\\d+))?");
   private static final List<ValidRequest> LISTED = readList();
 
   static ValidRequest of(Operation operation, OpenApiValidator description) {
@@ -64,7 +65,7 @@ record ValidRequest(
         found.status);
   }
 
-  /** Parses {@code CALLER METHOD PATH[?QUERY] [BODY] [=> STATUS]}. */
+  /** Parses {@code CALLER METHOD PATH[?QUERY] [<HEADER; HEADER>] [BODY] [=> STATUS]}. */
   static ValidRequest parse(String line) {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches()) {
@@ -76,15 +77,21 @@ record ValidRequest(
         query.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
       }
     }
+    Map<String, String> headers = new HashMap<>();
+    if (parts.group(5) != null) {
+      for (String header : parts.group(5).split("; ", -1)) {
+        headers.put(header.split(": ", 2)[0], header.split(": ", 2)[1]);
+      }
+    }
     return new ValidRequest(
         parts.group(1),
         parts.group(2),
         parts.group(3),
         List.of(parts.group(3).split("/", -1)),
         query,
-        Map.of(),
-        Objects.requireNonNullElse(parts.group(5), "").replace('\'', '"'),
-        parts.group(6) == null ? 0 : Integer.parseInt(parts.group(6)));
+        headers,
+        Objects.requireNonNullElse(parts.group(6), "").replace('\'', '"'),
+        parts.group(7) == null ? 0 : Integer.parseInt(parts.group(7)));
   }
 
   private static List<ValidRequest> readList() {
@@ -133,6 +140,15 @@ record ValidRequest(
 
   ValidRequest withBody(String other) {
     return new ValidRequest(caller, method, template, segments, query, headers, other, status);
+  }
+
+  /** Omits a query parameter or a header. */
+  ValidRequest without(String name) {
+    Map<String, String> parameters = new HashMap<>(query);
+    Map<String, String> fields = new HashMap<>(headers);
+    parameters.remove(name);
+    fields.remove(name);
+    return new ValidRequest(caller, method, template, segments, parameters, fields, body, status);
   }
 
   /**

@@ -20,8 +20,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /** A bot on HTTP that records its interactions. JSON literals use single quotes. */
-final class ViewBot implements AutoCloseable {
-  final SlackBot slack;
+public final class ViewBot implements AutoCloseable {
+  public final SlackBot slack;
   final List<JsonNode> payloads = new CopyOnWriteArrayList<>();
 
   /** Runs while the server waits. Null makes the bot fail. */
@@ -30,7 +30,7 @@ final class ViewBot implements AutoCloseable {
   private final ApiFixture api;
   private final HttpServer server;
 
-  ViewBot(ApiFixture api) {
+  public ViewBot(ApiFixture api) {
     this.api = api;
     slack = SlackBot.create(api, "read", "write");
     try {
@@ -54,13 +54,13 @@ final class ViewBot implements AutoCloseable {
     return text.replace('\'', '"');
   }
 
-  void change(Map<String, ?> fields) {
+  public void change(Map<String, ?> fields) {
     assertThat(api.admin().patch("/admin/bots/" + slack.user().id(), fields).status())
         .isEqualTo(200);
   }
 
   /** Returns a field of the last payload. */
-  String last(String pointer) {
+  public String last(String pointer) {
     return payloads.getLast().requiredAt(pointer).asText();
   }
 
