@@ -52,7 +52,7 @@ public record ViewRoutes(ViewStore store, ViewInteractions views, SlackInteracti
   }
 
   private ApiResponse act(ApiRequest request) {
-    ControlAction action = request.body(ControlAction.class);
+    ControlAction action = request.body(ControlAction.class).checked();
     BotView view = requireView(request);
     interactions.requireUsable(view.user(), view.bot());
     views.act(request, view, action);
@@ -69,8 +69,7 @@ public record ViewRoutes(ViewStore store, ViewInteractions views, SlackInteracti
     }
     return ApiResponse.ok(
         new SubmitResponse(
-            views.submit(
-                request, view, version, Objects.requireNonNullElse(body.state(), Map.of()))));
+            views.submit(request, view, version, ControlAction.checkState(body.state()))));
   }
 
   private ApiResponse close(ApiRequest request) {
@@ -80,10 +79,7 @@ public record ViewRoutes(ViewStore store, ViewInteractions views, SlackInteracti
       throw ApiException.invalid("A Home tab cannot be closed.");
     }
     views.close(
-        request,
-        view,
-        Boolean.TRUE.equals(body.all()),
-        Objects.requireNonNullElse(body.state(), Map.of()));
+        request, view, Boolean.TRUE.equals(body.all()), ControlAction.checkState(body.state()));
     return ApiResponse.noContent();
   }
 
