@@ -15,6 +15,7 @@ public sealed interface ProvisioningResult {
   /**
    * One requested user.
    *
+   * @param username the name for the account that already has the external id; null to keep it
    * @param externalId the application's own id for the user; null if it has none
    * @param access the restrictions of a new account, and the least that an existing one must have
    * @param hasDisplayName false if the user's display name is the default
@@ -22,6 +23,7 @@ public sealed interface ProvisioningResult {
    */
   record Request(
       NewUser user,
+      @Nullable String username,
       @Nullable String externalId,
       AccountAccess access,
       boolean managed,

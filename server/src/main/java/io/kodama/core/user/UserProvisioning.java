@@ -75,6 +75,7 @@ final class UserProvisioning {
       throws SQLException {
     Savepoint start = connection.setSavepoint();
     loadKnown(requests);
+    changeUsernames(requests, setup);
     Map<String, User> byName = insertUnknown(requests);
     List<User> users = new ArrayList<>(requests.size());
     for (Request request : requests) {
@@ -182,6 +183,30 @@ final class UserProvisioning {
             .collect(Collectors.toMap(user -> user.userId().value(), user -> user));
     known.forEach(
         (externalId, id) -> byExternalId.put(externalId, Objects.requireNonNull(users.get(id))));
+  }
+
+  /**
+   * Gives known accounts their requested usernames. A former username is the sign of a repeated
+   * request, which must not undo a change that the user or an administrator has made since.
+   */
+  private void changeUsernames(List<Request> requests, UserStore.AccountSetup setup)
+      throws SQLException {
+    for (Request request : requests) {
+      String externalId = request.externalId();
+      String username = request.username();
+      User user = byExternalId.get(externalId);
+      if (externalId != null && username != null && user != null && !hasOrHad(user, username)) {
+        setup.changeUsername(connection, user.userId(), username);
+        byExternalId.put(
+            externalId, UserStore.findAll(connection, List.of(user.userId())).getFirst());
+      }
+    }
+  }
+
+  private boolean hasOrHad(User user, String username) throws SQLException {
+    String key = SqlValues.nameKey(username);
+    return key.equals(SqlValues.nameKey(user.username()))
+        || FormerUsernames.list(connection, user.userId(), Instant.EPOCH).contains(key);
   }
 
   /** Inserts the users whose external id is new or absent, and returns the accounts by name. */

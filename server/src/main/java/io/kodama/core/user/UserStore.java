@@ -112,6 +112,9 @@ public record UserStore(ChatDatabase database) {
 
   /** Completes accounts in the transaction that creates or returns them. */
   public interface AccountSetup {
+    /** Changes the username of an existing account, or throws, which ends the transaction. */
+    void changeUsername(Connection connection, UserId user, String username) throws SQLException;
+
     /**
      * @param emails the addresses to set, also of existing accounts
      */

@@ -114,6 +114,7 @@ public record AdminFeature(
     api.add(
         new ProvisioningRoutes(
             stores.users(),
+            users.usernames(),
             applicationUsers,
             new ConfiguredAdminStore(core.database()),
             externalIds,

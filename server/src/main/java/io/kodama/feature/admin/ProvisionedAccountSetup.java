@@ -5,6 +5,7 @@ import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UsernameStore;
 import io.kodama.model.UserId;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,9 +14,17 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * Gives the accounts of an application their email addresses, and new ones the default channels.
+ * Gives the accounts of an application their usernames and email addresses, and new ones the
+ * default channels.
  */
-record ProvisionedAccountSetup(Actor by) implements UserStore.AccountSetup {
+record ProvisionedAccountSetup(UsernameStore usernames, Actor by)
+    implements UserStore.AccountSetup {
+  @Override
+  public void changeUsername(Connection connection, UserId user, String username)
+      throws SQLException {
+    usernames.change(connection, user, username, by, false);
+  }
+
   @Override
   public void run(
       Connection connection,

@@ -24,7 +24,9 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.signin.SecurityLog;
 import io.kodama.feature.users.ProfileFields;
+import io.kodama.feature.users.UsernameChanges;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates users in bulk for the backend of an application. */
 public record ProvisioningRoutes(
     UserStore users,
+    UsernameChanges usernames,
     ApplicationUserStore applicationUsers,
     ConfiguredAdminStore configuredAdmins,
     ExternalIdMapper externalIds,
@@ -110,12 +113,21 @@ public record ProvisioningRoutes(
         requested.stream()
             .map(user -> toProvisionRequest(user, known.contains(user.externalId()), now))
             .toList();
+    requireOneUsernameEach(requested);
     Reuse reuse =
         body.rejectExisting() == null
             ? Reuse.WITHOUT_EXTERNAL_ID
             : body.rejectExisting() ? Reuse.NEVER : Reuse.LINK;
-    return switch (users.provision(
-        requests, reuse, request.actor(), now, new ProvisionedAccountSetup(request.actor()))) {
+    ProvisioningResult result =
+        usernames.withStore(
+            store ->
+                users.provision(
+                    requests,
+                    reuse,
+                    request.actor(),
+                    now,
+                    new ProvisionedAccountSetup(store, request.actor())));
+    return switch (result) {
       case ProvisioningResult.Conflict conflict -> throw toProblem(conflict);
       case ProvisioningResult.Done(List<User> all, int created, var accessByUser) -> {
         SecurityLog.provisioned(created);
@@ -154,7 +166,7 @@ public record ProvisioningRoutes(
   }
 
   /**
-   * @param known whether the external ID exists; its account keeps its username
+   * @param known whether the external ID exists, so that no account is created
    */
   private Request toProvisionRequest(NewUser user, boolean known, Instant now) {
     UserId id = new UserId(ids.getAsLong());
@@ -162,14 +174,13 @@ public record ProvisioningRoutes(
       throw ApiException.invalid("A managed user is always a guest. Omit guest.");
     }
     boolean isGenerated = known || (user.username() == null && user.externalId() != null);
-    if (known && user.username() != null) {
-      RequestFields.username(user.username());
-    }
+    String sent = known && user.username() != null ? RequestFields.username(user.username()) : null;
     String username = isGenerated ? "user-" + id : RequestFields.newUsername(user.username());
     String displayName =
         user.displayName() == null ? username : RequestFields.displayName(user.displayName());
     return new Request(
         new UserStore.NewUser(id, username, displayName, null, now),
+        sent,
         user.externalId(),
         new AccountAccess(
             user.wantsManaged() || Boolean.TRUE.equals(user.guest()),
@@ -179,6 +190,21 @@ public record ProvisioningRoutes(
         user.displayName() != null,
         RequestFields.data(user.data()),
         ProfileFields.details(user.jobTitle(), user.department(), user.phone()));
+  }
+
+  /** Items with the same external ID are one account. */
+  private static void requireOneUsernameEach(List<NewUser> requested) {
+    Map<String, String> keys = new HashMap<>();
+    for (NewUser user : requested) {
+      String externalId = user.externalId();
+      String key = SqlValues.nameKey(Objects.requireNonNullElse(user.username(), ""));
+      if (externalId != null
+          && !keys.computeIfAbsent(externalId, _ -> key).equals(key)
+          && !key.isEmpty()) {
+        throw ApiException.invalid(
+            "users repeats the external_id %s with another username.".formatted(externalId));
+      }
+    }
   }
 
   private static @Nullable String email(@Nullable String sent) {

@@ -7,6 +7,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,13 @@ public final class UsernameChanges {
   /** Applies an administrator's update, together with the username unless that is null. */
   public UserAdminStore.UpdateResult update(
       UserId user, UserAdminStore.Update update, @Nullable String username, Actor by) {
+    return withStore(usernames -> usernames.update(user, update, username, by));
+  }
+
+  /** Runs an operation that may change usernames, and explains its refusal. */
+  public <T> T withStore(Function<UsernameStore, T> operation) {
     try {
-      return store.update(user, update, username, by);
+      return operation.apply(store);
     } catch (UsernameStore.RefusedException e) {
       throw explain(e);
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param configuredAdmins the usernames in {@code auth.admins}
  */
-record UsernameStore(
+public record UsernameStore(
     ChatDatabase database, Collection<String> configuredAdmins, InstantSource clock) {
 
   /** Every replaced name stays reserved, so users cannot replace many. */
@@ -69,8 +69,8 @@ record UsernameStore(
             });
   }
 
-  private void change(
-      Connection connection, UserId user, String requested, Actor by, boolean bySelf)
+  /** Changes a username in the caller's transaction. */
+  public void change(Connection connection, UserId user, String requested, Actor by, boolean bySelf)
       throws SQLException {
     Account account =
         FIND_ACCOUNT

@@ -24,7 +24,7 @@ public record UsersFeature(CoreServices core) implements Feature {
         core.clock());
   }
 
-  private UsernameChanges usernames() {
+  public UsernameChanges usernames() {
     return new UsernameChanges(core.database(), core.config().auth().admins(), core.clock());
   }
 

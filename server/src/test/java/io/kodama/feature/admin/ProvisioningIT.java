@@ -164,6 +164,71 @@ class ProvisioningIT {
   }
 
   @Test
+  void shouldApplyANewUsernameButNotUndoAChange() {
+    Map<String, String> first = withNewId(api.newUsername());
+    String user = id(create(first));
+    Map<String, Object> renamed = with(first, "username", api.newUsername());
+    String chosen = api.newUsername();
+
+    assertThat(create(renamed).fieldValues("users", "username"))
+        .isEqualTo(List.of(renamed.get("username")));
+    assertThat(api.admin().get("/users/" + user).text("username"))
+        .isEqualTo(renamed.get("username"));
+    api.admin().patch("/admin/users/" + user, Map.of("username", chosen));
+    assertThat(List.of(create(first), create(renamed)))
+        .allSatisfy(
+            reply -> assertThat(reply.fieldValues("users", "username")).containsExactly(chosen));
+  }
+
+  @Test
+  void shouldChangeNoUsernameIfAnyItemIsRejected() {
+    String taken = api.createUser().username();
+    Map<String, String> ann = withNewId(api.newUsername());
+    Map<String, String> bob = withNewId(api.newUsername());
+    String user = id(create(true, List.of(ann, bob)));
+    Map<String, Object> renamed = with(ann, "username", api.newUsername());
+
+    Map.of(with(bob, "username", taken), 409, withNewId(taken), 409, ann, 422)
+        .forEach(
+            (other, status) -> {
+              TestResponse reply =
+                  api.admin().post("/admin/users", Map.of("users", List.of(renamed, other)));
+              assertThat(reply.status()).as(reply.body()).isEqualTo(status);
+              assertThat(reply.text("detail")).contains("username");
+            });
+    assertThat(api.admin().get("/users/" + user).text("username")).isEqualTo(ann.get("username"));
+  }
+
+  @Test
+  void shouldRejectANewMemberButAcceptARepeatedRequest() {
+    ApiUser ann = api.createUser();
+    ApiUser bob = api.createUser();
+    ApiUser ken = api.createUser();
+    Map<String, Object> first =
+        Map.of(
+            "room_type",
+            "group",
+            "name",
+            "Order",
+            "external_id",
+            api.newUsername(),
+            "member_ids",
+            List.of(ann.id(), bob.id()));
+    String path = "/rooms/" + createRoom(first).fieldValues("rooms", "room_id").getFirst();
+    Map<String, Object> larger =
+        with(with(first, "name", "Vases"), "member_ids", List.of(ann.id(), ken.id()));
+
+    assertThat(createRoom(larger).text("detail")).contains("member_ids", ken.id());
+    assertThat(ann.get(path).text("name")).isEqualTo("Order");
+
+    ann.delete(path + "/members/" + bob.id());
+    ann.put(path + "/members/" + ken.id(), Map.of("role", "member"));
+    assertThat(List.of(first, larger)).allMatch(room -> createRoom(room).status() == 201);
+    assertThat(ann.get(path + "/members").fieldValues("members", "user_id"))
+        .containsExactlyInAnyOrder(ann.id(), ken.id());
+  }
+
+  @Test
   void shouldCreateAndAuditOneUserForConcurrentCalls() {
     List<Map<String, String>> requested = List.of(withNewId(api.newUsername()));
 
