@@ -126,22 +126,14 @@ class UserMethodsIT {
 
   @Test
   void shouldUseTheZoneOfTheWorkingHoursOrElseOfTheBrowser() {
-<<<<<<< Updated upstream
-    alice.put("/users/me/locale", Map.of("language", "ja", "time_zone", "Etc/Unknown"));
-    assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
-
-    alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
-    assertThat(info().getUser())
-=======
     alice.put("/users/me/locale", Map.of("language", "ja"));
-    assertThat(info(bot).getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
+    assertThat(info().getUser()).extracting("tz", "locale").containsExactly("UTC", "ja-JP");
 
     alice.put("/users/me/locale", Map.of("language", "en", "time_zone", "Asia/Tokyo"));
     Map<String, String> unknown = Map.of("language", "ja", "time_zone", "Etc/Unknown");
     assertThat(alice.put("/users/me/locale", unknown).text("detail")).contains("time_zone");
     alice.patch("/users/me/notifications/email", Map.of("language", "en"));
-    assertThat(info(bot).getUser())
->>>>>>> Stashed changes
+    assertThat(info().getUser())
         .extracting("tz", "tzOffset", "tzLabel", "locale")
         .containsExactly("Asia/Tokyo", 32_400, "Japan Standard Time", "en-US");
     assertThat(fixture.createUser().get("/users/" + alice.id()).body()).doesNotContain("Tokyo");
@@ -166,7 +158,7 @@ class UserMethodsIT {
 
     assertThat(alice.put("/blocks/" + bot.user().id(), "").status()).isEqualTo(204);
 
-    assertThat(info(bot).getUser()).extracting("tz", "profile.phone").containsExactly("UTC", "");
+    assertThat(info().getUser()).extracting("tz", "profile.phone").containsExactly("UTC", "");
     assertThat(bot.ok("users.list", "limit", 5).get("members"))
         .filteredOn(user -> user.get("id").asText().equals(aliceId))
         .map(user -> user.get("tz").asText())
