@@ -158,7 +158,7 @@ class UserMethodsIT {
 
     assertThat(alice.put("/blocks/" + bot.user().id(), "").status()).isEqualTo(204);
 
-    assertThat(info().getUser()).extracting("tz", "profile.phone").containsExactly("UTC", "");
+    assertThat(info(bot).getUser()).extracting("tz", "profile.phone").containsExactly("UTC", "");
     assertThat(bot.ok("users.list", "limit", 5).get("members"))
         .filteredOn(user -> user.get("id").asText().equals(aliceId))
         .map(user -> user.get("tz").asText())
