@@ -1,4 +1,4 @@
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdtemp, open, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -223,10 +223,16 @@ export class KodamaServer {
   }
 }
 
-/** Returns the Java executable. */
+let jdk: string | undefined;
+
+/** Returns the Java executable that `./kodama` uses. */
 export function java(): string {
-  const home = process.env["JAVA_HOME"];
-  return home === undefined ? "java" : join(home, "bin/java");
+  const programs = join(import.meta.dirname, "../../../scripts/programs");
+  jdk ??= spawnSync(programs, ["path", "jdk"], { encoding: "utf8" }).stdout.trim();
+  if (jdk === "") {
+    throw new Error("JDK 25 was not found. Run ./kodama build, which installs it.");
+  }
+  return join(jdk, "bin/java");
 }
 
 function hasEnded(process: ChildProcess): boolean {
