@@ -122,7 +122,7 @@ final class ClusterComposition implements ServerPorts {
     cassandra = RemoteStoreConnector.open(config, stores, STARTUP_TIMEOUT, metrics);
     cassandra.ifPresent(store -> readiness.add("cassandra", store::isReady));
     config.standby().ifPresent(standby -> stores.database().useStandby(standby, metrics));
-    readiness.add("database", stores.database()::isReady);
+    readiness.add("database", stores.database().pool()::isReady);
     DatabaseStartup.requirePartitionCount(
         stores.database(), config.get(IngestSettings.GROUP).partitions());
   }

@@ -5,6 +5,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.NewerSchemaException;
 import io.kodama.platform.db.OutdatedSchemaException;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnsupportedUpgradeException;
 import io.kodama.platform.runtime.Backoff;
@@ -70,7 +71,7 @@ public final class DatabaseStartup {
           config,
           timeout,
           () -> {
-            database.migrate(schema -> runUnchecked(beforeMigration, schema));
+            new SchemaMigrator(database).migrate(schema -> runUnchecked(beforeMigration, schema));
             return true;
           });
     } catch (StartupException | RuntimeException e) {
@@ -82,13 +83,13 @@ public final class DatabaseStartup {
 
   /** Returns whether a server has ever started on this data. */
   static boolean wasUsed(ChatDatabase database) {
-    return database.findInstallationValue(PARTITIONS).isPresent();
+    return database.installation().find(PARTITIONS).isPresent();
   }
 
   /** Checks that the number of partitions has not changed since the first start. */
   public static void requirePartitionCount(ChatDatabase database, int partitions)
       throws StartupException {
-    String kept = database.getOrSetInstallationValue(PARTITIONS, String.valueOf(partitions));
+    String kept = database.installation().getOrSet(PARTITIONS, String.valueOf(partitions));
     if (!kept.equals(String.valueOf(partitions))) {
       throw new StartupException(
           "%s is %d, but this installation was created with %s. Changing it would break message ordering, so set it back to %s."

@@ -176,7 +176,7 @@ final class EmbeddedComposition implements ServerPorts {
   }
 
   private void addChecks(Readiness readiness) {
-    readiness.add("database", stores.database()::isReady);
+    readiness.add("database", stores.database().pool()::isReady);
     readiness.add("ingest", log::isReady);
     readiness.add("delivery", delivery::isReady);
     readiness.add("presence", presence::isReady);

@@ -79,7 +79,7 @@ final class IngestLossMonitor implements AutoCloseable {
   public void close() {
     redisTask.cancel(false);
     confirmed.save(log.lastConfirmed()).join();
-    if (ledger.database().isReady()) {
+    if (ledger.database().pool().isReady()) {
       recordCounts(false);
     }
   }

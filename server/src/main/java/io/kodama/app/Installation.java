@@ -55,7 +55,7 @@ public final class Installation implements AutoCloseable {
       CoreStores stores,
       DbConfig database,
       boolean isServerRunning) {
-    InstantSource clock = stores.database().clock();
+    InstantSource clock = stores.database().clock().source();
     this.ids =
         new IdGenerator(
             NodeNumber.fixed(RandomGenerator.getDefault().nextInt(1, NodeNumber.MAX + 1)), clock);
@@ -105,7 +105,7 @@ public final class Installation implements AutoCloseable {
         isServerRunning.set(ActiveLock.isTaken(stores.database()));
       }
       if (config.composition() != Composition.EMBEDDED) {
-        stores.database().synchronize(new ClusterClock(InstantSource.system()));
+        stores.database().clock().synchronize(new ClusterClock(InstantSource.system()));
       }
       RemoteStoreConnector.open(config, stores, Duration.ZERO, new Metrics());
       return new Installation(lifecycle, config, stores, database, isServerRunning.get());
@@ -156,7 +156,7 @@ public final class Installation implements AutoCloseable {
 
   /** Returns the clock that the servers use. */
   public InstantSource clock() {
-    return stores.database().clock();
+    return stores.database().clock().source();
   }
 
   public CoreStores stores() {

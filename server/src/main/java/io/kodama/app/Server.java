@@ -118,7 +118,7 @@ public final class Server implements AutoCloseable {
       ServerPorts ports = openPorts(lock);
       lifecycle.onStop("the adapters", ports::close);
       if (config.composition() != Composition.EMBEDDED) {
-        ports.stores().database().synchronize(clock);
+        ports.stores().database().clock().synchronize(clock);
       }
       RuntimeSettings settings = new RuntimeSettings(config, ports.stores().database(), clock);
       settings.start(jobs);
@@ -139,7 +139,7 @@ public final class Server implements AutoCloseable {
       if (config.composition() == Composition.CLUSTER) {
         jobs.useLeases(ports.stores().database());
         ports.stores().database().commitMonitor().pollSlowly();
-        ports.stores().database().keepIdleConnections();
+        ports.stores().database().pool().keepIdleConnections();
       }
       MaintenanceMonitor maintenance = startMaintenance(ports);
       AccessTokens tokens = startupTasks.tokens();

@@ -15,7 +15,7 @@ record TeamNamePoller(CoreServices core, Consumer<String> listener) {
 
   void start() {
     core.teamSettings().addChangeListener(this::publish);
-    core.jobs().onChange(JOB, core.database().commits(), this::publish);
+    core.jobs().onChange(JOB, core.database().commitMonitor().commits(), this::publish);
   }
 
   /** Synchronized, so that the name read last is published last. */

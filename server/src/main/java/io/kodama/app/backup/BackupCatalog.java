@@ -29,7 +29,7 @@ record BackupCatalog(Database database) {
    * up to 0.3.0 kept no catalog. The time is no proof, so the newest backup is never added.
    */
   void adoptOnce(List<StoredObject> oldestFirst) {
-    if (database.findInstallationValue(STARTED_KEY).isPresent()) {
+    if (database.installation().find(STARTED_KEY).isPresent()) {
       return;
     }
     for (StoredObject backup : oldestFirst.subList(0, Math.max(0, oldestFirst.size() - 1))) {
@@ -40,7 +40,7 @@ record BackupCatalog(Database database) {
         add(backup.name(), 0);
       }
     }
-    database.getOrSetInstallationValue(STARTED_KEY, "true");
+    database.installation().getOrSet(STARTED_KEY, "true");
   }
 
   /**
@@ -54,7 +54,7 @@ record BackupCatalog(Database database) {
             .filter(previous -> previous.getValue() < missingUploads)
             .map(Map.Entry::getKey);
     moreComplete.ifPresent(this::remove);
-    database.getOrSetInstallationValue(ENTRY_PREFIX + name, String.valueOf(missingUploads));
+    database.installation().getOrSet(ENTRY_PREFIX + name, String.valueOf(missingUploads));
     return moreComplete;
   }
 
@@ -63,7 +63,7 @@ record BackupCatalog(Database database) {
    * archive.
    */
   boolean deduplicatesByDefault() {
-    return database.findInstallationValue(FULL_ARCHIVES_KEY).isEmpty();
+    return database.installation().find(FULL_ARCHIVES_KEY).isEmpty();
   }
 
   /**
@@ -71,7 +71,7 @@ record BackupCatalog(Database database) {
    * the same one.
    */
   String uploadSecret() {
-    return database.getOrSetInstallationValue(UPLOAD_SECRET_KEY, UUID.randomUUID().toString());
+    return database.installation().getOrSet(UPLOAD_SECRET_KEY, UUID.randomUUID().toString());
   }
 
   void remove(String name) {

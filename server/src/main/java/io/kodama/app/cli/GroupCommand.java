@@ -119,7 +119,8 @@ final class GroupCommand implements Runnable {
   record Target(CoreStores stores, GroupStore store, Group group) {
     <T> T change(GroupStore.GroupChange<T> change) throws StartupException {
       return store
-          .changeGroup(group.id(), Actor.OPERATOR, stores.database().clock().instant(), change)
+          .changeGroup(
+              group.id(), Actor.OPERATOR, stores.database().clock().source().instant(), change)
           .orElseThrow(
               () -> new StartupException("The group was deleted while the command was running."));
     }

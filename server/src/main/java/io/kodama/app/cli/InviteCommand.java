@@ -122,7 +122,9 @@ final class InviteCommand implements Runnable {
       }
       Created created =
           new InvitationService(
-                  new InviteStore(stores.database()), installation.ids(), stores.database().clock())
+                  new InviteStore(stores.database()),
+                  installation.ids(),
+                  stores.database().clock().source())
               .create(inviter, rooms, uses, Duration.ofDays(days), guestTerms, Actor.OPERATOR)
               .orElseThrow(
                   () ->
@@ -180,7 +182,7 @@ final class InviteCommand implements Runnable {
                     channel,
                     inviter,
                     List.of(),
-                    stores.database().clock().instant()));
+                    stores.database().clock().source().instant()));
         return id;
       }
       return matches.stream()

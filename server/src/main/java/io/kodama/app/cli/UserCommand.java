@@ -74,7 +74,7 @@ final class UserCommand implements Runnable {
 
   private static String resetPath(CoreStores stores, User user) throws StartupException {
     return new PasswordResetCodes(
-            new PasswordResetStore(stores.database()), stores.database().clock())
+            new PasswordResetStore(stores.database()), stores.database().clock().source())
         .create(user.userId(), Actor.OPERATOR)
         .map(created -> "/reset/" + created.code())
         .orElseThrow(
@@ -124,7 +124,7 @@ final class UserCommand implements Runnable {
               stores.database(),
               config.get(SignInPolicySettings.GROUP),
               installation.ids(),
-              stores.database().clock());
+              stores.database().clock().source());
       String password = passwordFile == null ? null : firstLine(passwordFile);
       return switch (creator.createAccount(name, displayName, password, admin, Actor.OPERATOR)) {
         case Outcome.Created(User user) -> {
@@ -219,7 +219,7 @@ final class UserCommand implements Runnable {
                 requireUser(stores, name).userId(),
                 UserAdminStore.Update.ofDeactivated(DeactivationSource.CLI, deactivated),
                 Actor.OPERATOR,
-                stores.database().clock().instant());
+                stores.database().clock().source().instant());
     if (result instanceof UpdateResult.LastAdmin) {
       throw new StartupException(
           name + " is the last administrator. Make another user an administrator first.");
@@ -350,7 +350,7 @@ final class UserCommand implements Runnable {
                 expiry(),
                 Optional.ofNullable(userManager));
         return new UsernameChanges(
-                stores.database(), config.auth().admins(), stores.database().clock())
+                stores.database(), config.auth().admins(), stores.database().clock().source())
             .update(requireUser(stores, name).userId(), change, username, Actor.OPERATOR);
       } catch (ApiException e) {
         throw new StartupException(e.detail(), e);

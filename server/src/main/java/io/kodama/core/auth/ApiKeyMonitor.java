@@ -30,7 +30,7 @@ public final class ApiKeyMonitor {
 
   /** Starts polling. Keys that already exist are not logged. */
   public void start(JobRunner jobs) {
-    jobs.onChange(JOB, store.database().changes("credentials"), this::poll);
+    jobs.onChange(JOB, store.database().commitMonitor().changes("credentials"), this::poll);
   }
 
   /** Logs the changes since the previous poll. Must not be called concurrently. */

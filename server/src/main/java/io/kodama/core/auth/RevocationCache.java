@@ -117,7 +117,7 @@ public final class RevocationCache {
     Poller started = new Poller(tokens, users);
     poller = started;
     refresh();
-    jobs.onChange(JOB, tokens.database().changes("credentials"), started::poll);
+    jobs.onChange(JOB, tokens.database().commitMonitor().changes("credentials"), started::poll);
   }
 
   /**

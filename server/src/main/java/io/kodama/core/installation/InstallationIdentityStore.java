@@ -82,20 +82,21 @@ public record InstallationIdentityStore(Database database) {
   }
 
   public boolean hasClaimedQueues(InstallationIdentity identity) {
-    return database.findInstallationValue(key(identity, QUEUES_CLAIMED)).isPresent();
+    return database.installation().find(key(identity, QUEUES_CLAIMED)).isPresent();
   }
 
   /** Returns the Redis database number with plain channel names: 0, unless 0.5.0 stored another. */
   public int getPlainChannelDatabase() {
     return database
-        .findInstallationValue(PREFIX + "plain-channel-database")
+        .installation()
+        .find(PREFIX + "plain-channel-database")
         .map(Integer::parseInt)
         .orElse(0);
   }
 
   /** Returns a test for files whose blobs may still belong to the original of this copy. */
   public Predicate<FileId> inheritedFiles() {
-    long last = database.findInstallationValue(INHERITED_FILES).map(Long::parseLong).orElse(0L);
+    long last = database.installation().find(INHERITED_FILES).map(Long::parseLong).orElse(0L);
     return file -> file.value() <= last;
   }
 
@@ -105,13 +106,14 @@ public record InstallationIdentityStore(Database database) {
 
   /** Writes nothing. A copy starts without a claim. */
   public Optional<FileStorageClaim> findFileStorage() {
-    return database.findInstallationValue(fileStorageKey()).map(FileStorageClaim::parse);
+    return database.installation().find(fileStorageKey()).map(FileStorageClaim::parse);
   }
 
   /** Stores the first claim. Returns false if another process was faster. */
   public boolean addFileStorage(FileStorageClaim claim) {
     return database
-        .getOrSetInstallationValue(fileStorageKey(), claim.format())
+        .installation()
+        .getOrSet(fileStorageKey(), claim.format())
         .equals(claim.format());
   }
 

@@ -54,7 +54,7 @@ public final class TeamPermissions {
   /** Loads the members of the chosen groups, and follows their changes. */
   public void start(JobRunner jobs) {
     load();
-    jobs.onChange(JOB, store.database().changes(TOPIC), this::load);
+    jobs.onChange(JOB, store.database().commitMonitor().changes(TOPIC), this::load);
   }
 
   /** Applies a committed change of the table or a group now. If that fails, the job does. */
@@ -62,7 +62,7 @@ public final class TeamPermissions {
     try {
       load();
     } catch (StoreUnavailableException e) {
-      store.database().changes(TOPIC).signal();
+      store.database().commitMonitor().changes(TOPIC).signal();
     }
   }
 

@@ -98,7 +98,8 @@ public final class MessageCheck implements AutoCloseable {
     this.onFailure =
         settings.checkFailure() == CheckFailure.ALLOW ? new Allowed() : new Unavailable();
     this.client =
-        new WebhookClient(new BoundedHttpClient(timeout), egress, store.database().clock());
+        new WebhookClient(
+            new BoundedHttpClient(timeout), egress, store.database().clock().source());
   }
 
   /** Returns false if the room is known not to be managed. */

@@ -60,7 +60,7 @@ public final class SendingRules implements AutoCloseable {
   /** Loads the rules and starts polling. Call before this process accepts messages. */
   public void start(JobRunner jobs) {
     poll();
-    jobs.onChange(JOB, store.database().changes("sending_rules"), this::poll);
+    jobs.onChange(JOB, store.database().commitMonitor().changes("sending_rules"), this::poll);
   }
 
   /** Applies the settings. Call before this process accepts messages. */
@@ -206,7 +206,11 @@ public final class SendingRules implements AutoCloseable {
     try {
       poll();
     } catch (StoreUnavailableException e) {
-      store.database().changes("sending_rules").signal(); // the job retries, and reports a failure
+      store
+          .database()
+          .commitMonitor()
+          .changes("sending_rules")
+          .signal(); // the job retries, and reports a failure
     }
   }
 

@@ -61,7 +61,7 @@ public final class RuntimeSettings {
   /** Follows the changes of other processes. */
   public void start(JobRunner jobs) {
     logProblems();
-    jobs.onChange(JOB, store.database().changes("runtime_settings"), this::refresh);
+    jobs.onChange(JOB, store.database().commitMonitor().changes("runtime_settings"), this::refresh);
   }
 
   public <V> V get(SettingsGroup<V> group) {

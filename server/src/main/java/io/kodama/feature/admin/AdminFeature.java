@@ -56,7 +56,7 @@ public record AdminFeature(
           core.jobs()
               .poll(
                   ApiKeyService.EXPIRY_JOB,
-                  core.database().changes("credentials"),
+                  core.database().commitMonitor().changes("credentials"),
                   core.newApiKeyService()::revokeExpired);
       core.settings().onChange(ApiKeySettings.MAX_LIFETIME, _ -> expiry.wake());
     }

@@ -43,7 +43,8 @@ final class AuditLogStream {
         new AuditLogStream(
             core.stores().audit(), core.settings().supplier(LogSettings.AUDIT), core.clock());
     ScheduledJob job =
-        core.jobs().inBatches(JOB, core.database().changes("audit"), stream::runBatch);
+        core.jobs()
+            .inBatches(JOB, core.database().commitMonitor().changes("audit"), stream::runBatch);
     core.settings().onChange(LogSettings.AUDIT, _ -> job.wake());
   }
 

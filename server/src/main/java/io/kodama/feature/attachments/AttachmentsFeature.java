@@ -56,7 +56,7 @@ public final class AttachmentsFeature implements Feature {
     StorageUsageStore usage = new StorageUsageStore(core.database());
     FileLinkSigner links =
         new FileLinkSigner(
-            core.database().getOrSetInstallationValue(LINK_KEY, FileLinkSigner.newKey()), clock);
+            core.database().installation().getOrSet(LINK_KEY, FileLinkSigner.newKey()), clock);
     BlobStores.Backend place =
         BlobStores.open(core.config(), core.metrics(), clock, lifecycle, core.jobs()).orElse(null);
     if (core.config().roles().contains(ServerRole.API)) {
@@ -68,9 +68,10 @@ public final class AttachmentsFeature implements Feature {
     BlobStore blobs = place.files();
     FileCleaner remover =
         new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
-    core.jobs().onChange(FileCleaner.JOB, core.database().commits(), remover::poll);
+    core.jobs().onChange(FileCleaner.JOB, core.database().commitMonitor().commits(), remover::poll);
     new StorageUsageAggregator(usage, core.teamSettings()::current)
-        .start(core.metrics(), core.jobs(), core.database().changes("storage_usage"));
+        .start(
+            core.metrics(), core.jobs(), core.database().commitMonitor().changes("storage_usage"));
     FileWorker previews = new FileWorker(core.config().get(AttachmentSettings.HEIF_DECODERS));
     lifecycle.onStop("previews", previews::close);
     ThumbnailQueue.start(core, blobs);

@@ -147,8 +147,8 @@ final class FileTextQueue implements WorkQueue<Claim> {
   @Override
   public ChangeSignal changes(Database source) {
     return lane == Lane.NEW_FILES
-        ? source.changes("files_awaiting_text")
-        : source.changes("text_retries");
+        ? source.commitMonitor().changes("files_awaiting_text")
+        : source.commitMonitor().changes("text_retries");
   }
 
   @Override

@@ -141,7 +141,7 @@ record ThumbnailQueue(
 
   @Override
   public ChangeSignal changes(Database source) {
-    return source.changes("thumbnail_jobs");
+    return source.commitMonitor().changes("thumbnail_jobs");
   }
 
   @Override

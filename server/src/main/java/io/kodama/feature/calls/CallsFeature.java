@@ -30,7 +30,7 @@ public record CallsFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
-      ChangeSignal changes = core.database().changes("calls");
+      ChangeSignal changes = core.database().commitMonitor().changes("calls");
       core.jobs().poll(EXPIRY, changes, expiry::runOnce);
       core.jobs().drain(MESSAGES, changes, _ -> store().backlog(), outbox()::runOnce);
     }

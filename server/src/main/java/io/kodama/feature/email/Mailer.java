@@ -100,7 +100,7 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
 
   @Override
   public ChangeSignal changes(Database source) {
-    return source.changes("letters");
+    return source.commitMonitor().changes("letters");
   }
 
   @Override

@@ -24,7 +24,10 @@ record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSou
 
   ScheduledJob start(JobRunner jobs) {
     return jobs.drain(
-        JOB, store.database().changes("group_sync_queue"), _ -> store.backlog(), this::drain);
+        JOB,
+        store.database().commitMonitor().changes("group_sync_queue"),
+        _ -> store.backlog(),
+        this::drain);
   }
 
   private void drain() {

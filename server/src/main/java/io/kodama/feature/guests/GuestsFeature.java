@@ -14,7 +14,8 @@ public record GuestsFeature(CoreServices core) implements Feature {
   public void start() {
     if (core.hasRole(ServerRole.API)) {
       AccountExpiry expiry = new AccountExpiry(core.database(), core.revocations(), core.clock());
-      core.jobs().poll(JOB, core.database().changes("account_expiry"), expiry::runOnce);
+      core.jobs()
+          .poll(JOB, core.database().commitMonitor().changes("account_expiry"), expiry::runOnce);
     }
   }
 }

@@ -107,7 +107,7 @@ record NoticeQueue(Database database, NoticePoster poster, Supplier<Optional<Hea
 
   @Override
   public ChangeSignal changes(Database source) {
-    return source.changes("health_notifications");
+    return source.commitMonitor().changes("health_notifications");
   }
 
   @Override

@@ -95,7 +95,7 @@ public final class IntegrationsFeature implements Feature {
         core.jobs()
             .onChange(
                 ManagedRoomWatcher.JOB,
-                core.database().changes(RoomChangeFeed.ROOMS),
+                core.database().commitMonitor().changes(RoomChangeFeed.ROOMS),
                 new ManagedRoomWatcher(outgoingWebhooks(), core.clock())::runOnce);
       }
     }

@@ -80,7 +80,7 @@ public final class BlockImages {
 
   /** Adds the reader's key to each image of a view, whose path does not work without one. */
   public void addKeys(JsonNode view, Viewer reader) {
-    var links = new ReaderLinks(database, database.clock());
+    var links = new ReaderLinks(database, database.clock().source());
     for (Element image : elementsOf(view)) {
       image.json().put("url", links.addKey(reader, image.json().path("url").asText()));
     }

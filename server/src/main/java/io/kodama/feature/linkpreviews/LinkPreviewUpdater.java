@@ -49,7 +49,7 @@ record LinkPreviewUpdater(
 
   @Override
   public ChangeSignal changes(Database source) {
-    return source.changes("link_preview_jobs");
+    return source.commitMonitor().changes("link_preview_jobs");
   }
 
   @Override

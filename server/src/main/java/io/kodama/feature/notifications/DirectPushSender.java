@@ -82,7 +82,7 @@ final class DirectPushSender implements WorkQueue<DirectPushSender.Leased> {
 
   @Override
   public ChangeSignal changes(Database database) {
-    return database.changes("direct_pushes");
+    return database.commitMonitor().changes("direct_pushes");
   }
 
   @Override

@@ -145,11 +145,13 @@ public record NotificationsFeature(CoreServices core) implements Feature {
   private Instant firstUse(String key) {
     return Instant.parse(
         core.database()
-            .findInstallationValue(key)
+            .installation()
+            .find(key)
             .orElseGet(
                 () ->
                     core.database()
-                        .getOrSetInstallationValue(key, core.clock().instant().toString())));
+                        .installation()
+                        .getOrSet(key, core.clock().instant().toString())));
   }
 
   @Override
@@ -215,9 +217,10 @@ public record NotificationsFeature(CoreServices core) implements Feature {
   private VapidKey vapidKey() {
     return VapidKey.parse(
         core.database()
-            .findInstallationValue(VAPID_KEY)
+            .installation()
+            .find(VAPID_KEY)
             .orElseGet(
-                () -> core.database().getOrSetInstallationValue(VAPID_KEY, VapidKey.generate())));
+                () -> core.database().installation().getOrSet(VAPID_KEY, VapidKey.generate())));
   }
 
   private NotificationQueue openQueue() throws StartupException {

@@ -116,7 +116,7 @@ final class PushNotifier implements AutoCloseable {
   List<ScheduledJob> start(JobRunner jobs) {
     Database database = store.database();
     return List.of(
-        jobs.poll(PLANNING, database.changes(RoomChangeFeed.ROOMS), planner::plan),
+        jobs.poll(PLANNING, database.commitMonitor().changes(RoomChangeFeed.ROOMS), planner::plan),
         jobs.drain(DISPATCH, store.changes(), _ -> store.backlog(), dispatcher::dispatch),
         jobs.process(DIRECT, database, directSender));
   }

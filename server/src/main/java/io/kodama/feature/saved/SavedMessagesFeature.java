@@ -35,7 +35,7 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
       core.jobs()
           .drain(
               JOB,
-              core.database().changes("saved_messages"),
+              core.database().commitMonitor().changes("saved_messages"),
               reminders::backlog,
               reminders::runOnce);
     }

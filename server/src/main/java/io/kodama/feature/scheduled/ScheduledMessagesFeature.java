@@ -39,7 +39,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
       core.jobs()
           .drain(
               ScheduledMessageSender.JOB,
-              core.database().changes("scheduled_messages"),
+              core.database().commitMonitor().changes("scheduled_messages"),
               sender.store()::backlog,
               sender::runOnce);
     }

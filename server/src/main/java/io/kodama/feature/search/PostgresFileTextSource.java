@@ -44,7 +44,7 @@ record PostgresFileTextSource(Database database, BooleanSupplier isScanning)
 
   @Override
   public ChangeSignal changes() {
-    return database.changes("file_texts");
+    return database.commitMonitor().changes("file_texts");
   }
 
   @Override

@@ -89,7 +89,7 @@ public final class PostgresSearchStore implements SearchStore {
 
   @Override
   public ChangeSignal changes() {
-    return database.commits();
+    return database.commitMonitor().commits();
   }
 
   @Override

@@ -39,7 +39,7 @@ record ReplicaLease(ReplicaStore store, SearchIndexManager local) {
 
   /** Lets another server take over at once. Does not delay a shutdown during a database outage. */
   void release() {
-    if (local.isEnabled() && store.database().isReady()) {
+    if (local.isEnabled() && store.database().pool().isReady()) {
       store.release();
     }
   }

@@ -2,7 +2,7 @@ package io.kodama.feature.signin;
 
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.store.postgres.ChatDatabase;
-import io.kodama.platform.db.InstallationKeys;
+import io.kodama.platform.db.InstallationValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -25,17 +25,17 @@ public record SetupCodeStore(ChatDatabase database) {
             return Optional.<String>empty();
           }
           String code = new Secrets().newCode();
-          InstallationKeys.add(connection, keyOf(code));
+          InstallationValues.add(connection, keyOf(code));
           return Optional.of(code);
         });
   }
 
   boolean contains(String code) {
-    return database.findInstallationValue(keyOf(code)).isPresent();
+    return database.installation().find(keyOf(code)).isPresent();
   }
 
   static void deleteAll(Connection connection) throws SQLException {
-    InstallationKeys.deleteAll(connection, PREFIX);
+    InstallationValues.deleteAll(connection, PREFIX);
   }
 
   private static String keyOf(String code) {

@@ -203,7 +203,10 @@ public final class SignInFeature implements Feature {
     if (core.hasRole(ServerRole.API)) {
       var enforcer =
           new SignInPolicyEnforcer(
-              rules().store(), this::policy, core.database().changes("credentials"), core.clock());
+              rules().store(),
+              this::policy,
+              core.database().commitMonitor().changes("credentials"),
+              core.clock());
       core.jobs().schedule(SignInPolicyEnforcer.JOB, enforcer::runOnce);
     }
   }

@@ -23,7 +23,7 @@ public record StreamsFeature(CoreServices core) implements Feature {
     }
     StreamExpiry expiry = expiry();
     core.lifecycle().onStop("open streams", expiry::interruptLocal);
-    core.jobs().poll(JOB, core.database().commits(), expiry::runOnce);
+    core.jobs().poll(JOB, core.database().commitMonitor().commits(), expiry::runOnce);
   }
 
   @Override

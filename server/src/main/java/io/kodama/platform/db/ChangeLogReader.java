@@ -59,7 +59,7 @@ public final class ChangeLogReader {
 
   /** Creates a signal that follows the commits of these topics. */
   public ChangeSignal changes() {
-    return ChangeSignal.anyOf(topics.stream().map(database::changes).toList());
+    return ChangeSignal.anyOf(topics.stream().map(database.commitMonitor()::changes).toList());
   }
 
   /** Passes the new changes to a consumer. If it throws, the next read includes them again. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommitMonitor implements AutoCloseable {
 
-  static final Duration INTERVAL = Duration.ofMillis(100);
+  private static final Duration INTERVAL = Duration.ofMillis(100);
 
   /** From 500 ms on, the pool would test the connection with a second query. */
   private static final Duration IDLE_INTERVAL = Duration.ofMillis(475);
@@ -52,6 +53,7 @@ public final class CommitMonitor implements AutoCloseable {
   private final Map<String, ChangeSignal> tables = new ConcurrentHashMap<>();
   private final ChangeSignal commits = new ChangeSignal();
   private final Duration interval;
+  private final Executor thread;
   private final Semaphore localUse = new Semaphore(0);
   private final BackgroundJob failures = new BackgroundJob("commit-monitor");
   private final AtomicBoolean responded = new AtomicBoolean();
@@ -63,21 +65,47 @@ public final class CommitMonitor implements AutoCloseable {
   private long unchangedPolls;
   private volatile boolean closed;
 
-  CommitMonitor(Source query, Duration interval) {
-    this.query = query;
-    this.interval = interval;
+  CommitMonitor(Source query) {
+    // Waking a virtual thread from a timer or a socket takes several context switches.
+    this(query, INTERVAL, Thread.ofPlatform().daemon().name("commit-monitor")::start);
   }
 
-  ChangeSignal commits() {
+  /**
+   * @param thread runs the polling loop, from the first request for a signal
+   */
+  CommitMonitor(Source query, Duration interval, Executor thread) {
+    this.query = query;
+    this.interval = interval;
+    this.thread = thread;
+  }
+
+  /**
+   * Returns a signal that follows the commits which log a topic in {@code change_log}, within 500
+   * ms.
+   */
+  public ChangeSignal changes(String topic) {
+    start();
+    return topics.computeIfAbsent(topic, _ -> new ChangeSignal());
+  }
+
+  /**
+   * Returns a signal that follows every commit within 500 ms. A frequent job uses {@link #changes}
+   * instead.
+   */
+  public ChangeSignal commits() {
+    start();
     return commits;
   }
 
-  ChangeSignal commitsWhileNotEmpty(String table) {
+  /**
+   * Like {@link #commits}, but silent while a table is empty. Use it for a job that reads many
+   * tables, but only for its subscribers.
+   *
+   * @param table a constant
+   */
+  public ChangeSignal commitsWhileNotEmpty(String table) {
+    start();
     return tables.computeIfAbsent(table, _ -> commits.filter(() -> !isEmpty(table)));
-  }
-
-  ChangeSignal changes(String topic) {
-    return topics.computeIfAbsent(topic, _ -> new ChangeSignal());
   }
 
   /**
@@ -92,18 +120,14 @@ public final class CommitMonitor implements AutoCloseable {
     urgent = condition;
   }
 
-  /**
-   * Returns whether a table of {@link Database#commitsWhileNotEmpty} was empty at the last poll.
-   */
+  /** Returns whether a table of {@link #commitsWhileNotEmpty} was empty at the last poll. */
   public boolean isEmpty(String table) {
     return emptyTables.contains(table);
   }
 
-  /** Idempotent and thread-safe. */
-  void start() {
+  private void start() {
     if (started.compareAndSet(false, true)) {
-      // Waking a virtual thread from a timer or a socket takes several context switches.
-      Thread.ofPlatform().daemon().name("commit-monitor").start(this::repeat);
+      thread.execute(this::repeat);
     }
   }
 

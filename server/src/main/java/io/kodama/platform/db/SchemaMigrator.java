@@ -1,6 +1,6 @@
 package io.kodama.platform.db;
 
-import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.config.ConfigException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -21,8 +21,8 @@ import org.flywaydb.core.api.MigrationVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Implements {@link Database#migrate} with Flyway. */
-record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dataSource) {
+/** Migrates the schema with Flyway. Blocking. */
+public record SchemaMigrator(Database database) {
 
   private static final Logger LOG = LoggerFactory.getLogger(SchemaMigrator.class);
   private static final Duration LOCK_POLL_INTERVAL = Duration.ofMillis(100);
@@ -35,9 +35,26 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
   /** The key of the versions before and after the latest upgrade, such as "74 96". */
   private static final String UPGRADE = "schema.upgrade";
 
-  void migrate(Consumer<String> before) {
+  /**
+   * Migrates the schema. If several servers do this at once, one migrates and the others wait.
+   *
+   * @throws OutdatedSchemaException when it is not, and our user may not change it
+   * @throws NewerSchemaException when a newer server has changed it in a way this one does not know
+   * @throws UnsupportedUpgradeException while a process before the previous release is connected
+   * @throws ConfigException if the database is behind a pooler that shares sessions
+   */
+  public void migrate() {
+    migrate(schema -> {});
+  }
+
+  /**
+   * Migrates the schema, with a callback.
+   *
+   * @param before receives the current version if an existing schema is about to change
+   */
+  public void migrate(Consumer<String> before) {
     try {
-      dataSource.requireSessionPooling();
+      database.pool().dataSource().requireSessionPooling();
       if (!isCurrent()) {
         runFlyway(before);
       }
@@ -51,6 +68,7 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
 
   /** Most starts have nothing to migrate, and need not load Flyway. */
   private boolean isCurrent() throws SQLException {
+    RetryingDataSource dataSource = database.pool().dataSource();
     try (Connection connection = dataSource.open()) {
       dataSource.checkServer(connection);
       if (!hasHistory(connection)) {
@@ -63,7 +81,7 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
   }
 
   private void runFlyway(Consumer<String> before) throws SQLException, InterruptedException {
-    MaintenanceDataSource connections = new MaintenanceDataSource(dataSource);
+    MaintenanceDataSource connections = new MaintenanceDataSource(database.pool().dataSource());
     Flyway flyway =
         MigrationScripts.flyway().dataSource(connections).callbacks(new MigrationLocks()).load();
     MigrationInfoService migrations = flyway.info();
@@ -74,7 +92,7 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
       return;
     }
     if (!mayChangeSchema()) {
-      throw new OutdatedSchemaException(config.user());
+      throw new OutdatedSchemaException(database.pool().config().user());
     }
     try (Connection session = connections.getConnection()) {
       awaitLock(session);
@@ -124,7 +142,7 @@ record SchemaMigrator(Database database, DbConfig config, RetryingDataSource dat
   /** A resumed upgrade must not replace its backup with one that no release can roll back to. */
   private void beginUpgrade(
       MigrationVersion current, MigrationVersion target, Consumer<String> before) {
-    String[] latest = database.findInstallationValue(UPGRADE).orElse("0 0").split(" ", 2);
+    String[] latest = database.installation().find(UPGRADE).orElse("0 0").split(" ", 2);
     boolean resumes =
         current.compareTo(MigrationVersion.fromVersion(latest[0])) > 0
             && current.compareTo(MigrationVersion.fromVersion(latest[1])) < 0;

@@ -78,7 +78,8 @@ final class Standby implements AutoCloseable {
       LOG.debug(
           "The standby is unreachable and will be checked when it connects: {}", e.getMessage());
     }
-    HikariConfig poolConfig = Database.poolConfig(standbyConfig, dataSource, "kodama-standby");
+    HikariConfig poolConfig =
+        ConnectionPool.hikariConfig(standbyConfig, dataSource, "kodama-standby");
     poolConfig.setReadOnly(true);
     poolConfig.setAutoCommit(true);
     this.pool = new HikariDataSource(poolConfig);

@@ -103,7 +103,7 @@ class NightlyBackupsIT {
 
   @Test
   void shouldKeepOneVerifiedBackupPerDayForRetentionPeriod() throws Exception {
-    store.database.getOrSetInstallationValue("backup.full-archives", "true");
+    store.database.installation().getOrSet("backup.full-archives", "true");
 
     Config config =
         TestServers.config(

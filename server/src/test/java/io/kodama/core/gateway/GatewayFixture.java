@@ -209,7 +209,7 @@ final class GatewayFixture implements AutoCloseable {
     worker.start();
     revocations.start(sessions, users, jobs);
     rules = new SendingRules(new SendingRuleStore(database));
-    calls = new FakeCalls(database.changes("calls"));
+    calls = new FakeCalls(database.commitMonitor().changes("calls"));
     gateway =
         new Gateway(
             new GatewayPorts(

@@ -41,7 +41,7 @@ class DevicesIT {
     TestResponse offer = ann.get("/push");
 
     assertThat(offer.json().get("kinds")).hasToString("[\"webpush\",\"fcm\",\"log\"]");
-    String stored = api.database.getOrSetInstallationValue("push.vapid-key", "unused");
+    String stored = api.database.installation().getOrSet("push.vapid-key", "unused");
     assertThat(offer.json().get("vapid_public_key").textValue())
         .isEqualTo(VapidKey.parse(stored).publicKey());
   }

@@ -18,6 +18,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.MigrationScripts;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
 import java.time.Instant;
@@ -171,7 +172,7 @@ class ThreadStateIT {
           """))
           .update();
 
-      old.migrate();
+      new SchemaMigrator(old).migrate();
 
       assertThat(wrongRows(old)).isEmpty();
     }

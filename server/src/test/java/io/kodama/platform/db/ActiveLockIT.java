@@ -83,7 +83,7 @@ class ActiveLockIT {
         new DbConfig(config.url(), config.user(), config.password(), 2, Duration.ofSeconds(1));
 
     try (Database pool = new Database(impatient, first)) {
-      assertThatThrownBy(() -> pool.getOrSetInstallationValue("written", "late"))
+      assertThatThrownBy(() -> pool.installation().getOrSet("written", "late"))
           .isInstanceOf(StoreUnavailableException.class);
     }
   }

@@ -21,10 +21,14 @@ class CommitMonitorIT {
 
   private Optional<String> snapshot = Optional.of("7:7:");
   private final CommitMonitor monitor =
-      new CommitMonitor(
+      manual(
           (_, _) ->
-              new CommitMonitor.Observation(snapshot.orElseThrow(), false, Set.of(), Set.of()),
-          NEVER);
+              new CommitMonitor.Observation(snapshot.orElseThrow(), false, Set.of(), Set.of()));
+
+  /** Returns a monitor that polls only when the test calls it. */
+  private static CommitMonitor manual(CommitMonitor.Source source) {
+    return new CommitMonitor(source, NEVER, _ -> {});
+  }
 
   private static boolean signals(CommitMonitor polled) {
     Change change = polled.commits().next();
@@ -66,8 +70,8 @@ class CommitMonitorIT {
     try (CommitMonitor hanging =
         new CommitMonitor(
             (_, _) -> new CommitMonitor.Observation(response.join(), false, Set.of(), Set.of()),
-            Duration.ofMillis(1))) {
-      hanging.start();
+            Duration.ofMillis(1),
+            Thread::startVirtualThread)) {
       await().until(hanging.changes("calls").next()::hasOccurred);
 
       await().until(hanging.commits().next()::hasOccurred);
@@ -80,7 +84,7 @@ class CommitMonitorIT {
   @Test
   void shouldSignalOnlyTheChangedTopic() {
     try (Database database = new Database(TestPostgres.databaseWithSchema())) {
-      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
+      CommitMonitor real = manual(new CommitQuery(database));
       Predicate<String> wakes =
           sql -> {
             Change change = real.changes("queue").next();
@@ -101,14 +105,15 @@ class CommitMonitorIT {
       assertThat(
               database.query(Sql.parse("SELECT FROM change_log WHERE topic = 'queue'")).all(_ -> 1))
           .hasSize(2);
-      assertThat(database.observe("another primary/3:3:", List.of()).isReset()).isTrue();
+      assertThat(new CommitQuery(database).observe("another primary/3:3:", List.of()).isReset())
+          .isTrue();
     }
   }
 
   @Test
   void shouldNotWakeQueueWhileItsTableIsEmpty() {
     try (Database database = new Database(TestPostgres.databaseWithSchema())) {
-      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
+      CommitMonitor real = manual(new CommitQuery(database));
       ChangeSignal queue = real.commitsWhileNotEmpty("queue");
       Predicate<String> wakes =
           sql -> {
@@ -130,7 +135,7 @@ class CommitMonitorIT {
   @Test
   void shouldSignalTransactionThatCommitsAfterNewerOne() {
     try (Database database = new Database(TestPostgres.databaseWithSchema())) {
-      CommitMonitor real = new CommitMonitor(database::observe, NEVER);
+      CommitMonitor real = manual(new CommitQuery(database));
 
       database.transact(
           "commit last",

@@ -112,7 +112,7 @@ class DatabaseFailoverIT {
 
   private void open() throws IOException {
     database = new Database(configure(url("failover:planted-1")));
-    await().until(database::isReady);
+    await().until(database.pool()::isReady);
   }
 
   private static String select(Connection connection, String expression) throws SQLException {
@@ -129,7 +129,7 @@ class DatabaseFailoverIT {
         .until(
             () -> database.transact("test", connection -> select(connection, expression)),
             expected.toString()::equals);
-    await().until(database::isReady);
+    await().until(database.pool()::isReady);
   }
 
   private boolean borrow(int connections) {
@@ -145,8 +145,11 @@ class DatabaseFailoverIT {
       open();
       endpoint.moveTo(second.port());
       endpoint.closeConnections();
-      await().until(() -> !database.isReady() && log.fullText().contains("standby or read-only"));
-      assertThatThrownBy(database::migrate).hasMessageContaining("standby or read-only");
+      await()
+          .until(
+              () -> !database.pool().isReady() && log.fullText().contains("standby or read-only"));
+      assertThatThrownBy(new SchemaMigrator(database)::migrate)
+          .hasMessageContaining("standby or read-only");
 
       endpoint.moveTo(sharedPort);
 
@@ -162,7 +165,7 @@ class DatabaseFailoverIT {
     open();
     setReadOnly("on");
     try {
-      await().until(() -> !database.isReady());
+      await().until(() -> !database.pool().isReady());
 
       endpoint.moveTo(sharedPort);
 
@@ -235,7 +238,7 @@ class DatabaseFailoverIT {
             : RetryingDataSource.forStandby(config);
     AtomicReference<String> record = new AtomicReference<>("127.0.0.1");
     HostResolver dns = new HostResolver(_ -> InetAddress.getAllByName(record.get()), TIMEOUT);
-    try (var pool = new HikariDataSource(Database.poolConfig(config, source, "test"));
+    try (var pool = new HikariDataSource(ConnectionPool.hikariConfig(config, source, "test"));
         var monitor = new FailoverMonitor(source, pool.getHikariPoolMXBean(), () -> false, dns)) {
       Callable<Integer> portAfterCheck =
           () -> {

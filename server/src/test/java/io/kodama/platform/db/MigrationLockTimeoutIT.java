@@ -32,7 +32,8 @@ class MigrationLockTimeoutIT {
       backup.setAutoCommit(false);
       count(backup, "SELECT count(*) FROM rooms");
       CompletableFuture<Void> migration =
-          CompletableFuture.runAsync(database::migrate, Thread::startVirtualThread);
+          CompletableFuture.runAsync(
+              new SchemaMigrator(database)::migrate, Thread::startVirtualThread);
       await().until(() -> count(server, WAITING_FOR_ROOMS) > 0);
 
       assertThat(count(server, "SELECT count(*) FROM rooms")).isZero();
@@ -51,7 +52,8 @@ class MigrationLockTimeoutIT {
         Connection worker = connect();
         Statement sql = worker.createStatement()) {
       CompletableFuture<Void> migration =
-          CompletableFuture.runAsync(database::migrate, Thread::startVirtualThread)
+          CompletableFuture.runAsync(
+                  new SchemaMigrator(database)::migrate, Thread::startVirtualThread)
               .orTimeout(60, TimeUnit.SECONDS);
       while (!migration.isDone()) {
         try {

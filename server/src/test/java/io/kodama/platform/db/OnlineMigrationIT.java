@@ -152,7 +152,7 @@ class OnlineMigrationIT {
         WHERE h.version = old.version
         """);
 
-    database.migrate();
+    new SchemaMigrator(database).migrate();
 
     assertThat(query(GROUP_MEMBERSHIPS)).as("a direct membership stays direct").isEmpty();
   }
@@ -166,7 +166,7 @@ class OnlineMigrationIT {
 
   private Future<Void> startMigration() {
     return CompletableFuture.runAsync(
-            () -> database.migrate(backups::add), Thread::startVirtualThread)
+            () -> new SchemaMigrator(database).migrate(backups::add), Thread::startVirtualThread)
         .orTimeout(2, TimeUnit.MINUTES);
   }
 

@@ -70,14 +70,15 @@ class PgBouncerIT {
     start("");
     try (ChatDatabase one = new ChatDatabase(pooled);
         ChatDatabase other = new ChatDatabase(pooled)) {
-      List.of(one, other).parallelStream().forEach(ChatDatabase::migrate);
+      List.of(one, other).parallelStream()
+          .forEach(database -> new SchemaMigrator(database).migrate());
 
       // Often enough for the driver to use named prepared statements.
       for (int i = 0; i < 10; i++) {
-        assertThat(one.getOrSetInstallationValue("key", "first")).isEqualTo("first");
-        assertThat(other.getOrSetInstallationValue("key", "second")).isEqualTo("first");
+        assertThat(one.installation().getOrSet("key", "first")).isEqualTo("first");
+        assertThat(other.installation().getOrSet("key", "second")).isEqualTo("first");
       }
-      await().until(one::isReady);
+      await().until(one.pool()::isReady);
     }
   }
 
@@ -160,12 +161,12 @@ class PgBouncerIT {
     start(settings);
     try (ChatDatabase database = new ChatDatabase(pooled);
         Connection admin = connect(direct)) {
-      assertThatThrownBy(database::migrate)
+      assertThatThrownBy(new SchemaMigrator(database)::migrate)
           .isInstanceOf(ConfigException.class)
           .hasMessageStartingWith("db.url: ")
           .hasMessageContaining("pool_mode = session");
 
-      assertThat(database.isReady()).isFalse();
+      assertThat(database.pool().isReady()).isFalse();
       assertThat(query(admin, "SELECT to_regclass('flyway_schema_history') IS NULL"))
           .isEqualTo("t");
     }
@@ -207,15 +208,15 @@ class PgBouncerIT {
     DbConfig shortTimeout =
         new DbConfig(pooled.url(), pooled.user(), pooled.password(), 2, Duration.ofSeconds(1));
     try (ChatDatabase database = new ChatDatabase(shortTimeout)) {
-      await().until(database::isReady);
+      await().until(database.pool()::isReady);
 
       pooler.configure("pool_mode = transaction\nserver_reset_query_always = 1");
-      await().until(() -> !database.isReady());
+      await().until(() -> !database.pool().isReady());
       assertThatThrownBy(() -> query(database, "SELECT 1"))
           .isInstanceOf(StoreUnavailableException.class);
 
       pooler.configure("pool_mode = session");
-      await().until(database::isReady);
+      await().until(database.pool()::isReady);
     }
   }
 

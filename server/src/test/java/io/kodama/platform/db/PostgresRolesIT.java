@@ -32,13 +32,13 @@ class PostgresRolesIT {
 
       try (ChatDatabase owners = as(TestRoles.OWNER, postgres);
           ChatDatabase servers = as(TestRoles.SERVERS, postgres)) {
-        assertThatThrownBy(servers::migrate)
+        assertThatThrownBy(new SchemaMigrator(servers)::migrate)
             .isInstanceOf(OutdatedSchemaException.class)
             .hasMessageContaining("Run `kodama migrate`");
-        owners.migrate();
-        servers.migrate();
+        new SchemaMigrator(owners).migrate();
+        new SchemaMigrator(servers).migrate();
 
-        assertThat(servers.getOrSetInstallationValue("a", "b")).isEqualTo("b");
+        assertThat(servers.installation().getOrSet("a", "b")).isEqualTo("b");
         assertThatThrownBy(() -> execute(servers, "CREATE TABLE mine (x int)"))
             .hasMessageContaining("permission denied for schema public");
         assertThatThrownBy(() -> execute(servers, "DROP TABLE messages"))

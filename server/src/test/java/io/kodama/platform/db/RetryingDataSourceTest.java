@@ -18,7 +18,7 @@ class RetryingDataSourceTest {
         new DbConfig(
             "jdbc:postgresql://127.0.0.1:1/chat", "kodama", "", 1, Duration.ofSeconds(poolSeconds));
     RetryingDataSource dataSource = new RetryingDataSource(config, "db.url");
-    HikariConfig pool = Database.poolConfig(config, dataSource, "test");
+    HikariConfig pool = ConnectionPool.hikariConfig(config, dataSource, "test");
     pool.setMinimumIdle(0); // opens no connection
 
     new HikariDataSource(pool).close();

@@ -60,7 +60,7 @@ class SharedDatabaseRolesIT {
     TestSql.run(superuser, "GRANT CREATE ON DATABASE %1$s TO %1$s_admin".formatted(name));
     runScript(as("admin"), "chat", 0);
     try (Database owner = new Database(as("owner"))) {
-      owner.migrate();
+      new SchemaMigrator(owner).migrate();
     }
     assertThat(unmet()).doesNotContain(Requirement.PRIVILEGES, Requirement.SCHEMA);
 

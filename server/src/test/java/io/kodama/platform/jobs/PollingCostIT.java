@@ -82,7 +82,7 @@ class PollingCostIT {
               (job, rate) ->
                   assertThat(rate)
                       .as(
-                          "statements per second of %s; wait for Database.changes, or use Job.Option.LEASED",
+                          "statements per second of %s; wait for CommitMonitor.changes, or use Job.Option.LEASED",
                           job)
                       .isLessThanOrEqualTo(0.2));
       assertThat(rates.values().stream().mapToDouble(Double::doubleValue).sum())

@@ -77,7 +77,7 @@ class QueueWorkerIT {
 
         @Override
         public ChangeSignal changes(Database source) {
-          return source.commits();
+          return source.commitMonitor().commits();
         }
 
         @Override

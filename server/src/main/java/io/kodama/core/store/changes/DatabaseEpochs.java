@@ -53,7 +53,7 @@ public final class DatabaseEpochs {
 
   /** Starts tracking. Call it after the migrations. Blocking and idempotent. */
   public void start() {
-    database.onConnect(this::tryRefresh);
+    database.pool().onConnect(this::tryRefresh);
     database.autocommit("start_epoch", this::tryRefresh);
   }
 
@@ -70,7 +70,7 @@ public final class DatabaseEpochs {
 
   /** Returns a signal that follows each possible change of the epoch. */
   public ChangeSignal changes() {
-    return database.changes("epochs");
+    return database.commitMonitor().changes("epochs");
   }
 
   /** Reads the epoch, and notifies the listener if it has changed. Blocking. */

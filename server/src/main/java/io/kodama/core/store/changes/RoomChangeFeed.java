@@ -1,6 +1,7 @@
 package io.kodama.core.store.changes;
 
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.CommitMonitor;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
@@ -70,9 +71,9 @@ public final class RoomChangeFeed {
     this.database = database;
   }
 
-  /** Returns the signal on which consumers wait. See {@link Database#changes}. */
+  /** Returns the signal on which consumers wait. See {@link CommitMonitor#changes}. */
   public ChangeSignal changes(String topic) {
-    return database.changes(topic);
+    return database.commitMonitor().changes(topic);
   }
 
   public MemberChangeStore members() {

@@ -73,7 +73,7 @@ final class DatabaseSweeper {
   void start(JobRunner jobs) {
     jobs.inBatches(CHANGE_LOG_CLEANUP, new ChangeLogPruner(database)::runBatch);
     if (database.remote() == null) {
-      jobs.inBatches(JOB, database.commits(), this::step);
+      jobs.inBatches(JOB, database.commitMonitor().commits(), this::step);
     } else {
       jobs.inBatches(JOB, this::step); // its work also becomes due without a commit
     }

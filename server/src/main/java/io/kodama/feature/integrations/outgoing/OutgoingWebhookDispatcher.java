@@ -65,7 +65,7 @@ public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>
 
   @Override
   public ChangeSignal changes(Database source) {
-    return source.commitsWhileNotEmpty("listeners");
+    return source.commitMonitor().commitsWhileNotEmpty("listeners");
   }
 
   @Override

@@ -103,7 +103,8 @@ public record MissedMessageMailer(
     Duration interval = Collections.min(List.of(delay, SCAN.interval()));
     Recipients recipients = new Recipients();
     return List.of(
-        jobs.onChange(SCAN.withInterval(interval), database.commits(), recipients::scan),
+        jobs.onChange(
+            SCAN.withInterval(interval), database.commitMonitor().commits(), recipients::scan),
         jobs.process(DELIVERY.withInterval(interval), database, recipients));
   }
 
@@ -125,7 +126,7 @@ public record MissedMessageMailer(
 
     @Override
     public ChangeSignal changes(Database source) {
-      return source.commits();
+      return source.commitMonitor().commits();
     }
 
     @Override

@@ -65,9 +65,11 @@ public final class KeywordScanner {
 
   /** Starts the jobs. While no user has keywords, messages do not wake them. */
   public List<ScheduledJob> start(JobRunner jobs) {
-    ChangeSignal work = database.changes(RoomChangeFeed.ROOMS).filter(() -> isActive);
+    ChangeSignal work =
+        database.commitMonitor().changes(RoomChangeFeed.ROOMS).filter(() -> isActive);
     return List.of(
-        jobs.onChange(ACTIVATION, database.changes("keywords"), () -> activate(work)),
+        jobs.onChange(
+            ACTIVATION, database.commitMonitor().changes("keywords"), () -> activate(work)),
         jobs.poll(MATCHING, work, () -> isActive && scan()));
   }
 

@@ -70,7 +70,7 @@ public record PendingNotificationStore(ChatDatabase database) {
 
   /** Returns a signal that follows commits while there are notifications. */
   public ChangeSignal changes() {
-    return database.changes("push_notices");
+    return database.commitMonitor().changes("push_notices");
   }
 
   /**

@@ -28,7 +28,8 @@ public record TsCutover(ChatDatabase database) {
    */
   public Instant getOrChoose(Duration delay) {
     return database
-        .findInstallationConstant(KEY)
+        .installation()
+        .findConstant(KEY)
         .map(Instant::parse)
         .orElseGet(() -> choose(delay));
   }
@@ -41,6 +42,6 @@ public record TsCutover(ChatDatabase database) {
         highestId == 0 && !database.needsRemoteStore()
             ? Instant.EPOCH
             : Collections.max(List.of(now, IdGenerator.timeOf(highestId))).plus(delay);
-    return Instant.parse(database.getOrSetInstallationValue(KEY, cutover.toString()));
+    return Instant.parse(database.installation().getOrSet(KEY, cutover.toString()));
   }
 }

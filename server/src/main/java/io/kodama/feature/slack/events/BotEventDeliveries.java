@@ -70,7 +70,7 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
 
   @Override
   public ChangeSignal changes(Database database) {
-    return database.commitsWhileNotEmpty("bot_subscriptions");
+    return database.commitMonitor().commitsWhileNotEmpty("bot_subscriptions");
   }
 
   @Override
@@ -159,7 +159,7 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
           var _ =
               acknowledgment
                   .thenRun(() -> lateAcks.offer(event.id()))
-                  .thenRun(core.database().commits()::signal);
+                  .thenRun(core.database().commitMonitor().commits()::signal);
         }
         case Attempt.Failed(String reason, Duration delay) -> {
           postpone(event, reason, Instant.EPOCH);

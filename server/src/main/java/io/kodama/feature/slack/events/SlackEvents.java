@@ -140,8 +140,9 @@ public final class SlackEvents {
     monitor.pollQuicklyWhile(
         () -> !monitor.isEmpty("bot_subscriptions") || !sockets.tokenIds().isEmpty());
     core.jobs().process(DELIVERY, core.database(), deliveries);
-    core.jobs().onChange(RELAY, core.database().commits(), this::relay);
-    core.jobs().onChange(REVOCATION, core.database().commits(), sockets::closeRevoked);
+    core.jobs().onChange(RELAY, core.database().commitMonitor().commits(), this::relay);
+    core.jobs()
+        .onChange(REVOCATION, core.database().commitMonitor().commits(), sockets::closeRevoked);
     core.jobs().schedule(CLEANUP, this::cleanUp);
   }
 

@@ -51,7 +51,7 @@ public final class BotSockets {
         .stream()
         .skip(MAX_SOCKETS_PER_BOT)
         .forEach(oldest -> oldest.disconnect("too_many_websockets"));
-    store.database().commits().signal(); // wakes the delivery
+    store.database().commitMonitor().commits().signal(); // wakes the delivery
   }
 
   void remove(long tokenId, BotSocket socket) {

@@ -48,13 +48,14 @@ public final class DatabaseTransfer {
     }
     String own = UUID.randomUUID().toString();
     boolean isCopy =
-        from.getOrSetInstallationValue(INSTALLATION_ID_KEY, own)
-            .equals(to.getOrSetInstallationValue(INSTALLATION_ID_KEY, own + "-other"));
+        from.installation()
+            .getOrSet(INSTALLATION_ID_KEY, own)
+            .equals(to.installation().getOrSet(INSTALLATION_ID_KEY, own + "-other"));
     // Message IDs alone miss the target's writes if the source was also used after the copy.
     // For a move back, the state of the last copy is recorded in the source.
     List<String> copiedStates =
         Stream.of(to, from)
-            .flatMap(database -> database.findInstallationValue(COPIED_STATE_KEY).stream())
+            .flatMap(database -> database.installation().find(COPIED_STATE_KEY).stream())
             .toList();
     boolean isUnchanged = copiedStates.isEmpty() || copiedStates.contains(targetState());
     return isCopy && isUnchanged && newestMessageId(to) <= newestMessageId(from);
@@ -74,7 +75,7 @@ public final class DatabaseTransfer {
    * @param progress receives the number of bytes copied so far
    */
   public void run(DbConfig source, DbConfig target, LongConsumer progress) throws IOException {
-    from.getOrSetInstallationValue(INSTALLATION_ID_KEY, UUID.randomUUID().toString());
+    from.installation().getOrSet(INSTALLATION_ID_KEY, UUID.randomUUID().toString());
     try (Connection reading = connect(source);
         Connection writing = connect(target)) {
       DatabaseCopier.run(reading, writing, progress);

@@ -20,6 +20,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.embedded.EmbeddedPostgres;
 import io.kodama.platform.db.embedded.OrphanedPostgres;
@@ -57,7 +58,7 @@ public class EmbeddedPostgresCrashIT {
     AtomicInteger failures = new AtomicInteger();
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder);
         ChatDatabase database = new ChatDatabase(config(postgres))) {
-      database.migrate();
+      new SchemaMigrator(database).migrate();
       new UserStore(database).createAll(List.of(new NewUser(ann, "ann", "Ann", null, NOW)));
       new PostgresRoomStore(database)
           .create(new NewRoom(room, RoomType.GROUP, "room", ann, List.of(), NOW));
@@ -94,7 +95,7 @@ public class EmbeddedPostgresCrashIT {
     RoomId room = new RoomId(4);
     try (EmbeddedPostgres postgres = EmbeddedPostgres.start(folder);
         ChatDatabase database = new ChatDatabase(config(postgres))) {
-      database.migrate();
+      new SchemaMigrator(database).migrate();
       new UserStore(database).createAll(List.of(new NewUser(ann, "eve", "Eve", null, NOW)));
       new PostgresRoomStore(database)
           .create(new NewRoom(room, RoomType.GROUP, "room", ann, List.of(), NOW));

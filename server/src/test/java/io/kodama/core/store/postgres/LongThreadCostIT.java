@@ -19,6 +19,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.MigrationScripts;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.Sql;
 import java.time.Duration;
 import java.time.Instant;
@@ -100,7 +101,7 @@ class LongThreadCostIT {
         .migrate();
     try (ChatDatabase old = new ChatDatabase(config)) {
       old.write(Sql.parse(TEAM)).update();
-      old.migrate();
+      new SchemaMigrator(old).migrate();
     }
     // A session can flush only its own statistics, so the pool has one connection.
     store =

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.local.PostgresServer;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.NewerSchemaException;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnstorableException;
 import io.kodama.testing.Program;
@@ -38,8 +39,8 @@ class PostgresDatabaseIT {
       servers.add(
           () -> {
             try (ChatDatabase database = new ChatDatabase(config)) {
-              database.migrate();
-              return database.getOrSetInstallationValue("ingest.partitions", partitions);
+              new SchemaMigrator(database).migrate();
+              return database.installation().getOrSet("ingest.partitions", partitions);
             }
           });
     }
@@ -64,7 +65,7 @@ class PostgresDatabaseIT {
           VALUES (999, '999', 'later', 'SQL', 'V999__later.sql', 'somebody', 1, true)\
           """);
 
-      assertThatThrownBy(database::migrate)
+      assertThatThrownBy(new SchemaMigrator(database)::migrate)
           .isInstanceOf(NewerSchemaException.class)
           .hasMessageContaining("999");
     }
@@ -77,8 +78,8 @@ class PostgresDatabaseIT {
         new DbConfig("jdbc:postgresql://127.0.0.1:1/none", "x", "x", 2, Duration.ofMillis(250));
     try (ChatDatabase up = new ChatDatabase(good);
         ChatDatabase down = new ChatDatabase(unreachable)) {
-      await().until(up::isReady);
-      assertThat(down.isReady()).isFalse();
+      await().until(up.pool()::isReady);
+      assertThat(down.pool().isReady()).isFalse();
       assertThatThrownBy(() -> execute(down, "SELECT 1"))
           .isInstanceOf(StoreUnavailableException.class);
     }

@@ -34,6 +34,7 @@ import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.db.StoreUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +72,7 @@ class RemoteMessagesIT {
   }
 
   private StoreFixture open(ChatDatabase database) {
-    database.migrate();
+    new SchemaMigrator(database).migrate();
     database.useRemoteStore(failing, true, Duration.ofMinutes(1));
     return new StoreFixture(database);
   }

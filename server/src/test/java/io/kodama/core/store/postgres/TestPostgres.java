@@ -202,7 +202,7 @@ public final class TestPostgres {
   private static void dropClosed() {
     OPENED.forEach(
         (name, database) -> {
-          if (database.isClosed() && OPENED.remove(name, database)) {
+          if (database.pool().isClosed() && OPENED.remove(name, database)) {
             execute(Shared.SERVER, "DROP DATABASE " + name + " WITH (FORCE)");
           }
         });

@@ -9,6 +9,7 @@ import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.SchemaMigrator;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -23,8 +24,8 @@ class DatabaseTransferIT {
     DbConfig to = TestPostgres.emptyDatabase();
     try (StoreFixture source = new StoreFixture(new ChatDatabase(from));
         StoreFixture target = new StoreFixture(new ChatDatabase(to))) {
-      source.database.migrate();
-      target.database.migrate();
+      new SchemaMigrator(source.database).migrate();
+      new SchemaMigrator(target.database).migrate();
       UserId ann = source.user();
       RoomId room = source.group(List.of(ann));
       DatabaseTransfer transfer = new DatabaseTransfer(source.database, target.database);

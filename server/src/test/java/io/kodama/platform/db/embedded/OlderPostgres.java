@@ -2,6 +2,7 @@ package io.kodama.platform.db.embedded;
 
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.config.DbConfig;
+import io.kodama.platform.db.SchemaMigrator;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +48,7 @@ final class OlderPostgres {
                 address.password(),
                 4,
                 Duration.ofSeconds(60)))) {
-      database.migrate();
+      new SchemaMigrator(database).migrate();
       write(address, messages);
     } finally {
       server.stop();
