@@ -36,11 +36,11 @@ public record ErasureFollowUp(ChatDatabase database, List<Feature> features, Ins
     database.transact(
         "repeat the erasure of user " + user,
         connection -> {
-          new UserErasure(connection, user).anonymize(UserErasure.statementsOf(features));
+          UserErasure.anonymize(connection, user, UserErasure.statementsOf(features));
           return true;
         });
     boolean isComplete = true;
-    for (RoomId room : new UserAdminStore(database).listAllRooms(user)) {
+    for (RoomId room : new UserErasure(database).listAllRooms(user)) {
       ParticipationErasure erasure =
           new ParticipationErasure(database, room, user, clock.instant());
       if (database.query(FIND_HOLD).set("room_id", room).exists()) {

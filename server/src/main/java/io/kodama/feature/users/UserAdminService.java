@@ -2,10 +2,10 @@ package io.kodama.feature.users;
 
 import io.kodama.core.auth.RevocationCache;
 import io.kodama.core.store.Actor;
-import io.kodama.feature.users.UserAdminStore.DeleteResult;
 import io.kodama.feature.users.UserAdminStore.EmailStatus;
 import io.kodama.feature.users.UserAdminStore.Update;
 import io.kodama.feature.users.UserAdminStore.UpdateResult;
+import io.kodama.feature.users.UserErasure.DeleteResult;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.time.InstantSource;
@@ -50,7 +50,7 @@ public record UserAdminService(
 
   /** Deletes a user's personal data. The user's messages are kept. */
   public DeleteResult delete(UserId user, Actor actor) {
-    DeleteResult removed = store.delete(user, erasureStatements, actor, clock.instant());
+    DeleteResult removed = erasure().delete(user, erasureStatements, actor, clock.instant());
     if (removed instanceof DeleteResult.Done) {
       revocations.refresh();
     }
@@ -59,7 +59,7 @@ public record UserAdminService(
 
   /** Deletes all of a user's messages. Calling it again resumes an interrupted deletion. */
   public void deleteMessages(UserId user) {
-    store.deleteMessages(user, clock.instant().truncatedTo(ChronoUnit.MILLIS));
+    erasure().deleteMessages(user, clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
 
   /**
@@ -67,6 +67,10 @@ public record UserAdminService(
    * interrupted call.
    */
   public void eraseVoter(UserId user) {
-    store.eraseVoter(user, clock.instant());
+    erasure().eraseVoter(user, clock.instant());
+  }
+
+  private UserErasure erasure() {
+    return new UserErasure(store.database());
   }
 }

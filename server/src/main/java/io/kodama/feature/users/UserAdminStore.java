@@ -8,10 +8,8 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileField;
-import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
-import io.kodama.core.store.postgres.ParticipationErasure;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.AccountDeactivation;
@@ -22,7 +20,6 @@ import io.kodama.core.user.UserStore;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.users.UserSummary.AccountRole;
 import io.kodama.model.ApplicationFields;
-import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -38,15 +35,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** User administration. Each write is one transaction. */
+/** Reads and updates accounts for administrators. Each write is one transaction. */
 public record UserAdminStore(ChatDatabase database) {
 
   private static final Sql FIND_USERS = Sql.of("find_users");
-  private static final Sql ERASE_REPORTED_MESSAGES = Sql.of("erase_reported_messages");
   private static final Sql FIND_EMAIL_STATUSES = Sql.of("find_email_statuses");
   private static final Sql LOCK_USER_DETAILS = Sql.of("lock_user_details");
   private static final Sql UPDATE_USER = Sql.of("update_user");
-  private static final Sql LOCK_USER = Sql.of("lock_user");
 
   /** Returns these users in the same order. Omits unknown and deleted ones. */
   public List<UserDetails> find(List<UserId> users) {
@@ -164,60 +159,6 @@ public record UserAdminStore(ChatDatabase database) {
     return new UpdateResult.Done(after, readStatus(connection, user));
   }
 
-  /**
-   * Erases a user's name, email address, password, sessions, and group and channel memberships. An
-   * anonymous user remains, and the messages are kept. Idempotent.
-   */
-  public DeleteResult delete(UserId user, List<Sql> featureStatements, Actor by, Instant now) {
-    return database.transact(
-        "remove user " + user,
-        connection -> {
-          List<UserId> admins = AccountDeactivation.lockAdmins(connection);
-          Optional<Boolean> alreadyDeleted =
-              LOCK_USER.on(connection).set("user_id", user).one(row -> row.getBoolean(1));
-          if (alreadyDeleted.isEmpty()) {
-            return new DeleteResult.Unknown();
-          }
-          if (alreadyDeleted.get()) {
-            return new DeleteResult.Done(List.of(), readStatus(connection, user));
-          }
-          if (admins.equals(List.of(user))) {
-            return new DeleteResult.LastAdmin();
-          }
-          UserErasure deletion = new UserErasure(connection, user);
-          List<Departure> departures = deletion.leaveRooms(now);
-          CredentialRevocation.revokeAll(connection, user, Credential.NONE, now);
-          deletion.anonymize(featureStatements);
-          new AuditLogWriter(connection, by, now).add(Action.USER_REMOVED, user.toString());
-          return new DeleteResult.Done(departures, readStatus(connection, user));
-        });
-  }
-
-  /**
-   * Deletes all messages and reactions of a user in batches of a few hundred, and returns when none
-   * is left. Calling it again after an interruption resumes the work.
-   */
-  public void deleteMessages(UserId user, Instant now) {
-    for (RoomId room : listAllRooms(user)) {
-      database.messages().deleteByAuthor(room, user, now);
-      new ParticipationErasure(database, room, user, now).deleteReactions();
-    }
-    database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
-  }
-
-  /** Removes a deleted user from the voters of all polls. */
-  void eraseVoter(UserId user, Instant now) {
-    for (RoomId room : listAllRooms(user)) {
-      new ParticipationErasure(database, room, user, now).eraseVoter();
-    }
-  }
-
-  List<RoomId> listAllRooms(UserId user) {
-    return database.autocommit(
-        "list rooms of user " + user,
-        connection -> new UserErasure(connection, user).listAllRooms());
-  }
-
   public Optional<UserDetails> find(UserId user) {
     return database.autocommit("find user " + user, connection -> lock(connection, user));
   }
@@ -233,7 +174,7 @@ public record UserAdminStore(ChatDatabase database) {
         now);
   }
 
-  private static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
+  static AccountStatus readStatus(Connection connection, UserId user) throws SQLException {
     return UserStore.findStatuses(connection, List.of(user)).getFirst();
   }
 
@@ -469,19 +410,5 @@ public record UserAdminStore(ChatDatabase database) {
     record DeactivatedByOthers() implements UpdateResult {}
 
     record Unknown() implements UpdateResult {}
-  }
-
-  /** A room from which a deleted user was removed. */
-  public record Departure(RoomId room, RoomStore.RemoveMemberResult outcome) {}
-
-  /** The result of {@link #delete}. */
-  public sealed interface DeleteResult {
-
-    record Done(List<Departure> left, AccountStatus status) implements DeleteResult {}
-
-    /** The server would have no administrator left; nothing was changed. */
-    record LastAdmin() implements DeleteResult {}
-
-    record Unknown() implements DeleteResult {}
   }
 }

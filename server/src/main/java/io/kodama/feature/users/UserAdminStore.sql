@@ -28,10 +28,3 @@ UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivate
   standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
   shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END
 WHERE user_id = :user_id
-
--- name: lock_user
-SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
-
--- name: erase_reported_messages
--- The copies of a user's messages in reports.
-UPDATE reports SET content = NULL WHERE author_id = :user_id AND content IS NOT NULL

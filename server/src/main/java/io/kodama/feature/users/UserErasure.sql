@@ -20,3 +20,10 @@ DELETE FROM profiles WHERE user_id = :user_id
 
 -- name: list_all_user_rooms
 SELECT room_id FROM room_members WHERE user_id = :user_id ORDER BY room_id
+
+-- name: lock_user
+SELECT former FROM users WHERE user_id = :user_id FOR UPDATE
+
+-- name: erase_reported_messages
+-- The copies of a user's messages in reports.
+UPDATE reports SET content = NULL WHERE author_id = :user_id AND content IS NOT NULL

@@ -19,7 +19,7 @@ import io.kodama.feature.integrations.bots.BotGrant;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
-import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UserErasure;
 import io.kodama.model.Button;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.EmojiName;
@@ -126,7 +126,7 @@ final class RandomTeamGenerator {
           .put(new EmojiName(name), png.toByteArray(), team.account("mei").userId());
     }
     team.deactivate(team.account("Jo").userId());
-    new UserAdminStore(stores.database())
+    new UserErasure(stores.database())
         .delete(
             team.account(any(List.of("ゆず", "dot."))).userId(),
             List.of(),

@@ -10,6 +10,7 @@ import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser.KodamaFields;
 import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UserErasure;
 import io.kodama.model.CodePoints;
 import io.kodama.model.UserId;
 import java.io.FileNotFoundException;
@@ -125,7 +126,8 @@ final class ImportAccountCreator {
     }
     if (sourceUser.isDeleted()) {
       // The account is new, so no feature has data to erase.
-      ports.people().delete(user.userId(), List.of(), Actor.OPERATOR, now);
+      new UserErasure(ports.people().database())
+          .delete(user.userId(), List.of(), Actor.OPERATOR, now);
       return;
     }
     if (sourceUser.isAdmin()) {

@@ -18,7 +18,7 @@ import io.kodama.feature.compliance.DataExportStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.compliance.RetentionStore.ExpiryResult;
 import io.kodama.feature.mentions.MentionStore;
-import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UserErasure;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
@@ -186,7 +186,7 @@ public abstract class LargeMessagesContractTest {
   void shouldDeleteAllMessagesOfAUser() {
     MessageStore messages = stores().messages();
 
-    new UserAdminStore(stores().database).deleteMessages(author, NOW);
+    new UserErasure(stores().database).deleteMessages(author, NOW);
 
     assertThat(messages.readRange(room, 1, COUNT, LIMIT))
         .extracting(Message::isDeleted)

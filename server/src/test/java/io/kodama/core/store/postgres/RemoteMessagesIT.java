@@ -24,7 +24,7 @@ import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.saved.SavedMessageStore.SaveResult;
 import io.kodama.feature.search.PostgresSearchStore;
 import io.kodama.feature.threads.ThreadStore;
-import io.kodama.feature.users.UserAdminStore;
+import io.kodama.feature.users.UserErasure;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.Message;
@@ -397,7 +397,7 @@ class RemoteMessagesIT {
     assertThat(piece.items()).hasSize(2).contains(anns);
     assertThat(piece.next()).isNull();
 
-    new UserAdminStore(store.database).deleteMessages(ann, NOW);
+    new UserErasure(store.database).deleteMessages(ann, NOW);
     sweep();
     assertThat(history()).extracting(Message::isDeleted).containsExactly(true, false, true);
     assertThat(remote.all()).extracting(Message::content).containsExactly("bob's");
