@@ -8,7 +8,6 @@ import io.kodama.core.store.Credential;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Rows;
-import io.kodama.feature.signin.session.CredentialStore;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
@@ -283,7 +282,7 @@ public record UserStore(ChatDatabase database) {
    * Replaces the password hash and revokes the user's credentials, in one transaction. Does nothing
    * for a user who does not exist.
    *
-   * @param kept as in {@link CredentialStore#revokeAll}
+   * @param kept as in {@link CredentialRevocation#revokeAll}
    */
   public void changePassword(UserId id, String passwordHash, Credential kept, Instant now) {
     database.transact(

@@ -1,6 +1,5 @@
 package io.kodama.platform.db;
 
-import io.kodama.core.store.postgres.WriteNumberAllocator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,8 +7,8 @@ import org.postgresql.PGConnection;
 
 /**
  * Detects a connection pooler that moves a client between database sessions, as PgBouncer does in
- * transaction and statement mode. {@link SessionSettings}, prepared statements and {@link
- * WriteNumberAllocator} all require one session per connection.
+ * transaction and statement mode. {@link SessionSettings}, prepared statements and the write
+ * numbers of the external message store all require one session per connection.
  *
  * <p>Poolers do not report their mode to clients, so each connection stores a mark in its session
  * and reads it back in later transactions. All connections must be in autocommit mode.
