@@ -48,7 +48,7 @@ final class ActivityFanOut {
     List<ActivityFrame> essential = frames.stream().filter(ActivityFrame::essential).toList();
     List<RoomSubscription> observers = room.observers();
     for (int i = observers.size() - 1; i >= 0; i--) {
-      GatewayConnection connection = observers.get(i).connection();
+      RoomConnection connection = observers.get(i).connection();
       for (ActivityFrame frame : connection.usesHead() ? essential : frames) {
         if (!connection.isUser(frame.userId())) {
           connection.send(frame.bytes());

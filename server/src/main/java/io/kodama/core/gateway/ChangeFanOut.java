@@ -38,19 +38,19 @@ final class ChangeFanOut {
 
   private final Map<RoomSubscribers, ChangeBacklog> backlogs = new HashMap<>();
   private final LoopShard shard;
-  private final PacedFlusher<GatewayConnection> paced;
+  private final PacedFlusher<RoomConnection> paced;
   private int ticks;
 
   ChangeFanOut(LoopShard shard) {
     this.shard = shard;
-    this.paced = new PacedFlusher<>(GatewayConnection::flushIfQueued, shard::executeAfter);
+    this.paced = new PacedFlusher<>(RoomConnection::flushIfQueued, shard::executeAfter);
   }
 
   void deliver(RoomSubscribers room, ChangesFrame frame) {
     Flush unfocused = room.all().size() >= MIN_SUBSCRIBERS_FOR_PACING ? Flush.PACED : Flush.SOON;
     for (int i = room.all().size() - 1; i >= room.deferring(); i--) {
       RoomSubscription subscription = room.all().get(i);
-      GatewayConnection connection = subscription.connection();
+      RoomConnection connection = subscription.connection();
       if (connection.wantsChanges()) {
         send(
             connection,
@@ -97,7 +97,7 @@ final class ChangeFanOut {
    * connection that may not see its user's vote has no variant, so the timing does not reveal it.
    */
   private void sendToActors(ChangesFrame frame, ChangeBacklog earlier) {
-    for (GatewayConnection connection : frame.actors()) {
+    for (RoomConnection connection : frame.actors()) {
       RoomSubscription subscription =
           connection.shard() == shard ? connection.subscriptions().find(frame.roomId()) : null;
       if (subscription == null || !subscription.defersChanges()) {
@@ -153,7 +153,7 @@ final class ChangeFanOut {
     }
   }
 
-  private void send(GatewayConnection connection, byte[] bytes, Flush flush) {
+  private void send(RoomConnection connection, byte[] bytes, Flush flush) {
     if (flush == Flush.SOON || !connection.canWaitForFlush()) {
       connection.send(bytes);
     } else if (connection.enqueue(bytes)

@@ -1,5 +1,6 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import java.util.List;
@@ -18,11 +19,11 @@ record ChangesFrame(
     List<Message> messages,
     byte[] bytes,
     PersonalizedFrames own,
-    List<GatewayConnection> actors) {
+    List<RoomConnection> actors) {
 
   /** Returns the connection's variant of the frame, or else {@link #bytes}. */
-  byte[] bytesFor(GatewayConnection connection) {
-    ConnectionState.Identity identity = connection.identity();
-    return identity == null ? bytes : own.forViewer(identity.viewer(), bytes);
+  byte[] bytesFor(RoomConnection connection) {
+    Viewer viewer = connection.viewer();
+    return viewer == null ? bytes : own.forViewer(viewer, bytes);
   }
 }

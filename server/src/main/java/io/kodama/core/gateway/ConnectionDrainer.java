@@ -62,12 +62,8 @@ final class ConnectionDrainer {
         double fraction = window == 0 ? 1 : Math.min(1, nextStage / (double) window);
         long withinNanos = Math.min(STAGE_DURATION.toNanos(), window);
         boolean closeUnauthenticated = now > window + GRACE_PERIOD.toNanos();
-        connections
-            .shards()
-            .forEach(
-                shard ->
-                    shard.execute(
-                        () -> runStage(shard, fraction, withinNanos, closeUnauthenticated)));
+        connections.forEachOnLoop(
+            connection -> runStage(connection, fraction, withinNanos, closeUnauthenticated));
       }
       LockSupport.parkNanos(POLL_NANOS);
     }
@@ -89,25 +85,27 @@ final class ConnectionDrainer {
   }
 
   /**
-   * Runs on the shard's event loop. Connections that are still joining are asked in a later stage.
+   * Runs on the connection's event loop. A connection that is still joining is asked in a later
+   * stage.
    *
    * @param fraction the fraction of all connections that have been asked after this stage
    * @param withinNanos the time in which they should reconnect, in nanoseconds
    * @param closeUnauthenticated whether to also close connections that have not sent {@code hello}
    */
   private static void runStage(
-      LoopShard shard, double fraction, long withinNanos, boolean closeUnauthenticated) {
-    shard.forEach(
-        connection -> {
-          if (isDue(connection.id(), fraction)) {
-            Duration after =
-                Duration.ofNanos(ThreadLocalRandom.current().nextLong(withinNanos + 1));
-            if (connection.requestReconnect(after)) {
-              shard.executeAfter(after.plus(GRACE_PERIOD), connection::closeWhenAcknowledged);
-            } else if (closeUnauthenticated && connection.isAwaitingHello()) {
-              connection.close(CloseCode.RESTARTING);
-            }
-          }
-        });
+      GatewayConnection connection,
+      double fraction,
+      long withinNanos,
+      boolean closeUnauthenticated) {
+    if (isDue(connection.id(), fraction)) {
+      Duration after = Duration.ofNanos(ThreadLocalRandom.current().nextLong(withinNanos + 1));
+      if (connection.requestReconnect(after)) {
+        connection
+            .shard()
+            .executeAfter(after.plus(GRACE_PERIOD), connection::closeWhenAcknowledged);
+      } else if (closeUnauthenticated && connection.isAwaitingHello()) {
+        connection.close(CloseCode.RESTARTING);
+      }
+    }
   }
 }

@@ -5,6 +5,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -13,16 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * All connections of this gateway, indexed by event loop, by id and, once authenticated, by user.
  * Thread-safe.
  */
-final class ConnectionRegistry {
+final class ConnectionRegistry implements ConnectionIndex<GatewayConnection> {
 
   private final BackgroundJob job = new BackgroundJob("connection-timers");
   private final int maximum;
@@ -31,13 +35,13 @@ final class ConnectionRegistry {
   private final Metrics metrics;
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicLong nextId = new AtomicLong();
-  private final Map<EventLoop, LoopShard> shards = new ConcurrentHashMap<>();
+  private final Map<EventLoop, LoopConnections> loops = new ConcurrentHashMap<>();
   private final Map<Long, GatewayConnection> byId = new ConcurrentHashMap<>();
   private final Map<UserId, Set<GatewayConnection>> byUser = new ConcurrentHashMap<>();
 
   /**
    * @param maximum the maximum number of concurrent sockets
-   * @param tick see {@link GatewayIntervals#tick}
+   * @param tick how often each connection checks its deadlines, token and heartbeat
    */
   ConnectionRegistry(int maximum, Duration tick, InstantSource clock, Metrics metrics) {
     this.maximum = maximum;
@@ -62,19 +66,23 @@ final class ConnectionRegistry {
     open.decrementAndGet();
   }
 
-  long newId() {
-    return nextId.incrementAndGet();
-  }
-
-  LoopShard shard(EventLoop loop) {
-    return shards.computeIfAbsent(loop, l -> new LoopShard(l, tick, clock, metrics, job));
-  }
-
-  void add(GatewayConnection connection) {
+  /** Creates the connection for a socket that has a slot. Call on its event loop. */
+  GatewayConnection create(Channel channel, FrameHandlers handlers) {
+    LoopConnections loop = loop(channel.eventLoop());
+    GatewayConnection connection =
+        new GatewayConnection(nextId.incrementAndGet(), channel, loop, handlers);
+    loop.add(connection);
     byId.put(connection.id(), connection);
+    return connection;
   }
 
+  private LoopConnections loop(EventLoop loop) {
+    return loops.computeIfAbsent(loop, _ -> new LoopConnections(loop, tick, clock, metrics, job));
+  }
+
+  /** Call on the connection's event loop. */
   void remove(GatewayConnection connection) {
+    connection.loop().remove(connection);
     byId.remove(connection.id());
     open.decrementAndGet();
   }
@@ -108,17 +116,22 @@ final class ConnectionRegistry {
     return byId.values();
   }
 
-  Collection<GatewayConnection> ofUser(UserId user) {
+  @Override
+  public Collection<GatewayConnection> ofUser(UserId user) {
     return byUser.getOrDefault(user, Set.of());
   }
 
-  /**
-   * Sends a frame to the user's connections that are subscribed to a room.
-   *
-   * @param wantsFrame is called on the connection's event loop
-   */
-  void sendToMember(
-      RoomId room, UserId user, Predicate<GatewayConnection> wantsFrame, byte[] frame) {
+  @Override
+  public CompletionStage<Void> forEachOnLoop(Consumer<? super GatewayConnection> action) {
+    return CompletableFuture.allOf(
+        loops.values().stream()
+            .map(loop -> loop.forEachOnLoop(action))
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  @Override
+  public void sendToMember(
+      RoomId room, UserId user, Predicate<? super GatewayConnection> wantsFrame, byte[] frame) {
     for (GatewayConnection connection : ofUser(user)) {
       connection
           .shard()
@@ -138,12 +151,20 @@ final class ConnectionRegistry {
     }
   }
 
-  List<UserId> users() {
+  @Override
+  public List<UserId> users() {
     return List.copyOf(byUser.keySet());
   }
 
-  Collection<LoopShard> shards() {
-    return shards.values();
+  /** Closes all connections, and stops their timers. */
+  void closeAll() {
+    forEachOnLoop(connection -> connection.close(CloseCode.RESTARTING));
+    loops.values().forEach(LoopConnections::stop);
+  }
+
+  /** Returns the event loops that have had a connection. */
+  Collection<LoopConnections> loops() {
+    return loops.values();
   }
 
   /** Returns the number of sockets, whether authenticated or not. */
@@ -157,6 +178,6 @@ final class ConnectionRegistry {
   }
 
   long outboxBytes() {
-    return shards.values().stream().mapToLong(LoopShard::outboxBytes).sum();
+    return loops.values().stream().mapToLong(LoopConnections::outboxBytes).sum();
   }
 }

@@ -96,16 +96,12 @@ final class EpochHandler implements DatabaseEpochs.Listener {
   /** Runs an action on the event loop of each open connection from an earlier epoch. */
   private void forEachConnection(Consumer<GatewayConnection> action) {
     long epoch = current;
-    for (LoopShard shard : connections.shards()) {
-      shard.execute(
-          () ->
-              shard.forEach(
-                  connection -> {
-                    if (connection.enterEpoch(epoch)) {
-                      action.accept(connection);
-                    }
-                  }));
-    }
+    connections.forEachOnLoop(
+        connection -> {
+          if (connection.enterEpoch(epoch)) {
+            action.accept(connection);
+          }
+        });
   }
 
   private static void announce(GatewayConnection connection, EpochChange change) {

@@ -48,9 +48,9 @@ record FrameHandlers(
           connection.reject(frame, ErrorCode.BAD_REQUEST, "This bot has read-only access.", null);
       case ClientFrame.Send send -> sender.send(connection, identity, send);
       case ClientFrame.Question request -> connection.historyQueue().add(request);
-      case ClientFrame.Read read -> readMarkers.read(connection, identity, read);
+      case ClientFrame.Read read -> readMarkers.read(connection, read);
       case ClientFrame.Delivered delivered ->
-          readMarkers.delivered(connection, identity, delivered);
+          readMarkers.delivered(connection, identity.receiptDevice(), delivered);
       case ClientFrame.Typing typing -> typingIndicators.typing(connection, identity, typing);
       case ClientFrame.Focus _ when !connection.usesFocus() ->
           connection.reject(

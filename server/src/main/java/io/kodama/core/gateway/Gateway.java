@@ -7,7 +7,6 @@ import io.kodama.core.gateway.polling.PollingSessions;
 import io.kodama.core.intake.Intake;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.live.LiveConfig;
-import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.relay.GatewayRelay;
 import io.kodama.core.store.changes.DatabaseEpochs;
 import io.kodama.core.store.changes.RoomChangeFeed;
@@ -21,7 +20,6 @@ import io.netty.channel.Channel;
 import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -117,7 +115,7 @@ public final class Gateway implements AutoCloseable {
             ports.messages(),
             ports.changes(),
             ports.profiles(),
-            new MentionSender(ports.mentions()),
+            ports.mentions(),
             periods.feedRetention(),
             virtualThreads,
             metrics);
@@ -144,9 +142,7 @@ public final class Gateway implements AutoCloseable {
     Intake intake =
         new Intake(ports.ingest(), delay, ports.messages(), ports.rules(), clock, metrics.traces());
     GuestFilter guests = new GuestFilter(ports.visibility(), tokens, virtualThreads);
-    ProfileSender profiles =
-        new ProfileSender(
-            connections, guests, new RecentProfileChanges(RecentProfileChanges.DEFAULT_CAPACITY));
+    ProfileSender profiles = new ProfileSender(connections, guests);
     epochs = new EpochHandler(connections, feeds, revisions);
     handlers =
         new FrameHandlers(
@@ -242,18 +238,12 @@ public final class Gateway implements AutoCloseable {
     pollingSessions.startRelay(relay);
   }
 
-  /** Returns the shards of all event loops that have had a connection. */
-  Collection<LoopShard> shards() {
-    return connections.shards();
+  ConnectionRegistry connections() {
+    return connections;
   }
 
   private GatewayConnection createConnection(Channel channel) {
-    LoopShard shard = connections.shard(channel.eventLoop());
-    GatewayConnection connection =
-        new GatewayConnection(connections.newId(), channel, shard, handlers);
-    shard.add(connection);
-    connections.add(connection);
-    return connection;
+    return connections.create(channel, handlers);
   }
 
   /**
@@ -294,13 +284,7 @@ public final class Gateway implements AutoCloseable {
   public void close() {
     draining = true;
 
-    connections
-        .shards()
-        .forEach(
-            shard -> {
-              shard.execute(() -> shard.forEach(c -> c.close(CloseCode.RESTARTING)));
-              shard.stop();
-            });
+    connections.closeAll();
     ports.inbox().close();
     virtualThreads.shutdownNow();
     readMarkerThread.shutdownNow();

@@ -5,7 +5,6 @@ import io.kodama.core.gateway.ConnectionState.Closing;
 import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.gateway.ConnectionState.Joining;
 import io.kodama.core.gateway.ConnectionState.Open;
-import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.live.LiveConnection;
 import io.kodama.core.gateway.live.LiveSession;
 import io.kodama.core.gateway.socket.ConnectionRateLimits;
@@ -17,6 +16,7 @@ import io.kodama.core.protocol.CloseCode;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.protocol.ProtocolFeature;
 import io.kodama.core.protocol.ServerFrames;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.netty.channel.Channel;
@@ -35,12 +35,12 @@ import org.slf4j.LoggerFactory;
  * frames of an open connection. All methods run on its event loop, and other threads submit work
  * with {@link LoopShard#execute}.
  */
-public final class GatewayConnection extends ProtocolConnection
-    implements LiveConnection, CallConnection {
+public final class GatewayConnection extends RoomConnection
+    implements LiveConnection, UserConnection {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
 
-  private final LoopShard shard;
+  private final LoopConnections loop;
   private final FrameHandlers handlers;
   private final ConnectionRateLimits rateLimits;
   private final RoomSubscriptions subscriptions;
@@ -55,20 +55,18 @@ public final class GatewayConnection extends ProtocolConnection
   private @Nullable ProfileSubscription profiles;
   private @Nullable LiveSession live;
 
-  GatewayConnection(long id, Channel channel, LoopShard shard, FrameHandlers handlers) {
-    super(id, channel, handlers.config(), shard.tickPeriod(), handlers.metrics());
-    this.shard = shard;
+  GatewayConnection(long id, Channel channel, LoopConnections loop, FrameHandlers handlers) {
+    super(id, channel, handlers.config(), loop.tickPeriod(), handlers.metrics(), loop.shard());
+    this.loop = loop;
     this.handlers = handlers;
     this.rateLimits = new ConnectionRateLimits(handlers.config());
-    this.subscriptions =
-        new RoomSubscriptions(this, shard, handlers.feeds(), handlers.readMarkers());
-    this.sendQueue = new SubmissionQueue(shard);
+    this.subscriptions = new RoomSubscriptions(this, handlers.feeds(), handlers.readMarkers());
+    this.sendQueue = new SubmissionQueue(shard());
     this.state = new AwaitingHello(System.nanoTime() + handlers.config().helloTimeout().toNanos());
   }
 
-  @Override
-  public LoopShard shard() {
-    return shard;
+  LoopConnections loop() {
+    return loop;
   }
 
   int index() {
@@ -79,18 +77,13 @@ public final class GatewayConnection extends ProtocolConnection
     index = newIndex;
   }
 
-  /** Returns the client's identity, or null before the welcome and after closing. */
-  @Nullable Identity identity() {
-    return state instanceof Open open ? open.identity() : null;
-  }
-
   @Override
   public @Nullable Session callSession() {
     return usesCalls() && state instanceof Open open ? open.identity().session() : null;
   }
 
   @Override
-  protected boolean isOpen() {
+  public boolean isOpen() {
     return state instanceof Open;
   }
 
@@ -99,7 +92,18 @@ public final class GatewayConnection extends ProtocolConnection
     return state instanceof Closing;
   }
 
-  boolean isUser(UserId user) {
+  @Override
+  protected @Nullable Viewer viewer() {
+    return state instanceof Open open ? open.identity().viewer() : null;
+  }
+
+  @Override
+  public boolean wasGuest() {
+    return open().guestAtHandshake();
+  }
+
+  @Override
+  public boolean isUser(UserId user) {
     return state instanceof Open open && open.identity().userId().equals(user);
   }
 
@@ -150,7 +154,7 @@ public final class GatewayConnection extends ProtocolConnection
   LiveSession live() {
     LiveSession session = live;
     if (session == null) {
-      session = handlers.live().openSession(this, shard::flushedNanos);
+      session = handlers.live().openSession(this, shard()::flushedNanos);
       live = session;
     }
     return session;
@@ -165,7 +169,8 @@ public final class GatewayConnection extends ProtocolConnection
     }
   }
 
-  boolean watchesPresenceOf(UserId user) {
+  @Override
+  public boolean watchesPresenceOf(UserId user) {
     return watch != null && watch.contains(user);
   }
 
@@ -177,8 +182,8 @@ public final class GatewayConnection extends ProtocolConnection
     }
   }
 
-  /** Returns null without the {@code profiles} feature. */
-  @Nullable ProfileSubscription profiles() {
+  @Override
+  public @Nullable ProfileSubscription profiles() {
     return profiles;
   }
 
@@ -205,8 +210,8 @@ public final class GatewayConnection extends ProtocolConnection
     return subscriptions.has(room);
   }
 
-  /** Unsubscribes from a room that the user has left. Returns false if it was not subscribed. */
-  boolean leaveRoom(RoomId room) {
+  @Override
+  protected boolean leaveRoom(RoomId room) {
     if (live != null) {
       live.removedFrom(room);
     }
@@ -215,16 +220,17 @@ public final class GatewayConnection extends ProtocolConnection
 
   /** See {@link LiveSession#recheckChannels}. Thread-safe. */
   void recheckWatchedChannels() {
-    shard.execute(
-        () -> {
-          if (live != null) {
-            live.recheckChannels();
-          }
-        });
+    shard()
+        .execute(
+            () -> {
+              if (live != null) {
+                live.recheckChannels();
+              }
+            });
   }
 
-  /** See {@link LiveSession#verifyChannels}. Call on the connection's loop. */
-  void verifyWatchedChannels(Predicate<RoomId> hasChanged) {
+  @Override
+  protected void verifyWatchedChannels(Predicate<RoomId> hasChanged) {
     if (live != null) {
       live.verifyChannels(hasChanged);
     }
@@ -242,12 +248,8 @@ public final class GatewayConnection extends ProtocolConnection
     handlers.handshake().start(this, hello);
   }
 
-  /**
-   * Applies a change of the user's rooms, immediately or right after the welcome.
-   *
-   * @return false if it will never be applied because the connection is closing
-   */
-  boolean applyRoomChange(Runnable change) {
+  @Override
+  protected boolean applyRoomChange(Runnable change) {
     return switch (state) {
       case Open _ -> {
         change.run();
@@ -320,36 +322,24 @@ public final class GatewayConnection extends ProtocolConnection
     return sendQueue;
   }
 
-  /** Returns the room subscriptions, which exist from {@link #open} until closing. */
-  RoomSubscriptions subscriptions() {
+  @Override
+  protected RoomSubscriptions subscriptions() {
     return subscriptions;
   }
 
   // --- outbound frames
 
-  /**
-   * Sends a frame if the client requested its feature. Thread-safe. Does nothing before the
-   * welcome, because the client fetches its state afterwards.
-   */
-  void sendIfRequested(ProtocolFeature feature, Supplier<byte[]> frame) {
-    if (features().contains(feature)) {
-      shard.execute(
-          () -> {
-            if (state instanceof Open) {
-              send(frame.get());
-            }
-          });
-    }
-  }
-
-  /** Returns whether the queued frames are few enough to wait for a later flush. */
-  boolean canWaitForFlush() {
-    return outboxBytes() <= handlers.config().outboxBytes() / 16;
-  }
-
   @Override
-  protected void scheduleFlush() {
-    shard.flushSoon(this);
+  public void sendIfRequested(ProtocolFeature feature, Supplier<byte[]> frame) {
+    if (features().contains(feature)) {
+      shard()
+          .execute(
+              () -> {
+                if (state instanceof Open) {
+                  send(frame.get());
+                }
+              });
+    }
   }
 
   @Override
@@ -364,7 +354,7 @@ public final class GatewayConnection extends ProtocolConnection
 
   // --- timers
 
-  /** Called by {@link LoopShard#tick()}. */
+  /** Called by {@link LoopConnections#tick()}. */
   void tick(long now, Instant time) {
     switch (state) {
       case AwaitingHello(long deadline) -> {
@@ -401,10 +391,9 @@ public final class GatewayConnection extends ProtocolConnection
 
   @Override
   protected void onClose(CloseCode code) {
-    Identity identity = identity();
     LOG.atDebug()
         .addKeyValue("connectionId", id())
-        .addKeyValue("userId", identity == null ? null : identity.userId())
+        .addKeyValue("userId", isOpen() ? userId() : null)
         .addKeyValue("code", code.number())
         .log("closing");
     boolean slow = code == CloseCode.TOO_SLOW;
@@ -443,7 +432,6 @@ public final class GatewayConnection extends ProtocolConnection
     if (!(state instanceof Closing)) {
       release(Closing.TIMEOUT);
     }
-    shard.remove(this);
     handlers.connections().remove(this);
   }
 }

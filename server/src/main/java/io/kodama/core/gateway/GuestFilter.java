@@ -29,7 +29,7 @@ final class GuestFilter {
   private static final int MAX_WAITING = 100_000;
 
   private record Check(
-      GatewayConnection connection,
+      UserConnection connection,
       UserId guest,
       Collection<UserId> users,
       Consumer<Set<UserId>> onResult,
@@ -48,9 +48,8 @@ final class GuestFilter {
   }
 
   /** Returns whether an open connection belongs to a guest. Call on its event loop. */
-  boolean appliesTo(GatewayConnection connection) {
-    ConnectionState.Identity identity = connection.identity();
-    return identity != null && tokens.isGuest(identity.userId(), identity.guestAtHandshake());
+  boolean appliesTo(UserConnection connection) {
+    return connection.isOpen() && tokens.isGuest(connection.userId(), connection.wasGuest());
   }
 
   /**
@@ -58,7 +57,7 @@ final class GuestFilter {
    * runs one of the callbacks.
    */
   void filter(
-      GatewayConnection connection,
+      UserConnection connection,
       Collection<UserId> users,
       Consumer<Set<UserId>> onResult,
       Runnable onFailure) {

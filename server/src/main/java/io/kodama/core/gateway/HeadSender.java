@@ -91,7 +91,7 @@ record HeadSender(RoomStore rooms, InstantSource clock) {
   /** Runs on the event loop. Skips the subscriptions that have ended since the request. */
   private static void deliver(List<RoomSubscription> subscriptions, Map<RoomFeed, byte[]> frames) {
     for (RoomSubscription subscription : subscriptions) {
-      GatewayConnection connection = subscription.connection();
+      RoomConnection connection = subscription.connection();
       if (connection.subscriptions().find(subscription.feed().roomId()) == subscription) {
         connection.shard().sendDeferredChanges(subscription);
         connection.send(Objects.requireNonNull(frames.get(subscription.feed())));

@@ -2,6 +2,7 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.RoomId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,12 +23,12 @@ final class HistoryQueue {
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  private final GatewayConnection connection;
+  private final RoomConnection connection;
   private final HistoryReader history;
   private final Deque<ClientFrame.Question> queue = new ArrayDeque<>(4);
   private boolean reading;
 
-  HistoryQueue(GatewayConnection connection, HistoryReader history) {
+  HistoryQueue(RoomConnection connection, HistoryReader history) {
     this.connection = connection;
     this.history = history;
   }
@@ -50,14 +51,14 @@ final class HistoryQueue {
     while (!reading && !queue.isEmpty() && connection.hasWriteCapacity()) {
       ClientFrame.Question request = queue.remove();
       RoomId room = request.roomId().orElse(null);
-      ConnectionState.Identity identity = connection.identity();
-      if (room == null || identity == null || !connection.isMember(room)) {
+      Viewer viewer = connection.viewer();
+      if (room == null || viewer == null || !connection.isMember(room)) {
         rejectNotMember(request);
       } else {
         reading = true;
         history.read(
             room,
-            identity.viewer(),
+            viewer,
             request,
             connection.subscriptions().currentHead(room),
             result -> connection.shard().execute(() -> onResult(room, request, result)));
@@ -67,7 +68,7 @@ final class HistoryQueue {
 
   private void onResult(RoomId room, ClientFrame.Question request, HistoryReader.Result result) {
     reading = false;
-    if (connection.identity() == null) {
+    if (!connection.isOpen()) {
       queue.clear();
       return;
     }

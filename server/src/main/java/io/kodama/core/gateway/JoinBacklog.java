@@ -3,6 +3,7 @@ package io.kodama.core.gateway;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageStore;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -96,11 +97,11 @@ record JoinBacklog(MessageStore messages, MessageChangeStore changes) {
   }
 
   private static void deliver(RoomSubscription subscription, List<RoomFrame> frames) {
-    GatewayConnection connection = subscription.connection();
+    RoomConnection connection = subscription.connection();
     for (RoomFrame frame : frames) {
-      ConnectionState.Identity identity = connection.identity();
-      if (identity != null && frame.seq() <= subscription.after()) {
-        connection.send(frame.own().forViewer(identity.viewer(), frame.bytes()));
+      Viewer viewer = connection.viewer();
+      if (viewer != null && frame.seq() <= subscription.after()) {
+        connection.send(frame.own().forViewer(viewer, frame.bytes()));
       }
     }
   }

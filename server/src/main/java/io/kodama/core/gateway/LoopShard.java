@@ -3,8 +3,8 @@ package io.kodama.core.gateway;
 import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.socket.WebSocketFrames;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.Viewer;
 import io.kodama.model.RoomId;
-import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
@@ -16,14 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The gateway state owned by one event loop: its connections, their room subscriptions, and the
- * connections to flush at the end of the current loop iteration. Confined to that loop, except for
- * {@link #execute}, {@link #hasObservers} and the statistics.
+ * The room subscriptions on one event loop, and the connections to flush at the end of the current
+ * loop iteration. Confined to that loop, except for {@link #execute}, {@link #executeAfter} and
+ * {@link #hasObservers}.
  */
 public final class LoopShard implements CallConnection.Shard {
 
@@ -43,32 +42,22 @@ public final class LoopShard implements CallConnection.Shard {
   private static final long MAX_SOCKET_WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(50);
 
   private final EventLoop loop;
-  private final Duration tick;
   private final InstantSource clock;
   private final Metrics metrics;
-  private final ScheduledFuture<?> tickTask;
   private final Map<RoomId, RoomSubscribers> rooms = new ConcurrentHashMap<>();
   private final ActivityFanOut activity = new ActivityFanOut();
   private final ChangeFanOut changes = new ChangeFanOut(this);
-  private final List<GatewayConnection> connections = new ArrayList<>();
-  private final List<GatewayConnection> unflushed = new ArrayList<>();
+  private final List<RoomConnection> unflushed = new ArrayList<>();
   private boolean flushScheduled;
   private long flushedNanos = System.nanoTime();
 
   /** The earliest time of the next flush. */
   private long nextFlushNanos = System.nanoTime();
 
-  private volatile long outboxBytes;
-
-  LoopShard(
-      EventLoop loop, Duration tick, InstantSource clock, Metrics metrics, BackgroundJob job) {
+  LoopShard(EventLoop loop, InstantSource clock, Metrics metrics) {
     this.loop = loop;
-    this.tick = tick;
     this.clock = clock;
     this.metrics = metrics;
-    this.tickTask =
-        loop.scheduleWithFixedDelay(
-            job.guard(this::tick), tick.toMillis(), tick.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   // Callable from any thread.
@@ -94,54 +83,20 @@ public final class LoopShard implements CallConnection.Shard {
     }
   }
 
-  /** Returns the interval between ticks. A stalled loop does not make up for missed ticks. */
-  Duration tickPeriod() {
-    return tick;
-  }
-
-  /** Returns the bytes in all write queues as of the last tick. */
-  long outboxBytes() {
-    return outboxBytes;
-  }
-
   /** See {@link RoomSubscribers#hasObservers}. */
   boolean hasObservers(RoomId room, boolean essential) {
     RoomSubscribers subscribers = rooms.get(room);
     return subscribers != null && subscribers.hasObservers(essential);
   }
 
-  void stop() {
-    tickTask.cancel(false);
-  }
-
   // Event loop only.
-
-  void add(GatewayConnection connection) {
-    connection.setIndex(connections.size());
-    connections.add(connection);
-  }
-
-  void remove(GatewayConnection connection) {
-    GatewayConnection last = connections.removeLast();
-    if (last != connection) {
-      connections.set(connection.index(), last);
-      last.setIndex(connection.index());
-    }
-  }
-
-  /** Runs an action for each connection. The action may close the connection. */
-  void forEach(Consumer<GatewayConnection> action) {
-    for (int i = connections.size() - 1; i >= 0; i--) {
-      action.accept(connections.get(i));
-    }
-  }
 
   /**
    * Subscribes a connection to a room whose feed is already retained for it.
    *
    * @param stored the room head, read from the store after the bus subscription was established
    */
-  RoomSubscription subscribe(GatewayConnection connection, RoomFeed feed, RoomHead stored) {
+  RoomSubscription subscribe(RoomConnection connection, RoomFeed feed, RoomHead stored) {
     RoomSubscribers subscribers = rooms.get(feed.roomId());
     if (subscribers == null) {
       subscribers = new RoomSubscribers();
@@ -212,7 +167,7 @@ public final class LoopShard implements CallConnection.Shard {
       // Iterate backwards: a slow consumer may be unsubscribed during the loop.
       for (int i = subscriptions.size() - 1; i >= 0; i--) {
         RoomSubscription subscription = subscriptions.get(i);
-        GatewayConnection connection = subscription.connection();
+        RoomConnection connection = subscription.connection();
         if (roomFrame.seq() > subscription.after()) {
           if (shared == null || !connection.writeShared(shared)) {
             connection.send(bytes(roomFrame, connection));
@@ -227,11 +182,11 @@ public final class LoopShard implements CallConnection.Shard {
     recordMetrics(roomFrames, copies);
   }
 
-  private static byte[] bytes(RoomFrame roomFrame, GatewayConnection connection) {
-    ConnectionState.Identity identity = roomFrame.own().isEmpty() ? null : connection.identity();
-    return identity == null
+  private static byte[] bytes(RoomFrame roomFrame, RoomConnection connection) {
+    Viewer viewer = roomFrame.own().isEmpty() ? null : connection.viewer();
+    return viewer == null
         ? roomFrame.bytes()
-        : roomFrame.own().forViewer(identity.viewer(), roomFrame.bytes());
+        : roomFrame.own().forViewer(viewer, roomFrame.bytes());
   }
 
   /** Queues or defers a frame of message changes for the subscribers that requested changes. */
@@ -297,7 +252,7 @@ public final class LoopShard implements CallConnection.Shard {
    * socket write costs the same for one frame as for ten, so a busy loop batches more frames per
    * write, while a nearly idle loop adds almost no delay.
    */
-  void flushSoon(GatewayConnection connection) {
+  void flushSoon(RoomConnection connection) {
     unflushed.add(connection);
     if (!flushScheduled) {
       flushScheduled = true;
@@ -338,18 +293,9 @@ public final class LoopShard implements CallConnection.Shard {
     return Math.clamp(MAX_PAUSE_NANOS - writing, 0, PAUSE_RATIO * writing);
   }
 
-  /** Sends deferred frames and runs the timers of all connections once. */
+  /** Sends the deferred frames that are due. */
   void tick() {
     activity.flush();
     changes.tick();
-    long now = System.nanoTime();
-    Instant time = clock.instant();
-    long bytes = 0;
-    for (int i = connections.size() - 1; i >= 0; i--) {
-      GatewayConnection connection = connections.get(i);
-      connection.tick(now, time);
-      bytes += connection.outboxBytes();
-    }
-    outboxBytes = bytes;
   }
 }

@@ -46,7 +46,7 @@ final class MembershipReconciler {
   private static final Duration LOOP_TIMEOUT = Duration.ofSeconds(5);
   private static final long UNKNOWN_SEQ = Long.MAX_VALUE;
 
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends RoomConnection> connections;
   private final RoomFeeds feeds;
   private final RoomChangeApplier changes;
   private final RoomStore rooms;
@@ -63,7 +63,7 @@ final class MembershipReconciler {
   private record Join(RoomId room, long seq) {}
 
   MembershipReconciler(
-      ConnectionRegistry connections,
+      ConnectionIndex<? extends RoomConnection> connections,
       RoomFeeds feeds,
       RoomChangeApplier changes,
       GatewayPorts ports) {
@@ -124,10 +124,7 @@ final class MembershipReconciler {
 
   /** A gateway without members of a channel gets no hint when the channel becomes private. */
   private void verifyWatchers(Predicate<RoomId> hasChanged) {
-    for (LoopShard shard : connections.shards()) {
-      shard.execute(
-          () -> shard.forEach(connection -> connection.verifyWatchedChannels(hasChanged)));
-    }
+    connections.forEachOnLoop(connection -> connection.verifyWatchedChannels(hasChanged));
   }
 
   private void findDifferences(List<UserId> users) {
@@ -198,10 +195,10 @@ final class MembershipReconciler {
 
   /** Visits the connections of each item's user on their event loops, and waits for all visits. */
   private <T> void inspect(
-      Collection<T> items, Function<T, UserId> user, BiConsumer<T, GatewayConnection> visitor) {
+      Collection<T> items, Function<T, UserId> user, BiConsumer<T, RoomConnection> visitor) {
     Map<LoopShard, List<Runnable>> visits = new HashMap<>();
     for (T item : items) {
-      for (GatewayConnection connection : connections.ofUser(user.apply(item))) {
+      for (RoomConnection connection : connections.ofUser(user.apply(item))) {
         visits
             .computeIfAbsent(connection.shard(), _ -> new ArrayList<>())
             .add(() -> visitor.accept(item, connection));

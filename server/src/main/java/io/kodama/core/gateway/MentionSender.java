@@ -67,7 +67,7 @@ record MentionSender(MentionStatusStore store) {
     Consumer<RoomSubscription> send =
         subscription -> {
           if (subscription.wantsMentions()) {
-            GatewayConnection connection = subscription.connection();
+            RoomConnection connection = subscription.connection();
             MentionStatus status = statuses.getOrDefault(connection.userId(), MentionStatus.NONE);
             connection.send(Objects.requireNonNull(frames.get(status)));
           }

@@ -45,13 +45,13 @@ final class MessageChangeDispatcher {
 
   private final MessageChangeStore store;
   private final RoomFeeds feeds;
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends RoomConnection> connections;
   private final Executor virtualThreads;
 
   MessageChangeDispatcher(
       MessageChangeStore store,
       RoomFeeds feeds,
-      ConnectionRegistry connections,
+      ConnectionIndex<? extends RoomConnection> connections,
       Executor virtualThreads) {
     this.store = store;
     this.feeds = feeds;
@@ -158,11 +158,11 @@ final class MessageChangeDispatcher {
       RoomId room, long after, long rev, List<Message> messages, List<OwnReaction> own) {
     Function<List<Message>, byte[]> encoding =
         personalized -> ServerFrames.changes(room, after, rev, personalized, false);
-    List<GatewayConnection> actors =
+    List<RoomConnection> actors =
         own.stream()
             .map(OwnReaction::userId)
             .distinct()
-            .flatMap(user -> connections.ofUser(user).stream())
+            .<RoomConnection>flatMap(user -> connections.ofUser(user).stream())
             .toList();
     return new ChangesFrame(
         room,

@@ -27,7 +27,7 @@ final class OwnMarkerSender {
   private static final String READ = "read";
   private static final String UNREAD = "unread";
 
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends UserConnection> connections;
   private final RoomStore rooms;
   private final MemberChangeStore members;
   private final ChangeLogReader log;
@@ -43,7 +43,8 @@ final class OwnMarkerSender {
   private volatile boolean isLogged;
   private List<ChangeLogReader.Entry> due = List.of();
 
-  OwnMarkerSender(ConnectionRegistry connections, GatewayPorts ports, Runnable onReset) {
+  OwnMarkerSender(
+      ConnectionIndex<? extends UserConnection> connections, GatewayPorts ports, Runnable onReset) {
     this.onReset = onReset;
     this.connections = connections;
     this.rooms = ports.rooms();
@@ -71,7 +72,7 @@ final class OwnMarkerSender {
       remember(sent, room, user, readSeq);
       remember(sentUnread, room, user, readSeq);
       connections.sendToMember(
-          room, user, GatewayConnection::wantsChanges, ServerFrames.unread(room, readSeq, unread));
+          room, user, UserConnection::wantsChanges, ServerFrames.unread(room, readSeq, unread));
     }
   }
 

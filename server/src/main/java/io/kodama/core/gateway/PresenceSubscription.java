@@ -24,7 +24,7 @@ final class PresenceSubscription {
   private final GuestFilter guests;
 
   /** Null once cancelled, because a cancelled subscription may stay referenced for a while. */
-  private volatile @Nullable GatewayConnection connection;
+  private volatile @Nullable UserConnection connection;
 
   /** Sorted. Unboxed, because a large team has millions of these entries. */
   private long[] users;
@@ -35,7 +35,7 @@ final class PresenceSubscription {
   /**
    * @param users without duplicates
    */
-  PresenceSubscription(GatewayConnection connection, List<UserId> users, GuestFilter guests) {
+  PresenceSubscription(UserConnection connection, List<UserId> users, GuestFilter guests) {
     this.guests = guests;
     this.connection = connection;
     this.users = users.stream().mapToLong(UserId::value).toArray();
@@ -48,7 +48,7 @@ final class PresenceSubscription {
 
   /** Sends the initial statuses. A hidden user has the status of a user who does not exist. */
   void sendInitial(List<Status> statuses) {
-    GatewayConnection target = connection;
+    UserConnection target = connection;
     if (target == null || !guests.appliesTo(target)) {
       sendUnlessChanged(statuses);
       return;
@@ -66,7 +66,7 @@ final class PresenceSubscription {
   }
 
   void sendUnavailable() {
-    GatewayConnection target = connection;
+    UserConnection target = connection;
     if (target != null) {
       target.sendError(
           ErrorCode.BUSY,
@@ -88,7 +88,7 @@ final class PresenceSubscription {
 
   /** Callable from any thread. */
   void onChange(Status status) {
-    GatewayConnection target = connection;
+    UserConnection target = connection;
     if (target != null) {
       target.shard().execute(() -> sendChangeIfVisible(target, status));
     }
@@ -107,7 +107,7 @@ final class PresenceSubscription {
     return connection == null;
   }
 
-  private void sendChangeIfVisible(GatewayConnection target, Status status) {
+  private void sendChangeIfVisible(UserConnection target, Status status) {
     if (!guests.appliesTo(target)) {
       sendChange(status);
       return;
@@ -131,7 +131,7 @@ final class PresenceSubscription {
   }
 
   private void send(Status status) {
-    GatewayConnection target = connection;
+    UserConnection target = connection;
     if (target != null) {
       target.send(ServerFrames.presence(status.userId(), status.online(), status.lastSeen()));
     }

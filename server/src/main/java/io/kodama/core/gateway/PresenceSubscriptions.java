@@ -32,7 +32,7 @@ final class PresenceSubscriptions {
 
   /** Replaces a connection's subscription. Runs on the connection's event loop. */
   PresenceSubscription replace(
-      GatewayConnection connection,
+      UserConnection connection,
       @Nullable PresenceSubscription previous,
       Collection<UserId> users) {
     List<UserId> distinct = users.stream().distinct().toList();

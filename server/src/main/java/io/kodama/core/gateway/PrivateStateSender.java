@@ -48,7 +48,7 @@ final class PrivateStateSender {
           .collect(
               Collectors.toUnmodifiableMap(topic -> "state_" + topic.wireName(), topic -> topic));
 
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends UserConnection> connections;
   private final MemberChangeStore members;
   private final ChangeLogReader log;
   private final StateReloadQueue reloads;
@@ -56,7 +56,8 @@ final class PrivateStateSender {
   private volatile Runnable wake = () -> {};
   private volatile boolean isLogged;
 
-  PrivateStateSender(ConnectionRegistry connections, MemberChangeStore members) {
+  PrivateStateSender(
+      ConnectionIndex<? extends UserConnection> connections, MemberChangeStore members) {
     this.connections = connections;
     this.members = members;
     this.log = members.follow(List.copyOf(TOPICS.keySet()));
@@ -148,7 +149,7 @@ final class PrivateStateSender {
           connection -> connection.features().contains(ProtocolFeature.STATE),
           ServerFrames.state(change.topic().wireName(), room));
     } else if (room == null) {
-      for (GatewayConnection connection : connections.ofUser(change.userId())) {
+      for (UserConnection connection : connections.ofUser(change.userId())) {
         if (change.topic() == Topic.SIDEBAR) {
           connection.sendIfRequested(
               ProtocolFeature.SIDEBAR, () -> ServerFrames.sidebar(change.rev()));

@@ -10,15 +10,21 @@ import java.util.function.Consumer;
  * receives those of its watched users, and any other that set {@code people} receives all.
  */
 record ProfileSender(
-    ConnectionRegistry connections, GuestFilter guests, RecentProfileChanges recent) {
+    ConnectionIndex<? extends UserConnection> connections,
+    GuestFilter guests,
+    RecentProfileChanges recent) {
 
   static final int MAX_PROFILES_PER_FRAME = 200;
+
+  ProfileSender(ConnectionIndex<? extends UserConnection> connections, GuestFilter guests) {
+    this(connections, guests, new RecentProfileChanges(RecentProfileChanges.DEFAULT_CAPACITY));
+  }
 
   /** Call from one thread, with at most {@link #MAX_PROFILES_PER_FRAME} profiles. */
   void publish(List<UserProfile> changed) {
     recent.add(changed);
     byte[] frame = ServerFrames.people(changed);
-    Consumer<GatewayConnection> send =
+    Consumer<UserConnection> send =
         connection -> {
           if (!connection.wantsProfileChanges()) {
             return;
@@ -31,13 +37,11 @@ record ProfileSender(
             send(connection, wanted);
           }
         };
-    for (LoopShard shard : connections.shards()) {
-      shard.execute(() -> shard.forEach(send));
-    }
+    connections.forEachOnLoop(send);
   }
 
   /** Sends the profiles that the connection's user may see. Call on its event loop. */
-  void send(GatewayConnection connection, List<UserProfile> profiles) {
+  void send(UserConnection connection, List<UserProfile> profiles) {
     if (profiles.isEmpty() || !guests.appliesTo(connection)) {
       sendUnlessEmpty(connection, profiles);
       return;
@@ -52,7 +56,7 @@ record ProfileSender(
         () -> {});
   }
 
-  private static void sendUnlessEmpty(GatewayConnection connection, List<UserProfile> profiles) {
+  private static void sendUnlessEmpty(UserConnection connection, List<UserProfile> profiles) {
     if (!profiles.isEmpty()) {
       connection.send(ServerFrames.people(profiles));
     }

@@ -22,7 +22,7 @@ final class ProfileSubscription {
 
   private static final long[] NONE = {};
 
-  private final GatewayConnection connection;
+  private final UserConnection connection;
   private final ProfileSender sender;
 
   /** The client fetches the changes up to this version of {@link RecentProfileChanges} itself. */
@@ -31,7 +31,7 @@ final class ProfileSubscription {
   /** Sorted. Unboxed, because a large team has millions of these entries. */
   private long[] users = NONE;
 
-  ProfileSubscription(GatewayConnection connection, ProfileSender sender) {
+  ProfileSubscription(UserConnection connection, ProfileSender sender) {
     this.connection = connection;
     this.sender = sender;
     this.fetchedVersion = sender.recent().version();

@@ -3,13 +3,13 @@ package io.kodama.core.gateway;
 import io.kodama.core.delivery.Delivery;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.deliveryreceipts.DeliveryReceipts;
-import io.kodama.core.gateway.ConnectionState.Identity;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.ReadBatch;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.core.store.RoomStore.RoomUser;
+import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.runtime.Backoff;
@@ -80,7 +80,7 @@ final class ReadMarkerHandler {
   }
 
   /** Runs on the event loop. */
-  void focus(GatewayConnection connection, ClientFrame.Focus focus) {
+  void focus(RoomConnection connection, ClientFrame.Focus focus) {
     if (connection.usesHead() && pendingHeads.size() >= MAX_PENDING) {
       connection.reject(
           focus, ErrorCode.BUSY, "Rooms cannot be opened right now. Try again later.", RETRY_AFTER);
@@ -98,7 +98,7 @@ final class ReadMarkerHandler {
   }
 
   /** Runs on the event loop. */
-  void read(GatewayConnection connection, Identity identity, ClientFrame.Read read) {
+  void read(RoomConnection connection, ClientFrame.Read read) {
     RoomId room = read.roomId().orElse(null);
     if (room == null || !connection.isMember(room)) {
       connection.reject(read, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
@@ -109,20 +109,20 @@ final class ReadMarkerHandler {
           "Read markers cannot be stored right now. Try again later.",
           RETRY_AFTER);
     } else {
-      pending.merge(new RoomUser(room, identity.userId()), read.seq(), Math::max);
+      pending.merge(new RoomUser(room, connection.userId()), read.seq(), Math::max);
       scheduleStore();
     }
   }
 
   /** Runs on the event loop. */
-  void delivered(GatewayConnection connection, Identity identity, ClientFrame.Delivered delivered) {
+  void delivered(RoomConnection connection, DeviceId device, ClientFrame.Delivered delivered) {
     RoomId room = delivered.roomId().orElse(null);
     if (room == null || !connection.isMember(room)) {
       connection.reject(
           delivered, ErrorCode.NOT_MEMBER, "You are not a member of this room.", null);
       return;
     }
-    receipts.delivered(room, identity.userId(), identity.receiptDevice(), delivered.seq());
+    receipts.delivered(room, connection.userId(), device, delivered.seq());
   }
 
   private void scheduleStore() {

@@ -46,7 +46,7 @@ public final class RoomChangeApplier {
 
   private static final Logger LOG = LoggerFactory.getLogger(RoomChangeApplier.class);
 
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends RoomConnection> connections;
   private final RoomFeeds feeds;
   private final RoomStore rooms;
   private final MessageStore messages;
@@ -57,7 +57,7 @@ public final class RoomChangeApplier {
   private final Executor virtualThreads;
 
   RoomChangeApplier(
-      ConnectionRegistry connections,
+      ConnectionIndex<? extends RoomConnection> connections,
       RoomFeeds feeds,
       GatewayPorts ports,
       ArchivedRooms archive,
@@ -99,7 +99,7 @@ public final class RoomChangeApplier {
 
   /** Subscribes the connections of users who joined a room. */
   private CompletionStage<Void> added(Room room, Collection<UserId> users) {
-    List<GatewayConnection> affected = localConnections(users);
+    List<RoomConnection> affected = localConnections(users);
     if (affected.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -145,7 +145,7 @@ public final class RoomChangeApplier {
   }
 
   private CompletableFuture<Void> verifyAndSubscribe(
-      Room room, Collection<UserId> users, List<GatewayConnection> affected)
+      Room room, Collection<UserId> users, List<RoomConnection> affected)
       throws InterruptedException {
     RoomFeed roomFeed = feeds.retain(List.of(room.roomId())).getFirst();
     try {
@@ -159,7 +159,7 @@ public final class RoomChangeApplier {
       byte[] frame = ServerFrames.roomAdded(room);
       affected.forEach(connection -> feeds.retain(List.of(room.roomId())));
       Queue<RoomSubscription> behind = new ConcurrentLinkedQueue<>();
-      Consumer<GatewayConnection> subscribe =
+      Consumer<RoomConnection> subscribe =
           connection -> {
             RoomSubscription added =
                 subscribeIfMember(connection, roomFeed, newest, members, frame);
@@ -206,14 +206,13 @@ public final class RoomChangeApplier {
    * any.
    */
   private @Nullable RoomSubscription subscribeIfMember(
-      GatewayConnection connection,
+      RoomConnection connection,
       RoomFeed feed,
       RoomHead newest,
       Set<UserId> members,
       byte[] frame) {
-    ConnectionState.Identity identity = connection.identity();
-    if (identity != null
-        && members.contains(identity.userId())
+    if (connection.isOpen()
+        && members.contains(connection.userId())
         && connection.subscriptions().subscribeIfPending(feed, newest)) {
       connection.send(frame);
       calls.sendCall(connection, feed.roomId());
@@ -225,7 +224,7 @@ public final class RoomChangeApplier {
 
   /** Unsubscribes the connections of users who left a room. */
   CompletionStage<Void> removed(RoomId room, Collection<UserId> users) {
-    List<GatewayConnection> affected = localConnections(users);
+    List<RoomConnection> affected = localConnections(users);
     if (affected.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -251,23 +250,15 @@ public final class RoomChangeApplier {
 
   private CompletionStage<Void> deleted(RoomId room) {
     byte[] frame = ServerFrames.roomDeleted(room);
-    CompletableFuture<?>[] applied =
-        connections.shards().stream()
-            .map(
-                shard ->
-                    runOnShard(
-                        shard, () -> shard.forEach(connection -> leave(connection, room, frame))))
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(applied);
+    return connections.forEachOnLoop(connection -> leave(connection, room, frame));
   }
 
-  private CompletableFuture<Void> leave(
-      List<GatewayConnection> affected, RoomId room, byte[] frame) {
+  private CompletableFuture<Void> leave(List<RoomConnection> affected, RoomId room, byte[] frame) {
     return forEachOnLoop(affected, connection -> leave(connection, room, frame));
   }
 
   /** Runs on the connection's loop. */
-  private static void leave(GatewayConnection connection, RoomId room, byte[] frame) {
+  private static void leave(RoomConnection connection, RoomId room, byte[] frame) {
     connection.applyRoomChange(
         () -> {
           if (connection.leaveRoom(room)) {
@@ -276,15 +267,17 @@ public final class RoomChangeApplier {
         });
   }
 
-  private List<GatewayConnection> localConnections(Collection<UserId> users) {
-    return users.stream().flatMap(user -> connections.ofUser(user).stream()).toList();
+  private List<RoomConnection> localConnections(Collection<UserId> users) {
+    return users.stream()
+        .<RoomConnection>flatMap(user -> connections.ofUser(user).stream())
+        .toList();
   }
 
   /** Runs an action for each connection on its event loop, with one task per loop. */
   private static CompletableFuture<Void> forEachOnLoop(
-      List<GatewayConnection> affected, Consumer<GatewayConnection> action) {
-    Map<LoopShard, List<GatewayConnection>> byShard =
-        affected.stream().collect(Collectors.groupingBy(GatewayConnection::shard));
+      List<RoomConnection> affected, Consumer<RoomConnection> action) {
+    Map<LoopShard, List<RoomConnection>> byShard =
+        affected.stream().collect(Collectors.groupingBy(RoomConnection::shard));
     CompletableFuture<?>[] done =
         byShard.entrySet().stream()
             .map(entry -> runOnShard(entry.getKey(), () -> entry.getValue().forEach(action)))

@@ -4,6 +4,7 @@ import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
 import io.kodama.core.protocol.ServerFrames;
 import io.kodama.core.store.EpochChange;
+import io.kodama.core.store.MentionStatusStore;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.OwnReaction;
 import io.kodama.core.store.MessageStore;
@@ -75,7 +76,7 @@ public final class RoomFeeds {
       MessageStore store,
       MessageChangeStore changes,
       ProfileStore profiles,
-      MentionSender mentions,
+      MentionStatusStore mentions,
       Duration retention,
       Executor virtualThreads,
       Metrics metrics) {
@@ -83,7 +84,7 @@ public final class RoomFeeds {
     this.store = store;
     this.changes = changes;
     this.profiles = profiles;
-    this.mentions = mentions;
+    this.mentions = new MentionSender(mentions);
     this.retention = retention;
     this.virtualThreads = virtualThreads;
     this.metrics = metrics;
@@ -409,7 +410,7 @@ public final class RoomFeeds {
       byte[] frame = ServerFrames.people(authors);
       Consumer<RoomSubscription> queue =
           subscription -> {
-            GatewayConnection connection = subscription.connection();
+            RoomConnection connection = subscription.connection();
             if ((isCrowded && subscription.wantsAuthors())
                 || (mentionsMany
                     && subscription.wantsMentions()

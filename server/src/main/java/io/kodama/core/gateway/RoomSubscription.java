@@ -8,7 +8,7 @@ public final class RoomSubscription {
 
   static final int NOT_OBSERVING = -1;
 
-  private final GatewayConnection connection;
+  private final RoomConnection connection;
   private final RoomFeed feed;
   private final long after;
   private final boolean wantsAuthors;
@@ -20,7 +20,7 @@ public final class RoomSubscription {
   /**
    * @param initialHead the room head at the time of subscription; the live stream starts after it
    */
-  RoomSubscription(GatewayConnection connection, RoomFeed feed, RoomHead initialHead) {
+  RoomSubscription(RoomConnection connection, RoomFeed feed, RoomHead initialHead) {
     this.connection = connection;
     this.feed = feed;
     this.rev = initialHead.rev();
@@ -29,7 +29,7 @@ public final class RoomSubscription {
     this.wantsMentions = connection.features().contains(ProtocolFeature.MENTIONS);
   }
 
-  GatewayConnection connection() {
+  RoomConnection connection() {
     return connection;
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoomSubscriptions {
 
-  private final GatewayConnection connection;
+  private final RoomConnection connection;
   private final LoopShard shard;
   private final RoomFeeds feeds;
   private final ReadMarkerHandler readMarkers;
@@ -27,13 +27,9 @@ final class RoomSubscriptions {
   /** The rooms of the last {@code focus} frame. The user may not be a member of them yet. */
   private List<RoomId> focused = List.of();
 
-  RoomSubscriptions(
-      GatewayConnection connection,
-      LoopShard shard,
-      RoomFeeds feeds,
-      ReadMarkerHandler readMarkers) {
+  RoomSubscriptions(RoomConnection connection, RoomFeeds feeds, ReadMarkerHandler readMarkers) {
     this.connection = connection;
-    this.shard = shard;
+    this.shard = connection.shard();
     this.feeds = feeds;
     this.readMarkers = readMarkers;
   }

@@ -23,7 +23,7 @@ final class StateReloadQueue {
 
   private static final int USERS_PER_RUN = 500;
 
-  private final ConnectionRegistry connections;
+  private final ConnectionIndex<? extends UserConnection> connections;
   private final MemberChangeStore members;
   private final Consumer<StateChange> sender;
   private final ChangeSignal requests = new ChangeSignal();
@@ -31,7 +31,9 @@ final class StateReloadQueue {
   private final Set<UserId> waiting = new LinkedHashSet<>();
 
   StateReloadQueue(
-      ConnectionRegistry connections, MemberChangeStore members, Consumer<StateChange> sender) {
+      ConnectionIndex<? extends UserConnection> connections,
+      MemberChangeStore members,
+      Consumer<StateChange> sender) {
     this.connections = connections;
     this.members = members;
     this.sender = sender;

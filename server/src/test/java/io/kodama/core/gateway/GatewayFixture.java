@@ -66,7 +66,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -289,17 +288,11 @@ final class GatewayFixture implements AutoCloseable {
 
   /** Runs the timers of all connections once, after their event loops have read their sockets. */
   void tick() {
-    for (LoopShard shard : gateway.shards()) {
-      CompletableFuture<Void> done = new CompletableFuture<>();
-      Runnable tick =
-          () -> {
-            shard.tick();
-            done.complete(null);
-          };
-      // An event loop polls its sockets before it runs a task that it has scheduled with a delay.
-      shard.execute(() -> shard.executeAfter(Duration.ofNanos(1), tick));
-      await(done);
-    }
+    new EventLoops(gateway.connections()).tick(TIMEOUT);
+  }
+
+  List<LoopShard> shards() {
+    return new EventLoops(gateway.connections()).shards();
   }
 
   /** Runs {@link #tick} while the gateway's clock is ahead by the given time. */

@@ -129,9 +129,7 @@ class HeadIT {
   }
 
   private long observingLoops(boolean essential) {
-    return FIXTURE.gateway.shards().stream()
-        .filter(shard -> shard.hasObservers(room, essential))
-        .count();
+    return FIXTURE.shards().stream().filter(shard -> shard.hasObservers(room, essential)).count();
   }
 
   @Test

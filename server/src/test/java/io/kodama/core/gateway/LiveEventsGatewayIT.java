@@ -134,7 +134,7 @@ class LiveEventsGatewayIT {
   }
 
   private static long[] eventLoopThreads() {
-    return fixture.gateway.shards().stream()
+    return fixture.shards().stream()
         .map(loop -> CompletableFuture.supplyAsync(Thread::currentThread, loop))
         .mapToLong(thread -> thread.join().threadId())
         .toArray();

@@ -419,7 +419,7 @@ class LostHintsIT {
 
   /** Returns the frames of these types that the gateway has queued so far, with single quotes. */
   private static List<String> frames(RawConnection connection, String types) {
-    for (LoopShard shard : FIXTURE.gateway.shards()) {
+    for (LoopShard shard : FIXTURE.shards()) {
       CompletableFuture.runAsync(() -> {}, shard).join();
     }
     try {

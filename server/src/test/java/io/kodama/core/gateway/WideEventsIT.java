@@ -106,16 +106,6 @@ class WideEventsIT {
   }
 
   @Test
-  void shouldForgetTheOldestProfileChanges() {
-    RecentProfileChanges recent = new RecentProfileChanges(2);
-    Stream.of(0, 1, 0, 2)
-        .forEach(user -> recent.add(PROFILES.findUserProfiles(List.of(users.get(user)))));
-
-    assertThat(recent.findAfter(1, users, _ -> true)).isNull();
-    assertThat(recent.findAfter(2, users, _ -> true)).hasSize(2);
-  }
-
-  @Test
   void shouldHideOtherUsersFromAGuestWhoWatchesThem() throws IOException {
     execute("UPDATE users SET is_guest = true WHERE user_id = %s".formatted(users.get(1)));
     HeadClient legacy = connect(0);

@@ -8,6 +8,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.Rate;
+import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -113,17 +115,22 @@ public class FanoutBenchmark {
   @Setup
   public void setUp() {
     ConnectionRegistry connections =
-        new ConnectionRegistry(
-            100_000, GatewayIntervals.DEFAULT.tick(), InstantSource.system(), metrics);
+        new ConnectionRegistry(100_000, Duration.ofSeconds(1), InstantSource.system(), metrics);
     FrameHandlers handlers = handlers(connections);
-    LoopShard shard = connections.shard(loop.eventLoop());
+    LoopConnections onLoop =
+        new LoopConnections(
+            loop.eventLoop(),
+            Duration.ofSeconds(1),
+            InstantSource.system(),
+            metrics,
+            new BackgroundJob("timers"));
     RoomFeed feed = feeds.retain(List.of(ROOM)).getFirst();
-    feed.initialize(0);
+    feeds.initialize(Map.of(feed, RoomHead.START));
     for (int i = 0; i < members; i++) {
       EmbeddedChannel socket = new EmbeddedChannel(new Sink());
-      GatewayConnection connection = new GatewayConnection(i, socket, shard, handlers);
-      shard.add(connection);
-      shard.subscribe(connection, feed, RoomHead.START);
+      GatewayConnection connection = new GatewayConnection(i, socket, onLoop, handlers);
+      onLoop.add(connection);
+      connection.subscriptions().subscribe(feed, RoomHead.START);
     }
   }
 

@@ -128,6 +128,11 @@ public abstract class ProtocolConnection extends WebSocketConnection {
     return outboxBytes() <= config.outboxBytes() / 4;
   }
 
+  /** Returns whether the queued frames are few enough to wait for a later flush. */
+  public final boolean canWaitForFlush() {
+    return outboxBytes() <= config.outboxBytes() / 16;
+  }
+
   /** Responds to a frame about live events with an error about one of its rooms. */
   public final void reject(
       ClientFrame.Live frame,
