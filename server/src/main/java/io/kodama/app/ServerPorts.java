@@ -5,7 +5,7 @@ import io.kodama.core.balance.WorkerRegistry;
 import io.kodama.core.call.CallDirectory;
 import io.kodama.core.delivery.DeliveryInbox;
 import io.kodama.core.feature.Adapters;
-import io.kodama.core.gateway.GatewayPorts;
+import io.kodama.core.gateway.ports.GatewayPorts;
 import io.kodama.core.ingest.IngestSource;
 import io.kodama.core.relay.GatewayRelay;
 import io.kodama.core.store.MentionStatusStore;

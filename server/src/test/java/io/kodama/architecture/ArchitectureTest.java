@@ -64,7 +64,13 @@ class ArchitectureTest {
           entry("io.netty..", Set.of("platform.http", "platform.redis", "core.gateway..")),
           entry(
               "io.vertx..",
-              Set.of("platform.http", "core.gateway", "core.rest", "feature..", "app")),
+              Set.of(
+                  "platform.http",
+                  "core.gateway",
+                  "core.gateway.connection",
+                  "core.rest",
+                  "feature..",
+                  "app")),
           entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
           entry(
               "com.rabbitmq..",
@@ -118,6 +124,16 @@ class ArchitectureTest {
             STEPS.contains(module(from))
                 && STEPS.contains(module(to))
                 && !module(from).equals(module(to)));
+  }
+
+  /** The other public classes of the gateway connect its own packages. */
+  @Test
+  void shouldUseTheGatewayOnlyThroughItsEntryClass() {
+    assertNoDependency(
+        (from, to) ->
+            module(to).equals("core.gateway")
+                && !module(from).equals("core.gateway")
+                && !Set.of("Gateway", "GatewayPorts").contains(to.getSimpleName()));
   }
 
   @Test

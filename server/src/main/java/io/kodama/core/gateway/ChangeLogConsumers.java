@@ -1,5 +1,13 @@
 package io.kodama.core.gateway;
 
+import io.kodama.core.gateway.connection.ConnectionRegistry;
+import io.kodama.core.gateway.ports.GatewayPorts;
+import io.kodama.core.gateway.rooms.MembershipReconciler;
+import io.kodama.core.gateway.rooms.RoomChangeApplier;
+import io.kodama.core.gateway.rooms.RoomFeeds;
+import io.kodama.core.gateway.rooms.RoomUpdateReconciler;
+import io.kodama.core.gateway.userstate.OwnMarkerSender;
+import io.kodama.core.gateway.userstate.PrivateStateSender;
 import io.kodama.platform.jobs.JobRunner;
 import java.time.Duration;
 

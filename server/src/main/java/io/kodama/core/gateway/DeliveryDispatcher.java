@@ -6,6 +6,13 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.gateway.coalesce.LargeRoomMarkers;
+import io.kodama.core.gateway.connection.ConnectionRegistry;
+import io.kodama.core.gateway.connection.GatewayConnection;
+import io.kodama.core.gateway.rooms.ActivityFrame;
+import io.kodama.core.gateway.rooms.GatewayReconciler;
+import io.kodama.core.gateway.rooms.MessageChangeDispatcher;
+import io.kodama.core.gateway.rooms.RoomFeeds;
+import io.kodama.core.gateway.rooms.TypingDispatcher;
 import io.kodama.core.gateway.socket.GatewayErrors;
 import io.kodama.core.intake.QueueDelayAdmissionControl;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
@@ -24,7 +31,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Dispatches each kind of delivery hint to its handler. */
-public final class DeliveryDispatcher implements Receiver {
+final class DeliveryDispatcher implements Receiver {
 
   private final ConnectionRegistry connections;
   private final RoomFeeds feeds;

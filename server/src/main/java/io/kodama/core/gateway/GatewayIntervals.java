@@ -2,6 +2,10 @@ package io.kodama.core.gateway;
 
 import io.kodama.core.gateway.call.CallRouter;
 import io.kodama.core.gateway.live.LiveEventService;
+import io.kodama.core.gateway.rooms.ArchivedRooms;
+import io.kodama.core.gateway.rooms.GatewayReconciler;
+import io.kodama.core.gateway.rooms.MembershipReconciler;
+import io.kodama.core.gateway.userstate.ProfileChangePoller;
 import java.time.Duration;
 
 /**
@@ -14,7 +18,7 @@ import java.time.Duration;
  * @param appearances see {@link ProfileChangePoller}
  * @param watchers how often a changed number of live event subscribers is published
  * @param calls how often calls are reconciled with the database
- * @param feedRetention see {@link RoomFeeds#releaseLater}
+ * @param feedRetention see {@code RoomFeeds#releaseLater}
  */
 record GatewayIntervals(
     Duration tick,

@@ -1,6 +1,6 @@
 /**
- * Read markers, and the readers of a message. {@code core.gateway.ReadMarkerHandler} handles the
- * WebSocket frame.
+ * Read markers, and the readers of a message. {@code core.gateway.rooms.ReadMarkerHandler} handles
+ * the WebSocket frame.
  */
 @NullMarked
 package io.kodama.feature.readreceipts;

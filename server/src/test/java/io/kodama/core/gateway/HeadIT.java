@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.gateway.rooms.RoomInternals;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
@@ -44,7 +45,7 @@ class HeadIT {
   private static final GatewayFixture FIXTURE =
       new GatewayFixture(GatewayFixture.withSlowHeartbeat(2_000));
   private static final List<UserId> USERS =
-      FIXTURE.users(ChangeFanOut.MAX_IMMEDIATE_OBSERVERS + 10);
+      FIXTURE.users(RoomInternals.MAX_IMMEDIATE_OBSERVERS + 10);
 
   private final List<HeadClient> clients = new ArrayList<>();
   private RoomId room = createRoom(4);
@@ -129,7 +130,9 @@ class HeadIT {
   }
 
   private long observingLoops(boolean essential) {
-    return FIXTURE.shards().stream().filter(shard -> shard.hasObservers(room, essential)).count();
+    return FIXTURE.shards().stream()
+        .filter(shard -> RoomInternals.hasObservers(shard, room, essential))
+        .count();
   }
 
   @Test
@@ -286,7 +289,7 @@ class HeadIT {
     HeadClient silent = connect(2);
     change(0, 1, new Change.React("👍", true), connect(0));
 
-    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+    tick(RoomInternals.MAX_BACKLOG_TICKS);
     pinging.ping();
     assertThat(pinging.writes()).containsExactly("changes pong");
     assertThat(silent.writes()).isEmpty();
@@ -300,7 +303,7 @@ class HeadIT {
     HeadClient actor = connect(0);
     HeadClient watcher = connect(1);
     change(0, 1, new Change.React("👍", true), actor);
-    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+    tick(RoomInternals.MAX_BACKLOG_TICKS);
 
     watcher.socket().sendText("{\"type\":\"watch\",\"room_ids\":[\"" + room + "\"]}");
 
@@ -318,7 +321,7 @@ class HeadIT {
     FIXTURE.remove(room, USERS.get(1));
     change(0, 2, new Change.React("👍", true), legacy);
 
-    tick(ChangeFanOut.MAX_BACKLOG_TICKS);
+    tick(RoomInternals.MAX_BACKLOG_TICKS);
     removed.ping();
     elsewhere.ping();
 
@@ -402,7 +405,7 @@ class HeadIT {
 
   @Test
   void shouldSendAuthorsAndTakeTurnsInACrowdedRoom() throws IOException {
-    List<UserId> crowd = FIXTURE.users(RoomFeed.MAX_UNCROWDED + 1);
+    List<UserId> crowd = FIXTURE.users(RoomInternals.MAX_UNCROWDED + 1);
     room = FIXTURE.group(Stream.concat(Stream.of(USERS.getFirst()), crowd.stream()).toList());
     HeadClient legacy = connectWith(0, "focus");
     List<HeadClient> viewers = new ArrayList<>();
@@ -421,7 +424,7 @@ class HeadIT {
     assertThat(legacy.frames("people")).isEmpty();
 
     change(0, 1, new Change.React("👍", true), legacy);
-    assertThat(countUpdatedAfterTick(viewers)).isBetween(1, ChangeFanOut.OBSERVERS_PER_TICK);
+    assertThat(countUpdatedAfterTick(viewers)).isBetween(1, RoomInternals.OBSERVERS_PER_TICK);
     assertThat(countUpdatedAfterTick(viewers)).isEqualTo(viewers.size());
 
     // A connection that replaces another one must not count twice.

@@ -11,6 +11,7 @@ import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.gateway.rooms.LoopShard;
 import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.MessageKey;

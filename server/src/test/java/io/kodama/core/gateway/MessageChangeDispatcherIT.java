@@ -11,6 +11,7 @@ import io.kodama.client.raw.RawConnection;
 import io.kodama.core.delivery.ChangedMessage;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
+import io.kodama.core.gateway.rooms.RoomInternals;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
@@ -125,7 +126,7 @@ class MessageChangeDispatcherIT {
 
   @Test
   void shouldSendChangesToEveryConnectionOfAVeryLargeRoomThatDoesNotFocusIt() throws IOException {
-    int size = ChangeFanOut.MIN_SUBSCRIBERS_FOR_PACING;
+    int size = RoomInternals.MIN_SUBSCRIBERS_FOR_PACING;
     List<RawConnection> connections = new ArrayList<>();
     try (GatewayFixture large = FIXTURE.another(GatewayFixture.withMaxConnections(size))) {
       List<UserId> users = large.users(size);

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.core.delivery.RoomSignal;
+import io.kodama.core.gateway.rooms.RoomInternals;
+import io.kodama.core.gateway.userstate.ProfileLimits;
 import io.kodama.core.room.MemberStateStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
@@ -91,7 +93,7 @@ class WideEventsIT {
 
   @Test
   void shouldLeaveTooManyMissedChangesToTheClient() throws IOException {
-    List<UserId> many = FIXTURE.users(ProfileSender.MAX_PROFILES_PER_FRAME + 1);
+    List<UserId> many = FIXTURE.users(ProfileLimits.MAX_PROFILES_PER_FRAME + 1);
     HeadClient legacy = connect(0);
     HeadClient client = connect(1, "profiles");
     execute(
@@ -121,15 +123,15 @@ class WideEventsIT {
   @Test
   void shouldLimitTheWatchedProfiles() throws IOException {
     HeadClient client = connect(1, "profiles");
-    int size = ProfileSubscription.MAX_USERS_PER_FRAME;
+    int size = ProfileLimits.MAX_USERS_PER_FRAME;
     watch(client, false, LongStream.rangeClosed(1, size + 1).mapToObj(UserId::new));
     assertThat(client.frames("error")).hasSize(1);
-    for (int last = size; last <= ProfileSubscription.MAX_USERS; last += size) {
+    for (int last = size; last <= ProfileLimits.MAX_USERS; last += size) {
       watch(client, false, LongStream.rangeClosed(last - size + 1, last).mapToObj(UserId::new));
     }
     watch(client, false, Stream.of(new UserId(1)));
     assertThat(client.frames("error")).hasSize(1);
-    watch(client, false, Stream.of(new UserId(ProfileSubscription.MAX_USERS + 1)));
+    watch(client, false, Stream.of(new UserId(ProfileLimits.MAX_USERS + 1)));
     assertThat(client.frames("error")).hasSize(2);
   }
 
@@ -183,7 +185,7 @@ class WideEventsIT {
     RoomId small = room;
     room =
         FIXTURE.group(
-            Stream.concat(users.stream(), FIXTURE.users(TypingLimiter.SMALL_ROOM).stream())
+            Stream.concat(users.stream(), FIXTURE.users(RoomInternals.SMALL_ROOM).stream())
                 .toList());
     HeadClient viewer = connect(0);
 

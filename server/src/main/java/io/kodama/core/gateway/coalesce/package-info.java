@@ -1,6 +1,6 @@
 /**
- * Per-room state that merges or omits frames, so that their number does not grow with the square of
- * a room's members.
+ * State that merges or omits frames, so that clients receive few duplicates, and the frames of a
+ * room do not grow with the square of its members.
  */
 @NullMarked
 package io.kodama.core.gateway.coalesce;

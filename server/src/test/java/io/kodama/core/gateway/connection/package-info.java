@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.gateway.connection;
+
+import org.jspecify.annotations.NullMarked;

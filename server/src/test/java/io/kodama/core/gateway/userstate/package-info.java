@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.core.gateway.userstate;
+
+import org.jspecify.annotations.NullMarked;
