@@ -290,6 +290,30 @@ class SearchReplicasIT {
   }
 
   @Test
+  void shouldFailAPendingQueryOnShutdown() {
+    List<String> broker = List.of(TestBroker.shared().uri());
+    Semaphore resume = new Semaphore(0);
+    SearchRelay client = new SearchRelay(broker, "stopping", Duration.ofDays(1));
+    try (var server = new SearchRelay(broker, "slow", Duration.ofDays(1))) {
+      SearchRelay.Handler stopClient =
+          _ -> {
+            client.close();
+            resume.acquireUninterruptibly();
+            throw new IOException("closed");
+          };
+      client.start(TestJobs.manual(InstantSource.system()), stopClient);
+      server.start(TestJobs.manual(InstantSource.system()), stopClient);
+
+      assertThatThrownBy(
+              () -> client.query("slow", HitQuery.highestIds(List.of(), new MessageId(1), 1)))
+          .isInstanceOf(IOException.class);
+    } finally {
+      resume.release();
+      client.close();
+    }
+  }
+
+  @Test
   void shouldStopWaitingForAServerThatDoesNotReply() {
     JobRunner jobs = TestJobs.manual(InstantSource.system());
     Semaphore resume = new Semaphore(0);

@@ -1,7 +1,6 @@
 package io.kodama.core.call.redis;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kodama.core.call.Call;
 import io.kodama.core.call.CallBus;
@@ -11,22 +10,16 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.runtime.RequestTracker;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,12 +51,8 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
   private final String instance;
   private final Future<?> repairTask;
   private final List<RedisChannelSubscription> subscriptions = new CopyOnWriteArrayList<>();
-  private final Semaphore signalBytes = new Semaphore(MAX_UNCONFIRMED_BYTES);
-  private final AtomicLong lastRequest = new AtomicLong();
-
-  /** One entry for each waiting caller, for at most the command timeout. */
-  private final Map<Long, PendingRequest> pending = new ConcurrentHashMap<>();
-
+  private final RequestTracker<BusMessage.Reply> requests =
+      new RequestTracker<>(MAX_UNCONFIRMED_BYTES);
   private volatile @Nullable Listener listener;
 
   /**
@@ -87,17 +76,24 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
 
   @Override
   public CompletionStage<Optional<DeviceId>> findDevice(UserId user, String sessionId) {
-    return request(
-            TO + gatewayOf(sessionId),
-            replyTo -> new BusMessage.FindDevice(replyTo, user.value(), sessionId))
-        .thenApply(
-            replies ->
-                replies.stream().findFirst().map(BusMessage.Reply::deviceId).map(DeviceId::new));
+    String channel = TO + gatewayOf(sessionId);
+    return requests
+        .request(
+            channel,
+            redis.commandTimeout(),
+            id -> send(channel, new BusMessage.FindDevice(replyTo(id), user.value(), sessionId)))
+        .thenApply(reply -> reply.map(BusMessage.Reply::deviceId).map(DeviceId::new));
   }
 
   @Override
   public CompletionStage<Void> publish(Call call) {
-    return request(redis.channel(ALL), replyTo -> new BusMessage.Change(replyTo, call))
+    String channel = redis.channel(ALL);
+    return requests
+        .broadcast(
+            channel,
+            redis.commandTimeout(),
+            id -> send(channel, new BusMessage.Change(replyTo(id), call)),
+            _ -> {})
         .handle((_, _) -> null);
   }
 
@@ -109,27 +105,16 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
       local.onSignal(room, sessionId, frame);
       return completedFuture(null);
     }
-    if (!signalBytes.tryAcquire(frame.length)) {
-      return failedFuture(new RejectedExecutionException("too many signals are waiting for Redis"));
-    }
-    return send(TO + gateway, new BusMessage.Signal(room.value(), sessionId, frame))
-        .whenComplete((_, _) -> signalBytes.release(frame.length))
-        .thenAccept(_ -> {});
+    BusMessage signal = new BusMessage.Signal(room.value(), sessionId, frame);
+    return requests.limit(frame.length, () -> send(TO + gateway, signal)).thenAccept(_ -> {});
   }
 
   private static String gatewayOf(String sessionId) {
     return sessionId.substring(0, Math.max(0, sessionId.lastIndexOf(Session.ID_SEPARATOR)));
   }
 
-  private CompletableFuture<List<BusMessage.Reply>> request(
-      String channel, Function<BusMessage.ReplyTo, BusMessage> message) {
-    long id = lastRequest.incrementAndGet();
-    PendingRequest request = new PendingRequest();
-    pending.put(id, request);
-    return send(channel, message.apply(new BusMessage.ReplyTo(instance, id)))
-        .thenCompose(request::expect)
-        .orTimeout(redis.commandTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> pending.remove(id));
+  private BusMessage.ReplyTo replyTo(long request) {
+    return new BusMessage.ReplyTo(instance, request);
   }
 
   /** Publishes a message, and returns the number of subscribers. */
@@ -157,10 +142,7 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
 
   private void onReply(BusMessage message) {
     if (message instanceof BusMessage.Reply reply) {
-      PendingRequest request = pending.get(reply.request());
-      if (request != null) {
-        request.add(reply);
-      }
+      requests.onReply(reply.request(), reply);
     }
   }
 
@@ -178,6 +160,7 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
   public void close() {
     repairTask.cancel(false);
     subscriptions.forEach(RedisChannelSubscription::close);
+    requests.close();
   }
 
   private record Receiver(Consumer<BusMessage> handler, CompletableFuture<Void> confirmed)
@@ -196,30 +179,6 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
     @Override
     public void onBroken() {
       // Requests time out, and gateways find missed changes in the database.
-    }
-  }
-
-  /** Collects the replies to a request, which may arrive before their number is known. */
-  private static final class PendingRequest {
-    private final List<BusMessage.Reply> replies = new ArrayList<>();
-    private final CompletableFuture<List<BusMessage.Reply>> result = new CompletableFuture<>();
-    private long expected = Long.MAX_VALUE;
-
-    synchronized CompletableFuture<List<BusMessage.Reply>> expect(long count) {
-      expected = count;
-      completeIfDone();
-      return result;
-    }
-
-    synchronized void add(BusMessage.Reply reply) {
-      replies.add(reply);
-      completeIfDone();
-    }
-
-    private void completeIfDone() {
-      if (replies.size() >= expected) {
-        result.complete(List.copyOf(replies));
-      }
     }
   }
 }

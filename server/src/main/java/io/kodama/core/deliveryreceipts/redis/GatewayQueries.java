@@ -1,15 +1,12 @@
 package io.kodama.core.deliveryreceipts.redis;
 
 import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.runtime.RequestTracker;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -22,22 +19,10 @@ final class GatewayQueries {
   /** The user of a request for the latest receipts of all users. */
   static final long ALL_USERS = 0;
 
-  private static final class Query {
-    private final Consumer<byte[]> onReply;
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
-    private long missingReplies;
-    private boolean counted;
-
-    Query(Consumer<byte[]> onReply) {
-      this.onReply = onReply;
-    }
-  }
-
   private final RedisClients redis;
   private final String requestChannel;
   private final String replyChannel;
-  private final AtomicLong ids = new AtomicLong();
-  private final Map<Long, Query> running = new ConcurrentHashMap<>();
+  private final RequestTracker<byte[]> requests = new RequestTracker<>();
 
   GatewayQueries(RedisClients redis, String instance) {
     this.redis = redis;
@@ -54,14 +39,17 @@ final class GatewayQueries {
   }
 
   /**
-   * Completes when all gateways have replied, or after the timeout. Never fails.
+   * Completes when all gateways have replied, after the timeout, or on {@link #close}. Never fails.
    *
    * @param onReply called on the I/O thread
    */
   CompletableFuture<Void> ask(long user, Duration timeout, Consumer<byte[]> onReply) {
-    long id = ids.incrementAndGet();
-    Query query = new Query(onReply);
-    running.put(id, query);
+    return requests
+        .broadcast(requestChannel, timeout, id -> publish(id, user), onReply)
+        .exceptionally(_ -> null);
+  }
+
+  private CompletableFuture<Long> publish(long id, long user) {
     byte[] channel = replyChannel.getBytes(StandardCharsets.UTF_8);
     byte[] request =
         ByteBuffer.allocate(2 * Long.BYTES + channel.length)
@@ -69,35 +57,13 @@ final class GatewayQueries {
             .putLong(user)
             .put(channel)
             .array();
-    redis
-        .send(commands -> commands.publish(requestChannel, request))
-        .exceptionally(_ -> 0L)
-        .thenAcceptAsync(
-            gateways -> {
-              query.counted = true;
-              count(query, gateways);
-            },
-            redis.ioThread());
-    return query
-        .done
-        .completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> running.remove(id));
+    return redis.send(commands -> commands.publish(requestChannel, request));
   }
 
   /** Runs on the I/O thread. */
   void onReply(byte[] reply) {
-    Query query = running.get(ByteBuffer.wrap(reply).getLong());
-    if (query != null) {
-      query.onReply.accept(Arrays.copyOfRange(reply, Long.BYTES, reply.length));
-      count(query, -1);
-    }
-  }
-
-  private static void count(Query query, long missingReplies) {
-    query.missingReplies += missingReplies;
-    if (query.counted && query.missingReplies <= 0) {
-      query.done.complete(null);
-    }
+    requests.onReply(
+        ByteBuffer.wrap(reply).getLong(), Arrays.copyOfRange(reply, Long.BYTES, reply.length));
   }
 
   /** Replies to a request with the data for its user. */
@@ -109,5 +75,9 @@ final class GatewayQueries {
     byte[] reply =
         ByteBuffer.allocate(Long.BYTES + payload.length).putLong(id).put(payload).array();
     redis.send(commands -> commands.publish(channel, reply));
+  }
+
+  void close() {
+    requests.close();
   }
 }

@@ -186,6 +186,7 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
     publisher.flush();
     await(devices.storeAll());
     subscription.close();
+    queries.close();
   }
 
   private void await(CompletableFuture<Void> result) {

@@ -5,19 +5,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.kodama.core.relay.GatewayRelay;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
+import io.kodama.platform.runtime.RequestTracker;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,18 +33,11 @@ public final class RedisGatewayRelay implements GatewayRelay {
   private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(25);
 
-  private record PendingRequest(String gatewayId, CompletableFuture<byte[]> response) {}
-
   private final RedisClients redis;
   private final String instance;
   private final RedisChannelSubscription subscription;
   private final Future<?> checkTask;
-  private final Semaphore unconfirmedBytes = new Semaphore(MAX_UNCONFIRMED_BYTES);
-  private final AtomicLong lastRequest = new AtomicLong();
-
-  /** One entry for each waiting HTTP request. */
-  private final Map<Long, PendingRequest> pending = new ConcurrentHashMap<>();
-
+  private final RequestTracker<byte[]> requests = new RequestTracker<>(MAX_UNCONFIRMED_BYTES);
   private volatile @Nullable Function<byte[], CompletionStage<byte[]>> handler;
   private volatile boolean closed;
 
@@ -74,43 +64,36 @@ public final class RedisGatewayRelay implements GatewayRelay {
 
   @Override
   public CompletionStage<byte[]> request(String gatewayId, byte[] request) {
-    long id = lastRequest.incrementAndGet();
-    CompletableFuture<byte[]> response = new CompletableFuture<>();
-    pending.put(id, new PendingRequest(gatewayId, response));
-    publish(gatewayId, id, instance, request)
-        .thenAccept(
-            isReceived -> {
-              if (!isReceived) {
-                response.completeExceptionally(unreachable(gatewayId));
-              }
-            });
-    return response
-        .orTimeout(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> pending.remove(id));
+    return requests
+        .request(gatewayId, RESPONSE_TIMEOUT, id -> publish(gatewayId, id, instance, request))
+        .thenApply(Optional::orElseThrow);
   }
 
-  /** Returns whether Redis passed the message to a subscriber. */
-  private CompletionStage<Boolean> publish(String to, long id, String from, byte[] payload) {
+  /** Fails unless Redis passed the message to a subscriber. */
+  private CompletionStage<Long> publish(String to, long id, String from, byte[] payload) {
+    if (closed || !subscription.isConfirmed()) {
+      return unreachable(to);
+    }
     byte[] name = from.getBytes(UTF_8);
     int size = HEADER_BYTES + name.length + payload.length;
-    if (closed || !subscription.isConfirmed() || !unconfirmedBytes.tryAcquire(size)) {
-      return CompletableFuture.completedFuture(false);
-    }
-    byte[] message =
-        ByteBuffer.allocate(size).putLong(id).putInt(name.length).put(name).put(payload).array();
-    return redis
-        .<Long>send(commands -> commands.publish(channel(to), message))
-        .handle(
-            (subscribers, failure) -> {
-              unconfirmedBytes.release(size);
-              return failure == null && subscribers > 0;
-            });
+    return requests
+        .<Long>limit(
+            size,
+            () -> {
+              ByteBuffer message =
+                  ByteBuffer.allocate(size).putLong(id).putInt(name.length).put(name).put(payload);
+              return redis.send(commands -> commands.publish(channel(to), message.array()));
+            })
+        .exceptionally(_ -> 0L)
+        .thenCompose(
+            subscribers ->
+                subscribers > 0 ? CompletableFuture.completedFuture(1L) : unreachable(to));
   }
 
   /** Repairs the subscription, and fails the requests that wait for a gateway that has died. */
   void check() {
     subscription.repair();
-    pending.values().stream().map(PendingRequest::gatewayId).distinct().forEach(this::checkAlive);
+    requests.targets().forEach(this::checkAlive);
   }
 
   private void checkAlive(String gatewayId) {
@@ -119,21 +102,14 @@ public final class RedisGatewayRelay implements GatewayRelay {
         .whenComplete(
             (subscribers, failure) -> {
               if (failure != null || subscribers.containsValue(0L)) {
-                failRequests(gatewayId::equals);
+                requests.fail(gatewayId::equals);
               }
             });
   }
 
-  private void failRequests(Predicate<String> toGateway) {
-    for (PendingRequest request : pending.values()) {
-      if (toGateway.test(request.gatewayId())) {
-        request.response().completeExceptionally(unreachable(request.gatewayId()));
-      }
-    }
-  }
-
-  private static IOException unreachable(String gatewayId) {
-    return new IOException("cannot reach the gateway " + gatewayId + " through Redis");
+  private static CompletionStage<Long> unreachable(String gatewayId) {
+    return CompletableFuture.failedFuture(
+        new IOException("cannot reach the gateway " + gatewayId + " through Redis"));
   }
 
   @Override
@@ -142,7 +118,7 @@ public final class RedisGatewayRelay implements GatewayRelay {
       closed = true;
       checkTask.cancel(false);
       subscription.close();
-      failRequests(_ -> true);
+      requests.close();
     }
   }
 
@@ -164,10 +140,7 @@ public final class RedisGatewayRelay implements GatewayRelay {
       in.get(HEADER_BYTES + nameLength, payload);
       var gateway = handler;
       if (requester.isEmpty()) {
-        PendingRequest request = pending.get(id);
-        if (request != null) {
-          request.response().complete(payload);
-        }
+        requests.onReply(id, payload);
       } else if (gateway != null) {
         gateway.apply(payload).thenAccept(response -> publish(requester, id, "", response));
       }
@@ -180,7 +153,7 @@ public final class RedisGatewayRelay implements GatewayRelay {
 
     @Override
     public void onBroken() {
-      failRequests(_ -> true);
+      requests.fail(_ -> true);
     }
   }
 }

@@ -7,23 +7,21 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.HitReply;
+import io.kodama.model.Ids;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.rabbit.RabbitConnection;
 import io.kodama.platform.rabbit.RabbitConnector;
+import io.kodama.platform.runtime.RequestTracker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,11 +52,9 @@ public final class SearchRelay implements AutoCloseable {
   private final RabbitConnector connector;
   private final String instance;
   private final Duration timeout;
-  private final Semaphore permits = new Semaphore(MAX_CONCURRENT_QUERIES);
-  private final AtomicLong lastId = new AtomicLong();
 
-  /** One entry for each waiting request thread. An empty body reports a failure. */
-  private final Map<String, CompletableFuture<byte[]>> pending = new ConcurrentHashMap<>();
+  /** An empty reply reports a failure. */
+  private final RequestTracker<byte[]> requests = new RequestTracker<>(MAX_CONCURRENT_QUERIES);
 
   private volatile @Nullable RabbitConnection connection;
   private volatile @Nullable Channel channel;
@@ -82,7 +78,7 @@ public final class SearchRelay implements AutoCloseable {
     if (current != null && current.isOpen()) {
       return;
     }
-    close();
+    disconnect();
     RabbitConnection opened = connector.connect("search");
     connection = opened;
     blocked = false;
@@ -110,32 +106,37 @@ public final class SearchRelay implements AutoCloseable {
    * @throws IOException if RabbitMQ, that server or its index is unavailable
    */
   public HitReply query(String server, HitQuery query) throws IOException {
-    String id = Long.toString(lastId.incrementAndGet());
-    var reply = new CompletableFuture<byte[]>();
-    pending.put(id, reply);
     try {
-      publish(server, properties(id).replyTo(instance).build(), RelayCodec.encode(query));
-      byte[] body = reply.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      byte[] body =
+          requests.request(server, timeout, id -> send(server, id, query)).get().orElseThrow();
       if (body.length == 0) {
         throw new IOException(server + " is disconnected or cannot read its index");
       }
       return RelayCodec.decode(body, HitReply.class);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IOException(server + " did not reply", e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure
+          ? failure
+          : new IOException(server + " did not reply", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while waiting for " + server, e);
-    } finally {
-      pending.remove(id);
     }
+  }
+
+  private CompletableFuture<Long> send(String server, long id, HitQuery query) throws IOException {
+    publish(
+        server, properties(Long.toString(id)).replyTo(instance).build(), RelayCodec.encode(query));
+    // Without a receiver, the broker returns the query, which counts as the reply.
+    return CompletableFuture.completedFuture(1L);
   }
 
   /** Runs on the connection's reading thread, and must not block. */
   private void receive(Delivery message, Handler handler) {
     if (!isQuery(message.getProperties())) {
       complete(message.getProperties(), message.getBody());
-    } else if (permits.tryAcquire()) {
-      Thread.ofVirtual().name("search-relay").start(() -> reply(message, handler));
+    } else {
+      Executor thread = Thread.ofVirtual().name("search-relay")::start;
+      requests.limit(1, () -> CompletableFuture.runAsync(() -> reply(message, handler), thread));
     }
   }
 
@@ -144,10 +145,8 @@ public final class SearchRelay implements AutoCloseable {
   }
 
   private void complete(AMQP.BasicProperties message, byte[] body) {
-    CompletableFuture<byte[]> reply = pending.get(String.valueOf(message.getCorrelationId()));
-    if (reply != null) {
-      reply.complete(body);
-    }
+    Ids.parse(String.valueOf(message.getCorrelationId()))
+        .ifPresent(id -> requests.onReply(id, body));
   }
 
   private void reply(Delivery query, Handler handler) {
@@ -159,8 +158,6 @@ public final class SearchRelay implements AutoCloseable {
           run(query.getBody(), handler));
     } catch (IOException e) {
       LOG.debug("Failed to reply to a relayed search", e);
-    } finally {
-      permits.release();
     }
   }
 
@@ -192,9 +189,14 @@ public final class SearchRelay implements AutoCloseable {
     }
   }
 
-  /** Disconnects. Stop the job first. */
+  /** Disconnects, and fails the pending queries. Stop the job first. */
   @Override
   public void close() {
+    disconnect();
+    requests.fail(_ -> true);
+  }
+
+  private void disconnect() {
     RabbitConnection current = connection;
     if (current != null) {
       current.close();

@@ -75,6 +75,17 @@ class RedisCallBusIT extends CallBusContractTest {
   }
 
   @Test
+  void shouldEndPendingAndLaterRequestsOnShutdown() {
+    there.listen(gateway);
+    CompletableFuture<Void> published = here.publish(CALL).toCompletableFuture();
+
+    here.close();
+
+    assertThat(published).isCompleted();
+    assertThat(here.findDevice(USER, SESSION)).isCompletedExceptionally();
+  }
+
+  @Test
   void shouldRelayOnlyLocalSignalsDuringAnOutageAndRecover() {
     there.listen(gateway);
 

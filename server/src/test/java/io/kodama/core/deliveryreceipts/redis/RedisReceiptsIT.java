@@ -117,6 +117,19 @@ class RedisReceiptsIT extends DeliveryReceiptsContractTest {
     assertThat(ofUser(start(ServerRole.PUSH))).isEqualTo(4);
   }
 
+  /** The gateway replies, but nothing subscribes to the replies. */
+  @Test
+  void shouldEndAQueryWithoutRepliesOnTimeoutAndOnShutdown() {
+    GatewayQueries queries = new GatewayQueries(redis, "unsubscribed");
+    var pending = queries.ask(USER.value(), Duration.ofDays(1), _ -> {});
+
+    queries.ask(USER.value(), Duration.ZERO, _ -> {}).join();
+    assertThat(pending).isNotDone();
+    queries.close();
+
+    assertThat(pending).isCompleted();
+  }
+
   @Test
   void shouldMergeTheDevicesOfSeveralGatewaysOnDisconnect() {
     RedisDeliveryReceipts second = start(ServerRole.GATEWAY);

@@ -76,6 +76,14 @@ class RedisGatewayRelayIT {
   }
 
   @Test
+  void shouldFailPendingAndLaterRequestsOnShutdown() {
+    here.close();
+
+    assertThat(waiting).isCompletedExceptionally();
+    assertThat(request("there", 1)).isCompletedExceptionally();
+  }
+
+  @Test
   void shouldFailRequestsWhenRedisStops() {
     server.close();
     assertThatThrownBy(waiting::join).hasCauseInstanceOf(IOException.class);
