@@ -1,8 +1,10 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { directImports } from "./build/entries.ts";
+import { texts } from "./build/texts/plugin.ts";
+// biome-ignore lint/style/noRestrictedImports: this file configures the tests of that workspace
 import { SOURCES } from "./e2e/src/sources.ts";
 import { TierJUnitReporter } from "./junit-reporter.ts";
-import { texts } from "./packages/react/build/texts/plugin.ts";
 
 /** Browser test files that start their own servers. They run first, so that no worker idles at the end. */
 const SLOWEST = /e2e\/test\/(cluster|screens|proxies)\.test\.ts$/;
@@ -52,7 +54,7 @@ function app(name: string, files: { include: string[]; exclude?: string[]; isola
       name,
       pool: "threads",
       environment: "jsdom",
-      setupFiles: ["../packages/react/test/setup.ts"],
+      setupFiles: ["../testing/setup.ts"],
       restoreMocks: true,
       ...files,
     },
@@ -84,11 +86,14 @@ export default defineConfig({
       },
       { test: { ...COMMON, name: "grafana", pool: "threads", include: ["grafana/*.test.ts"] } },
       { test: { ...COMMON, name: "openapi", pool: "threads", include: ["openapi/*.test.ts"] } },
-      app("app", { include: [TESTS, `../packages/react/${TESTS}`], exclude: NEEDS_OWN_WINDOW }),
+      app("app", {
+        include: [TESTS, `../packages/{ui,chat,react}/${TESTS}`],
+        exclude: NEEDS_OWN_WINDOW,
+      }),
       app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
       {
         ...SOURCES,
-        plugins: [texts()],
+        plugins: [directImports(), texts()],
         root: `${import.meta.dirname}/e2e`,
         test: {
           ...COMMON,

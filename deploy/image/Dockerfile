@@ -8,6 +8,8 @@ FROM nodejs AS web
 WORKDIR /src/web
 COPY web/package.json web/package-lock.json web/.npmrc ./
 COPY web/packages/client/package.json packages/client/
+COPY web/packages/ui/package.json packages/ui/
+COPY web/packages/chat/package.json packages/chat/
 COPY web/packages/react/package.json packages/react/
 COPY web/app/package.json app/
 COPY web/embed/package.json embed/

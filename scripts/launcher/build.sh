@@ -59,7 +59,7 @@ web_page=$home/web/app/dist/index.html web_marker=$home/web/target/dist.incomple
 # Ignores tests.
 web_sources() { # web_sources FILE: prints a source that is newer
   find "$home/web" "$home/locales" \( -name node_modules -o -name dist -o -name coverage -o -name target \
-    -o -name '*.test.*' -o -path "$home/web/e2e" -o -path "$home/web/packages/*/test" \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null
+    -o -name '*.test.*' -o -path "$home/web/e2e" -o -path "$home/web/testing" -o -path "$home/web/packages/*/test" \) -prune -o -type f -newer "$1" -print -quit 2>/dev/null
 }
 
 install_dependencies() { # install_dependencies FOLDER NAME

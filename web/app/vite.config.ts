@@ -1,13 +1,14 @@
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { checkBrowserSupport } from "../packages/react/build/browsers/plugin.ts";
-import { BUILD_TARGET } from "../packages/react/build/browsers/versions.ts";
-import { emoji } from "../packages/react/build/emoji.ts";
-import { selectors } from "../packages/react/build/selectors.ts";
-import { FROM_SOURCES } from "../packages/react/build/sources.ts";
-import { textChunks, texts } from "../packages/react/build/texts/plugin.ts";
-import { compressed } from "./build/compressed.ts";
+import { checkBrowserSupport } from "../build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../build/browsers/versions.ts";
+import { compressed } from "../build/compressed.ts";
+import { emoji } from "../build/emoji.ts";
+import { directImports } from "../build/entries.ts";
+import { selectors } from "../build/selectors.ts";
+import { FROM_SOURCES } from "../build/sources.ts";
+import { textChunks, texts } from "../build/texts/plugin.ts";
 import { APP_ENTRY, early } from "./build/early.ts";
 import { shellPrecache } from "./build/shell-precache.ts";
 
@@ -17,6 +18,7 @@ const backend = process.env["KODAMA_URL"] ?? "http://127.0.0.1:8080";
 export default defineConfig({
   base: "/",
   plugins: [
+    directImports(),
     react(),
     tailwindcss(),
     emoji(),
@@ -26,6 +28,7 @@ export default defineConfig({
     selectors(),
     checkBrowserSupport(),
     shellPrecache([
+      directImports(),
       checkBrowserSupport("service-worker/tsconfig.json"),
       texts((key) => key.startsWith("serviceWorker.")),
     ]),

@@ -1,10 +1,10 @@
 import { join } from "node:path";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { compressed } from "../app/build/compressed.ts";
-import { checkBrowserSupport } from "../packages/react/build/browsers/plugin.ts";
-import { BUILD_TARGET } from "../packages/react/build/browsers/versions.ts";
-import { FROM_SOURCES } from "../packages/react/build/sources.ts";
+import { checkBrowserSupport } from "../build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../build/browsers/versions.ts";
+import { compressed } from "../build/compressed.ts";
+import { FROM_SOURCES } from "../build/sources.ts";
 
 /** Builds into the web app's output folder, which the server serves. Build `@kodama/react` and the web app first. */
 export default defineConfig({

@@ -21,11 +21,11 @@ const HOSTS: Readonly<Record<string, string>> = {
 
 /** What the features about accounts share. Most pages need several of them. */
 const ACCOUNT = /\/features\/(emoji|integrations|notifications|signin|users)\//;
-const OWN = /\/(app|packages\/react)\/src\//;
+const OWN = /\/(app|packages\/(ui|chat))\/src\//;
 const ICON = /\/lucide-react\/.*\/icons\//;
-const FEATURE = /\/(?:app|react)\/src\/features\/(\w+)\//;
+const FEATURE = /\/(?:app|chat)\/src\/features\/(\w+)\//;
 /** The folders that import no feature. `QrCode` is left out, because it needs a library. */
-const TOOLKIT = /\/(?:app|react)\/src\/(ui|requests|i18n|text|browser)\/(?!QrCode)/;
+const TOOLKIT = /\/(?:app|ui)\/src\/(ui|requests|i18n|text|browser)\/(?!QrCode)/;
 
 /** Whether a module belongs to the chat's main chunk, apart from that chunk's own imports. */
 export function isInMainChunk(id: string, graph: Graph): boolean {

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join, parse } from "node:path";
 import { build, type Plugin, type Rolldown } from "vite";
-import { BUILD_TARGET } from "../../packages/react/build/browsers/versions.ts";
-import { FROM_SOURCES } from "../../packages/react/build/sources.ts";
+import { BUILD_TARGET } from "../../build/browsers/versions.ts";
+import { FROM_SOURCES } from "../../build/sources.ts";
 
 /** Files in `public/` that are part of the app shell. */
 const PUBLIC_FILES = ["/", "/boot.js", "/manifest.webmanifest", "/icons/kodama.svg"];

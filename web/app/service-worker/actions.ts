@@ -1,5 +1,5 @@
+import { sanitizeText } from "@kodama/chat/drafts";
 import type { KodamaApi } from "@kodama/client";
-import { sanitizeText } from "@kodama/react/internal/features/drafts/sanitize";
 import { storeCallAnswer } from "../src/browser/callAnswer";
 import { inboxCount } from "../src/features/notifications/badge";
 import { type NotificationData, setBadge, show, type Target } from "./notifications";

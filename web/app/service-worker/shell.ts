@@ -1,5 +1,5 @@
-import { matchLanguage } from "@kodama/react/internal/i18n/languages";
-import { SIGN_IN_STATUSES } from "@kodama/react/internal/requests/proxySession";
+import { matchLanguage } from "@kodama/ui/i18n";
+import { SIGN_IN_STATUSES } from "@kodama/ui/requests";
 import { BASE, worker } from "./scope";
 
 /** Defined by `build/shell-precache.ts`. */

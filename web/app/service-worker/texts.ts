@@ -2,9 +2,9 @@ import { importTexts } from "virtual:texts";
 import {
   createTranslator,
   type KeyWithPrefix,
+  matchLanguage,
   type Translate,
-} from "@kodama/react/internal/i18n/format";
-import { matchLanguage } from "@kodama/react/internal/i18n/languages";
+} from "@kodama/ui/i18n";
 import { loadPushDevice } from "../src/browser/workerStorage";
 import { worker } from "./scope";
 

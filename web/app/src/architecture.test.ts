@@ -1,5 +1,6 @@
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { entryFile } from "../../build/entries.ts";
 import { SOURCES } from "../test/sources";
 
 type Dependencies = Readonly<Record<string, readonly string[]>>;
@@ -108,13 +109,12 @@ const LOCALE_DATA = /\/(locales\/languages\.json|generated\/keys)$/;
 
 const files = SOURCES.map(({ file }) => file);
 
-/** A folder counts as one module, whether its files are in the web app or in `@kodama/react`. */
-const imports = SOURCES.flatMap(({ file, code, isShared }) =>
-  [...code.matchAll(/(?:from |import ?\(?)"(?:(\.[^"]+)|@kodama\/react\/internal\/([^"]+))"/g)].map(
-    ([, path = "", internal]) => ({
+/** A folder counts as one module, whether its files are in the web app or in a package. */
+const imports = SOURCES.flatMap(({ file, code }) =>
+  [...code.matchAll(/(?:from |import ?\(?)"((?:\.|@kodama\/(?:ui|chat))[^"]*)"/g)].map(
+    ([, path = ""]) => ({
       file,
-      isShared,
-      target: internal ?? join(dirname(file), path),
+      target: entryFile(path)?.replace(/.*\/src\//, "") ?? join(dirname(file), path),
     }),
   ),
 );
@@ -178,23 +178,16 @@ test("every declared dependency between features is used", () => {
 });
 
 test("no folder has more than 40 source files", () => {
-  const folders = SOURCES.map(
-    ({ file, isShared }) => `${isShared ? "react" : "app"}/${dirname(file)}`,
-  );
+  const folders = SOURCES.map(({ file, workspace }) => `${workspace}/${dirname(file)}`);
   const sizeOf = (folder: string) => folders.filter((other) => other === folder).length;
   expect([...new Set(folders)].filter((folder) => sizeOf(folder) > MAX_FILES_PER_FOLDER)).toEqual(
     [],
   );
 });
 
-test("the package imports nothing from the web app", () => {
-  const wrong = imports.filter(({ isShared, target }) => isShared && target.includes("/app/"));
-  expect(wrong).toEqual([]);
-});
-
-test("the package leaves the page's URL, history and title alone", () => {
+test("the packages leave the page's URL, history and title alone", () => {
   const page =
     /\bhistory\.(pushState|replaceState|back|go)\(|document\.title|location\.(pathname|hash|assign)/;
-  const wrong = SOURCES.filter(({ isShared, code }) => isShared && page.test(code));
+  const wrong = SOURCES.filter(({ workspace, code }) => workspace !== "app" && page.test(code));
   expect(wrong.map(({ file }) => file)).toEqual([]);
 });

@@ -1,10 +1,9 @@
 import { importTexts } from "virtual:texts";
+import { openingPage } from "@kodama/chat";
 import { firstPage, KodamaApi, Session } from "@kodama/client";
-import { parseRoute } from "@kodama/react/internal/browser/routes";
-import { readStorage } from "@kodama/react/internal/browser/storage";
-import { openingPage } from "@kodama/react/internal/chat/openingPage";
-import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "@kodama/react/internal/i18n/languages";
-import { watchProxySession } from "@kodama/react/internal/requests/proxySession";
+import { parseRoute, readStorage } from "@kodama/ui/browser";
+import { applyLanguage, LANGUAGE_KEY, matchLanguage } from "@kodama/ui/i18n";
+import { watchProxySession } from "@kodama/ui/requests";
 import { SERVER } from "./browser/base";
 import { currentLease } from "./browser/offlineLease";
 import { fetchOrUsePrefetched, prefetch } from "./browser/prefetch";

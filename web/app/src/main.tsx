@@ -1,13 +1,6 @@
-import { NavigationContext } from "@kodama/react/internal/browser/navigation";
-import { syncPreferences } from "@kodama/react/internal/browser/preferences";
-import { writeStorage } from "@kodama/react/internal/browser/storage";
-import { purgeSavedDrafts } from "@kodama/react/internal/features/drafts/savedDrafts";
-import {
-  LanguageProvider,
-  loadLanguage,
-  syncLanguage,
-  useLanguage,
-} from "@kodama/react/internal/i18n/i18n";
+import { purgeSavedDrafts } from "@kodama/chat/drafts";
+import { NavigationContext, syncPreferences, writeStorage } from "@kodama/ui/browser";
+import { LanguageProvider, loadLanguage, syncLanguage, useLanguage } from "@kodama/ui/i18n";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { App } from "./app/App";

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { checkDependency, checkSources } from "../../packages/react/build/browsers/scripts";
-import { checkStyles } from "../../packages/react/build/browsers/styles";
-import type { Violation } from "../../packages/react/build/browsers/support";
-import { MINIMUM_VERSIONS } from "../../packages/react/build/browsers/versions";
+import { checkDependency, checkSources } from "../../build/browsers/scripts";
+import { checkStyles } from "../../build/browsers/styles";
+import type { Violation } from "../../build/browsers/support";
+import { MINIMUM_VERSIONS } from "../../build/browsers/versions";
 
 const features = (violations: Violation[]) => violations.map(({ feature }) => feature);
 

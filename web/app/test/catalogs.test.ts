@@ -2,7 +2,6 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import languages from "../../../locales/languages.json";
-import { SOURCE } from "../../packages/react/build/sources.ts";
 import {
   CATALOG_DIRECTORY,
   compile,
@@ -11,8 +10,8 @@ import {
   pseudo,
   readCatalog,
   textsOf,
-} from "../../packages/react/build/texts/catalogs.ts";
-import { findUsage } from "../../packages/react/build/texts/usage.ts";
+} from "../../build/texts/catalogs.ts";
+import { findUsage } from "../../build/texts/usage.ts";
 import { APP_ENTRY } from "../build/early.ts";
 
 const tags = languages.map(({ tag }) => tag);
@@ -83,7 +82,7 @@ test("English and Japanese are complete", () => {
 test("the app uses each of its keys, and loads it with the code that needs it", () => {
   const keys = Object.keys(textsOf("en")).filter((key) => !/^(server|serviceWorker)\./.test(key));
   const usage = findUsage(APP_ENTRY, keys);
-  const embedded = findUsage(join(SOURCE, "index"), keys);
+  const embedded = findUsage(join(import.meta.dirname, "../../packages/react/src/index"), keys);
 
   expect(keys.filter((key) => !usage.has(key) && !embedded.has(key))).toEqual([]);
   expect(usage.get("connection.offline")).toBe("initial");

@@ -18,7 +18,7 @@ const EXCEPTIONS = [
   // The stored detail of an audit entry.
   "web/app/src/features/admin/audit/AuditItem.tsx .test(detail)",
   // Browsers use one error name for a refusal by the user and by the operating system.
-  "web/packages/react/src/features/calls/media/devices.ts .test(message)",
+  "web/packages/chat/src/features/calls/media/devices.ts .test(message)",
 ];
 
 test.each([
@@ -36,6 +36,8 @@ test("clients recognize errors by code and reason, never by text", () => {
     "web/app/src",
     "web/embed/src",
     "web/packages/client/src",
+    "web/packages/ui/src",
+    "web/packages/chat/src",
     "web/packages/react/src",
     "client/src/main",
   ]

@@ -1,8 +1,8 @@
+import { Chat } from "@kodama/chat";
+import { member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import { KodamaApi, type Room, type Session } from "@kodama/client";
-import { Chat } from "@kodama/react/internal/chat/chat";
 import { expect, onTestFinished } from "vitest";
-import { until } from "../../packages/react/test/until";
-import { member, message, OTHER, room, SELF } from "../../packages/react/test/values";
+import { until } from "../../testing/until";
 import { PLUGINS } from "../src/app/plugins";
 
 type Bodies = Record<string, object>;

@@ -14,10 +14,10 @@ const EXCEPTIONS = [
   // Legends that fill the width.
   "app/src/features/invitations/RoomPicker.tsx float-left",
   // The alignment that the author of a table chose, in the editor and in the message.
-  "packages/react/src/features/input/rich/rich-text.css : left;",
-  "packages/react/src/features/input/rich/rich-text.css : right;",
-  "packages/react/src/markdown/RichBlock.tsx text-left",
-  "packages/react/src/markdown/RichBlock.tsx text-right",
+  "packages/chat/src/features/input/rich/rich-text.css : left;",
+  "packages/chat/src/features/input/rich/rich-text.css : right;",
+  "packages/chat/src/markdown/RichBlock.tsx text-left",
+  "packages/chat/src/markdown/RichBlock.tsx text-right",
 ];
 
 function physicalStyles(file: string, source: string): string[] {
@@ -38,7 +38,13 @@ test.each([
 });
 
 test("styles use start and end (ms-2, inset-e-0, text-start), not left and right", () => {
-  const found = ["app/src", "embed/src", "packages/react/src"]
+  const found = [
+    "app/src",
+    "embed/src",
+    "packages/ui/src",
+    "packages/chat/src",
+    "packages/react/src",
+  ]
     .flatMap((folder) =>
       readdirSync(join(WEB, folder), { recursive: true }).map((file) => `${folder}/${file}`),
     )

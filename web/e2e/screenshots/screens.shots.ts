@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { MemoryTokenStore, type Room, Session } from "@kodama/client";
 import { type Browser, devices, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { readCatalog } from "../../packages/react/build/texts/catalogs.ts";
+import { readCatalog } from "../../build/texts/catalogs.ts";
 import { account, sendMany } from "../src/accounts.js";
 import { settled, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { CALL_ARGS, CALL_PERMISSIONS } from "../src/calls.js";

@@ -2,7 +2,7 @@
 // is running and the app's scripts are compiled, which saves a third of a page load's CPU time.
 
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
-import { watchForBareText } from "../../packages/react/test/bare-text.js";
+import { watchForBareText } from "../../testing/bare-text.js";
 import { sharedContexts, TIMEOUT_MS } from "./chromium.js";
 
 export interface ContextOptions extends BrowserContextOptions {

@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { createRequire } from "node:module";
+import type { Block, Inline } from "@kodama/chat/markdown";
+import { parseMarkdown } from "@kodama/chat/markdown/parser";
 import type { Message } from "@kodama/client";
 import { expect, inject, test } from "vitest";
-import { parseMarkdown } from "../../packages/react/src/markdown/parser.js";
-import type { Block, Inline } from "../../packages/react/src/markdown/tree.js";
 import { account } from "../src/accounts.js";
 import { message, Visitor } from "../src/browser.js";
 

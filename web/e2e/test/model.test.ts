@@ -13,7 +13,7 @@ let restoreGlobals: () => void;
 
 beforeAll(async () => {
   restoreGlobals = stubWindow();
-  await (await import("../../packages/react/src/i18n/i18n.js")).loadLanguage("en");
+  await (await import("@kodama/ui/i18n")).loadLanguage("en");
 });
 afterAll(() => restoreGlobals());
 

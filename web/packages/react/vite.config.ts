@@ -2,23 +2,25 @@ import { join } from "node:path";
 import tailwindcss from "@tailwindcss/vite";
 import react from "@vitejs/plugin-react";
 import { defineConfig } from "vite";
-import { checkBrowserSupport } from "./build/browsers/plugin.ts";
-import { BUILD_TARGET } from "./build/browsers/versions.ts";
-import { emoji } from "./build/emoji.ts";
+import { checkBrowserSupport } from "../../build/browsers/plugin.ts";
+import { BUILD_TARGET } from "../../build/browsers/versions.ts";
+import { emoji } from "../../build/emoji.ts";
+import { directImports } from "../../build/entries.ts";
+import { FROM_SOURCES } from "../../build/sources.ts";
+import { textsOf } from "../../build/texts/catalogs.ts";
+import { texts } from "../../build/texts/plugin.ts";
+import { findUsage } from "../../build/texts/usage.ts";
 import { scopedStyles } from "./build/scope.ts";
-import { FROM_SOURCES, SOURCE } from "./build/sources.ts";
-import { textsOf } from "./build/texts/catalogs.ts";
-import { texts } from "./build/texts/plugin.ts";
-import { findUsage } from "./build/texts/usage.ts";
 import manifest from "./package.json" with { type: "json" };
 
-const usedTexts = findUsage(join(SOURCE, "index"), Object.keys(textsOf("en")));
-/** The client is bundled, so that its version always matches. */
+const usedTexts = findUsage(join(import.meta.dirname, "src/index"), Object.keys(textsOf("en")));
+/** The private packages are bundled. So is the client, so that its version always matches. */
 const external = [...Object.keys(manifest.dependencies), "react", "react-dom"];
 
 export default defineConfig({
   base: "./",
   plugins: [
+    directImports(),
     react(),
     tailwindcss(),
     emoji(),

@@ -1,10 +1,8 @@
+import { Chat, ChatProvider } from "@kodama/chat";
 import type { Session } from "@kodama/client";
-import { parseRoute, type Route } from "@kodama/react/internal/browser/routes";
-import { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
-import { AvatarContext } from "@kodama/react/internal/ui/avatars";
-import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
+import { AvatarContext, lazyPage, withTexts } from "@kodama/ui";
+import { parseRoute, type Route } from "@kodama/ui/browser";
+import { useLanguage } from "@kodama/ui/i18n";
 import { useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { clearPrefetched } from "../browser/prefetch";
 import { navigate, previousRoute, useRoute } from "../browser/router";

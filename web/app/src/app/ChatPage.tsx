@@ -1,17 +1,9 @@
-import { CoveredContext, useIsSplit, useWidth } from "@kodama/react/internal/browser/page";
-import { contextOf, type Route } from "@kodama/react/internal/browser/routes";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import type { Extensions } from "@kodama/react/internal/chat/extensions";
-import { Layers } from "@kodama/react/internal/conversation/Layers";
-import { MessageContexts } from "@kodama/react/internal/conversation/MessageContexts";
-import { plainEmojiSlot } from "@kodama/react/internal/conversation/messageSlots";
-import {
-  LazyUnsentBanner,
-  loadRecovery,
-} from "@kodama/react/internal/features/composer/editor/Recoverable";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { type Extensions, useChatState } from "@kodama/chat";
+import { LazyUnsentBanner, loadRecovery } from "@kodama/chat/composer";
+import { Layers, MessageContexts, plainEmojiSlot } from "@kodama/chat/conversation";
+import { cx, lazyComponent } from "@kodama/ui";
+import { CoveredContext, contextOf, type Route, useIsSplit, useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense, useCallback, useState } from "react";
 import { loadOnFirstInput } from "../browser/firstInput";
 import { handleInternalLink } from "../browser/router";

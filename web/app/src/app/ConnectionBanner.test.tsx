@@ -1,11 +1,9 @@
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { SELF } from "@kodama/chat/testing";
 import { type ConnectionState, ProblemError } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useLanguage } from "@kodama/ui/i18n";
 import { act, fireEvent, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { SELF } from "../../../packages/react/test/values";
 import { ConnectionBanner } from "./ConnectionBanner";
 
 const ONLINE: ConnectionState = { status: "online", sessionId: "s", serverId: "x" };

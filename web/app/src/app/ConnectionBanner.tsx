@@ -1,10 +1,9 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { ConnectionState } from "@kodama/client";
-import { useHasNetwork } from "@kodama/react/internal/browser/page";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isNetworkRefused } from "@kodama/react/internal/requests/errors";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useHasNetwork } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { isNetworkRefused, useLoad } from "@kodama/ui/requests";
 import { useEffect, useState } from "react";
 import { ProxySessionBanner, useProxySessionExpired } from "../requests/ProxySessionBanner";
 import { Mascot } from "../ui/Mascot";

@@ -1,6 +1,5 @@
-import { currentTranslator } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { Button, Empty } from "@kodama/ui";
+import { currentTranslator } from "@kodama/ui/i18n";
 import { Component, type ReactNode } from "react";
 import { purgeOfflineCopy } from "../browser/offlineLease";
 

@@ -1,6 +1,5 @@
-import { useIsSplit, useWidth } from "@kodama/react/internal/browser/page";
-import type { InboxRoute } from "@kodama/react/internal/browser/routes";
-import { useChat } from "@kodama/react/internal/chat/context";
+import { useChat } from "@kodama/chat";
+import { type InboxRoute, useIsSplit, useWidth } from "@kodama/ui/browser";
 import { useEffect } from "react";
 import { HomeChecklist } from "../features/admin/checklist/HomeChecklist";
 import { InboxPage } from "../features/inbox/InboxPage";

@@ -1,20 +1,18 @@
-import { pathOf } from "@kodama/react/internal/browser/routes";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { findThread } from "@kodama/react/internal/chat/store/threads";
-import { ThreadPane } from "@kodama/react/internal/conversation/ThreadPane";
-import { MessageDialogs } from "@kodama/react/internal/features/messages/dialogs/MessageDialogs";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { withTexts } from "@kodama/react/internal/ui/lazy";
+import { findThread, useChat, useChatState } from "@kodama/chat";
+import { ThreadPane } from "@kodama/chat/conversation";
+import { MessageDialogs } from "@kodama/chat/messages";
+import { Loading, withTexts } from "@kodama/ui";
+import { pathOf } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense, useEffect } from "react";
 import type { DetailProps } from "../features/listdetail/ListDetail";
 import { useNextRoom } from "./nextRoom";
 
 const loadThreads = withTexts(() =>
   Promise.all([
-    import("@kodama/react/internal/features/threads/preload"),
-    import("@kodama/react/internal/features/threads/ThreadPanel"),
-    import("@kodama/react/internal/features/threads/ThreadConversation"),
+    import("@kodama/chat/threads/preload"),
+    import("@kodama/chat/threads/ThreadPanel"),
+    import("@kodama/chat/threads/ThreadConversation"),
   ]),
 );
 

@@ -1,8 +1,6 @@
-import type { Width } from "@kodama/react/internal/browser/page";
-import { contextOf, type RoomRoute, type Route } from "@kodama/react/internal/browser/routes";
-import { plainEmojiSlot } from "@kodama/react/internal/conversation/messageSlots";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent, lazyPage, withAdminTexts } from "@kodama/react/internal/ui/lazy";
+import { plainEmojiSlot } from "@kodama/chat/conversation";
+import { Loading, lazyComponent, lazyPage, withAdminTexts } from "@kodama/ui";
+import { contextOf, type RoomRoute, type Route, type Width } from "@kodama/ui/browser";
 import { Suspense } from "react";
 import { navigate } from "../browser/router";
 import { RoomItem } from "../features/rooms/RoomItem";

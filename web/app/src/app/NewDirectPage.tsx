@@ -1,13 +1,9 @@
+import { useChat, useChatState } from "@kodama/chat";
+import { directRoomWith, jobOf, ProfileButton } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { jobOf } from "@kodama/react/internal/features/users/jobOf";
-import { directRoomWith } from "@kodama/react/internal/features/users/openDirect";
-import { ProfileButton } from "@kodama/react/internal/features/users/ProfileButton";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { IconButton } from "@kodama/react/internal/ui/Button";
+import { Avatar, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { Phone } from "lucide-react";
 import { useCallback } from "react";
 import { navigate } from "../browser/router";

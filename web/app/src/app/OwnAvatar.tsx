@@ -1,8 +1,7 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { useChatState } from "@kodama/chat";
+import { StatusBadge } from "@kodama/chat/users";
+import { Avatar, cx } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { BellOff } from "lucide-react";
 import { usePausedUntil } from "../features/notifications/pause";
 

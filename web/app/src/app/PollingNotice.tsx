@@ -1,6 +1,6 @@
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { HeaderNotice } from "./HeaderNotice";
 

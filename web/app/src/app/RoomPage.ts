@@ -1,4 +1,4 @@
-import { lazyPage } from "@kodama/react/internal/ui/lazy";
+import { lazyPage } from "@kodama/ui";
 import { loadOnFirstInput } from "../browser/firstInput";
 
 const load = () => import("../features/timeline/TitledRoomPage");

@@ -1,7 +1,7 @@
-import { HiddenContext } from "@kodama/react/internal/browser/page";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { MESSAGE_SLOTS, Tools } from "@kodama/react/internal/conversation/messageSlots";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { useChatState } from "@kodama/chat";
+import { MESSAGE_SLOTS, Tools } from "@kodama/chat/conversation";
+import { cx } from "@kodama/ui";
+import { HiddenContext } from "@kodama/ui/browser";
 import { memo, Suspense, useEffect, useState } from "react";
 import { Pins } from "../features/messages/Pins";
 import { dismissNotifications } from "../features/notifications/push";

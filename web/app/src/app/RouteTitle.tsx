@@ -1,7 +1,6 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { nameOfRoom } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { nameOfRoom, useChatState } from "@kodama/chat";
+import type { Route } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { usePageTitle } from "../browser/title";
 
 /** Sets the document title of the routes that do not render a `Page`, which sets its own. */

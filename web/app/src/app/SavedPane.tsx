@@ -1,4 +1,4 @@
-import type { RoomRoute } from "@kodama/react/internal/browser/routes";
+import type { RoomRoute } from "@kodama/ui/browser";
 import SavedPage from "../features/saved/SavedPage";
 import ScheduledMessages from "../features/scheduled/ScheduledMessages";
 import { ListConversation } from "./ListConversation";

@@ -1,9 +1,8 @@
+import { ThreadPane } from "@kodama/chat/conversation";
 import type { Room } from "@kodama/client";
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { ThreadPane } from "@kodama/react/internal/conversation/ThreadPane";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { Loading, lazyComponent } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense } from "react";
 import { navigate } from "../browser/router";
 import { useFocusReturn } from "./useRouteFocus";

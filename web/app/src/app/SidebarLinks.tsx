@@ -1,9 +1,7 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { useChat, useServerList } from "@kodama/chat";
+import { cx, Link } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Bookmark, Inbox } from "lucide-react";
 import type { ReactNode } from "react";
 import { useRoute } from "../browser/router";

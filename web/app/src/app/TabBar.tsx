@@ -1,6 +1,6 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
+import { useChatState } from "@kodama/chat";
+import { Avatar } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Bookmark, Inbox, MessagesSquare, UsersRound } from "lucide-react";
 import { useInboxCount } from "../features/notifications/useInboxCount";
 import { Tab } from "../ui/Tab";

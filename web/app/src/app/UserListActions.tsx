@@ -1,4 +1,4 @@
-import { useIsGuest } from "@kodama/react/internal/chat/context";
+import { useIsGuest } from "@kodama/chat";
 import { InviteButton } from "../features/invitations/InviteButton";
 
 /** The button beside the title of the people page. */

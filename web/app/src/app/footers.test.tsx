@@ -1,10 +1,8 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { LanguageProvider, useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { SELF } from "@kodama/chat/testing";
+import { LanguageProvider, useLanguage } from "@kodama/ui/i18n";
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, expect, test } from "vitest";
-import { SELF } from "../../../packages/react/test/values";
 import { SidebarFooter } from "../features/settings/SidebarFooter";
 import { TabBar } from "./TabBar";
 

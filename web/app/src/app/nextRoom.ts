@@ -1,4 +1,4 @@
-import type { RoomRoute } from "@kodama/react/internal/browser/routes";
+import type { RoomRoute } from "@kodama/ui/browser";
 import { create } from "zustand";
 
 /** The room of the row after the selected one, which `MainPane` mounts in advance. */

@@ -1,9 +1,9 @@
-import { clearStorage } from "@kodama/react/internal/browser/storage";
-import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
-import { uploadsPlugin } from "@kodama/react/internal/features/attachments/plugin";
-import { draftsPlugin } from "@kodama/react/internal/features/drafts/plugin";
-import { ephemeralPlugin } from "@kodama/react/internal/features/integrations/bots/commandResponses";
-import { scheduledPlugin } from "@kodama/react/internal/features/scheduled/scheduledList";
+import type { ChatPlugin } from "@kodama/chat";
+import { uploadsPlugin } from "@kodama/chat/attachments";
+import { draftsPlugin } from "@kodama/chat/drafts";
+import { ephemeralPlugin } from "@kodama/chat/integrations";
+import { scheduledPlugin } from "@kodama/chat/scheduled";
+import { clearStorage } from "@kodama/ui/browser";
 import { callsPlugin } from "../features/calls/store";
 import { inboxPlugin } from "../features/inbox/plugin";
 import { applyLargeChannelDefault } from "../features/notifications/largeChannels";

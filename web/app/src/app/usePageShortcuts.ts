@@ -1,6 +1,5 @@
-import { contextOf, type Route } from "@kodama/react/internal/browser/routes";
-import { focusPage } from "@kodama/react/internal/ui/focus";
-import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { focusPage, onShortcuts } from "@kodama/ui";
+import { contextOf, type Route } from "@kodama/ui/browser";
 import { useLayoutEffect } from "react";
 import { navigate } from "../browser/router";
 import { redirectTyping } from "../features/composer/redirectTyping";

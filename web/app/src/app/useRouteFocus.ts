@@ -1,5 +1,5 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { focusPage } from "@kodama/react/internal/ui/focus";
+import { focusPage } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
 import { useEffect, useRef, useState } from "react";
 
 /** Focus in one of these is where the new page has put it. */

@@ -1,4 +1,4 @@
-import { host } from "@kodama/react/internal/browser/host";
+import { host } from "@kodama/ui/browser";
 
 /** The base path if the app is served under a subpath, such as `/chat`. */
 export const BASE = host.base;

@@ -1,4 +1,4 @@
-import { WORKER_CACHE } from "@kodama/react/internal/browser/storage";
+import { WORKER_CACHE } from "@kodama/ui/browser";
 
 /*
  * Passes a notification's Answer action from the service worker to a page. It is not part of the

@@ -1,6 +1,6 @@
-import { parseRoute, pathOf, type Route } from "@kodama/react/internal/browser/routes";
+import { parseRoute, pathOf, type Route } from "@kodama/ui/browser";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { until } from "../../../packages/react/test/until";
+import { until } from "../../../testing/until";
 import { openLayer } from "./history";
 import { navigate, previousRoute } from "./router";
 

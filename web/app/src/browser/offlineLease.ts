@@ -1,4 +1,4 @@
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
 
 /*
  * The offline copy belongs to a lease: a user ID and a random value in `localStorage`. A tab takes the

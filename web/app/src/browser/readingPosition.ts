@@ -1,4 +1,4 @@
-import type { ReadingPosition } from "@kodama/react/internal/browser/navigation";
+import type { ReadingPosition } from "@kodama/ui/browser";
 import { onBeforePush } from "./history";
 
 /** Safari allows 100 history updates in 30 seconds. */

@@ -1,5 +1,4 @@
-import type { Navigation } from "@kodama/react/internal/browser/navigation";
-import { parseRoute, pathOf, type Route } from "@kodama/react/internal/browser/routes";
+import { type Navigation, parseRoute, pathOf, type Route } from "@kodama/ui/browser";
 import { useSyncExternalStore } from "react";
 import { currentAddress, goTo, goUp, onLocationChange, openLayer, previousPath } from "./history";
 import { savedPosition, trackPosition } from "./readingPosition";

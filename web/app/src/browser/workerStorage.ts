@@ -1,4 +1,4 @@
-import { WORKER_CACHE } from "@kodama/react/internal/browser/storage";
+import { WORKER_CACHE } from "@kodama/ui/browser";
 
 /*
  * The data that pages and the service worker exchange. It is kept in Cache Storage, because a worker

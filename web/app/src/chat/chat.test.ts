@@ -1,9 +1,9 @@
+import { draftsOf } from "@kodama/chat/drafts";
+import { entry, member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import type { FollowedThread, KodamaEvents, Room } from "@kodama/client";
 import { KodamaError, ProblemError, RefusedError, type User } from "@kodama/client";
-import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { until } from "../../../packages/react/test/until";
-import { entry, member, message, OTHER, room, SELF } from "../../../packages/react/test/values";
+import { until } from "../../../testing/until";
 
 /** A fake SDK. Tests emit its events and stub its responses. */
 const fake = vi.hoisted(() => {
@@ -70,7 +70,7 @@ vi.mock("@kodama/client", async (original) => ({
   },
 }));
 
-const { Chat } = await import("@kodama/react/internal/chat/chat");
+const { Chat } = await import("@kodama/chat");
 const { PLUGINS } = await import("../app/plugins");
 
 function emit<K extends keyof KodamaEvents>(event: K, value: KodamaEvents[K]): void {

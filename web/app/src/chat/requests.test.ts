@@ -1,7 +1,7 @@
+import { NO_MEMBERS, ReadCounter } from "@kodama/chat";
+import { joined, member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import { type FollowedThread, ProblemError } from "@kodama/client";
-import { NO_MEMBERS, ReadCounter } from "@kodama/react/internal/chat/store/members";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { joined, member, message, OTHER, room, SELF } from "../../../packages/react/test/values";
 import { FakeServer } from "../../test/fake-server";
 
 const RECONNECT = [

@@ -1,6 +1,6 @@
+import { member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import type { MentionStatus, Message, Room } from "@kodama/client";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { member, message, OTHER, room, SELF } from "../../../packages/react/test/values";
 import { FakeServer } from "../../test/fake-server";
 
 const ALL = { mentions: [{ from: 0, to: 4 }] };

@@ -1,7 +1,6 @@
+import { type Command, isAvailable, runCommand, useCommandContext } from "@kodama/chat/commands";
 import type { Room } from "@kodama/client";
-import { type Command, isAvailable, runCommand } from "@kodama/react/internal/commands/command";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { MenuItem } from "@kodama/react/internal/ui/Menu";
+import { MenuItem } from "@kodama/ui";
 
 /** A menu item that runs a command. It is absent while the command is unavailable. */
 export function CommandItem({

@@ -1,4 +1,4 @@
-import { IS_APPLE } from "@kodama/react/internal/ui/shortcuts";
+import { IS_APPLE } from "@kodama/ui";
 
 const KEY_LABELS: Readonly<Record<string, string>> = {
   Mod: IS_APPLE ? "⌘" : "Ctrl",

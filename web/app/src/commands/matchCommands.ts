@@ -1,7 +1,6 @@
-import type { Command } from "@kodama/react/internal/commands/command";
-import type { Translate } from "@kodama/react/internal/i18n/i18n";
-import { fold, matchRank } from "@kodama/react/internal/text/fold";
-import { matchesWithTypo, UNSPACED } from "@kodama/react/internal/text/typo";
+import type { Command } from "@kodama/chat/commands";
+import type { Translate } from "@kodama/ui/i18n";
+import { fold, matchesWithTypo, matchRank, UNSPACED } from "@kodama/ui/text";
 
 /** How well a command matches, best first. */
 export const MATCH = { exact: 0, prefix: 1, words: 2, typo: 3 } as const;

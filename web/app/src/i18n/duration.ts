@@ -1,4 +1,4 @@
-import type { Language } from "@kodama/react/internal/i18n/i18n";
+import type { Language } from "@kodama/ui/i18n";
 
 const UNITS = [
   ["day", 86_400],

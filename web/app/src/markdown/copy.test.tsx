@@ -1,5 +1,4 @@
-import { Markdown, MentionContext } from "@kodama/react/internal/markdown/Markdown";
-import { parseWithSource } from "@kodama/react/internal/markdown/parse";
+import { Markdown, MentionContext, parseWithSource } from "@kodama/chat/markdown";
 import { fireEvent, render } from "@testing-library/react";
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
 import { installCopyHandler, sourceSlice } from "./copy";

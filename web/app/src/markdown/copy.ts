@@ -1,6 +1,10 @@
-import { parseWithSource } from "@kodama/react/internal/markdown/parse";
-import { sources } from "@kodama/react/internal/markdown/sources";
-import type { Marks, ParsedText, Range } from "@kodama/react/internal/markdown/tree";
+import {
+  type Marks,
+  type ParsedText,
+  parseWithSource,
+  type Range,
+  sources,
+} from "@kodama/chat/markdown";
 
 const MESSAGES = "[data-typed]";
 /** Marks interface text inside a message. */

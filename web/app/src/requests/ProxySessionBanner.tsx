@@ -1,9 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import {
-  isProxySessionExpired,
-  onProxySessionChange,
-} from "@kodama/react/internal/requests/proxySession";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { isProxySessionExpired, onProxySessionChange } from "@kodama/ui/requests";
 import { useSyncExternalStore } from "react";
 
 export function useProxySessionExpired(): boolean {

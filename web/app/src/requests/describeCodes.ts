@@ -1,5 +1,5 @@
 import { ProblemError } from "@kodama/client";
-import { describeError } from "@kodama/react/internal/requests/errors";
+import { describeError } from "@kodama/ui/requests";
 
 /** Returns a `describeError` that uses these messages for their problem codes. */
 export function describeCodes(texts: Readonly<Record<string, string>>): typeof describeError {

@@ -1,4 +1,4 @@
-import type { Load } from "@kodama/react/internal/requests/useLoad";
+import type { Load } from "@kodama/ui/requests";
 import { useEffect } from "react";
 
 /** Repeats a request `intervalMs` after each result while the page is visible. */

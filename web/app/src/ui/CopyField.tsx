@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { Button, cx } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect, useId, useState } from "react";
 
 const BOX = "min-w-0 rounded-lg border border-edge bg-raise px-3 text-base md:text-sm";

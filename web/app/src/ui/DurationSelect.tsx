@@ -1,5 +1,5 @@
-import { useCurrentLanguage } from "@kodama/react/internal/i18n/i18n";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { Setting } from "@kodama/ui";
+import { useCurrentLanguage } from "@kodama/ui/i18n";
 import { duration } from "../i18n/duration";
 
 /** A settings row that selects a duration in seconds. A value set elsewhere is added to the presets. */

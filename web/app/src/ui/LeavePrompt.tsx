@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions } from "@kodama/react/internal/ui/Dialog";
+import { Button, Dialog, DialogActions } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useLayoutEffect, useState } from "react";
 import { guardPage } from "../browser/history";
 

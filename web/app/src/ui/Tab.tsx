@@ -1,6 +1,5 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { cx, Link } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
 import type { ReactNode } from "react";
 import { useRoute } from "../browser/router";
 

@@ -1,10 +1,8 @@
+import { PLUGINS } from "@kodama/app/plugins";
+import { byActivity, Chat } from "@kodama/chat";
+import { draftKeyOf, draftsOf, parseDraftKey } from "@kodama/chat/drafts";
 import { KodamaApi, type Message, type Session, type Timeline } from "@kodama/client";
 import WebSocket from "ws";
-import { PLUGINS } from "../../../app/src/app/plugins.js";
-import { Chat } from "../../../packages/react/src/chat/chat.js";
-import { byActivity } from "../../../packages/react/src/chat/store/rooms.js";
-import { draftKeyOf, parseDraftKey } from "../../../packages/react/src/features/drafts/draftKey.js";
-import { draftsOf } from "../../../packages/react/src/features/drafts/plugin.js";
 import type { Account } from "../../src/accounts.js";
 import { TabWindow } from "./globals.js";
 import { tagOf } from "./invariants.js";

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { IDBFactory, IDBKeyRange } from "fake-indexeddb";
 import { vi } from "vitest";
-import { FakeLockManager } from "../../../packages/client/test/fake/lock-manager.js";
+import { FakeLockManager } from "../../../testing/lock-manager.js";
 
 /** As in a browser, the items are the object's own properties. */
 class MemoryStorage {

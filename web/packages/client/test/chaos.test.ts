@@ -1,5 +1,6 @@
 import { IDBFactory } from "fake-indexeddb";
 import { describe, expect, it } from "vitest";
+import { Random } from "../../../testing/random.js";
 import {
   type MemoryCursors as Cursors,
   Database,
@@ -9,7 +10,6 @@ import {
 } from "../src/index.js";
 import { elapse } from "./fake/clock.js";
 import { FAST, startServer, TestClient, until, upTo } from "./fake/harness.js";
-import { Random } from "./fake/random.js";
 import { type FakeServer, Faults } from "./fake/server.js";
 
 const ROOMS = ["r1", "r2", "r3"];

@@ -1,6 +1,6 @@
 import { type AtRule, type Container, parse, type Rule } from "postcss";
 import type { Plugin } from "vite";
-import { optimizeSelectors } from "./selectors.ts";
+import { optimizeSelectors } from "../../../build/selectors.ts";
 
 const ROOT = ".kodama";
 /** An application's own elements inside a component, such as a message of a custom type. */

@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { CommandProvider } from "@kodama/react/internal/commands/context";
-import { withTexts } from "@kodama/react/internal/ui/lazy";
+import { useChat } from "@kodama/chat";
+import { CommandProvider } from "@kodama/chat/commands";
+import { withTexts } from "@kodama/ui";
 import { type ReactNode, useCallback } from "react";
 import { navigate } from "../../browser/router";
 

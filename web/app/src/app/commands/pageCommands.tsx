@@ -1,9 +1,8 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import type { Command } from "@kodama/react/internal/commands/command";
-import { plainEmojiSlot } from "@kodama/react/internal/conversation/messageSlots";
-import type { PlainKey } from "@kodama/react/internal/i18n/format";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { type GlobalShortcut, runShortcut } from "@kodama/react/internal/ui/shortcuts";
+import type { Command } from "@kodama/chat/commands";
+import { plainEmojiSlot } from "@kodama/chat/conversation";
+import { type GlobalShortcut, lazyComponent, runShortcut } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
+import type { PlainKey } from "@kodama/ui/i18n";
 import {
   AtSign,
   BellOff,

@@ -1,13 +1,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { pathOf, type Route } from "@kodama/react/internal/browser/routes";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { type ChatState, createChatStore } from "@kodama/react/internal/chat/store/store";
-import { type CommandContext, isAvailable } from "@kodama/react/internal/commands/command";
-import type { PlainKey } from "@kodama/react/internal/i18n/format";
-import { translator } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, type ChatState, createChatStore } from "@kodama/chat";
+import { type CommandContext, isAvailable } from "@kodama/chat/commands";
+import { member, room, SELF } from "@kodama/chat/testing";
+import { pathOf, type Route } from "@kodama/ui/browser";
+import { type PlainKey, translator } from "@kodama/ui/i18n";
 import { expect, test, vi } from "vitest";
-import { member, room, SELF } from "../../../../packages/react/test/values";
 import { matchCommands } from "../../commands/matchCommands";
 import { adminDestinations } from "../../features/admin/sections";
 import { loadRegistry } from "./registry";

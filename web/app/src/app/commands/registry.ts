@@ -1,6 +1,6 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import type { Command } from "@kodama/react/internal/commands/command";
-import { withAdminTexts } from "@kodama/react/internal/ui/lazy";
+import type { Chat } from "@kodama/chat";
+import type { Command } from "@kodama/chat/commands";
+import { withAdminTexts } from "@kodama/ui";
 import { ROOM_COMMANDS } from "../../features/rooms/roomCommands";
 import { REMIND } from "../../features/saved/remindCommand";
 import { SETTING_COMMANDS } from "../../features/settings/settingCommands";

@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { cx, Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import {
   ArrowDownUp,
   Blocks,

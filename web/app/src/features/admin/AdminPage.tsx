@@ -1,10 +1,7 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { pathOf } from "@kodama/react/internal/browser/routes";
-import { useCanAdminister, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Link } from "@kodama/react/internal/ui/Link";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { useCanAdminister, useChatState } from "@kodama/chat";
+import { Empty, Link, Loading } from "@kodama/ui";
+import { pathOf, useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft, CircleHelp } from "lucide-react";
 import { Suspense, useLayoutEffect } from "react";
 import { BASE } from "../../browser/base";

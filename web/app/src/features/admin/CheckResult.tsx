@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Check, TriangleAlert, X } from "lucide-react";
 import type { ReactNode } from "react";
 

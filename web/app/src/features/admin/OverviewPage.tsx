@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus } from "@kodama/ui/requests";
 import { useState } from "react";
 import { Checklist, ChecklistHeader } from "./checklist/Checklist";
 import { STEPS } from "./checklist/progress";

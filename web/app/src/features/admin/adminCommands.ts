@@ -1,4 +1,4 @@
-import type { Command } from "@kodama/react/internal/commands/command";
+import type { Command } from "@kodama/chat/commands";
 import { Shield } from "lucide-react";
 import { adminDestinations } from "./sections";
 

@@ -1,5 +1,5 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import type { PlainKey } from "@kodama/react/internal/i18n/format";
+import type { Route } from "@kodama/ui/browser";
+import type { PlainKey } from "@kodama/ui/i18n";
 
 /** A tab of a page. `parts.tsx` has its content. */
 export interface AdminPart {

@@ -1,8 +1,6 @@
+import { FileImage, isImage, useFileSource } from "@kodama/chat/attachments";
 import type { Attachment } from "@kodama/client";
-import { FileImage } from "@kodama/react/internal/features/attachments/FileImage";
-import { isImage } from "@kodama/react/internal/features/attachments/imageSize";
-import { useFileSource } from "@kodama/react/internal/features/attachments/useFileSource";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
 import { FileText } from "lucide-react";
 
 /** A square of 40 px for lists: the file's smallest thumbnail, or an icon. */

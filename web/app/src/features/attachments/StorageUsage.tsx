@@ -1,8 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { Setting } from "@kodama/ui";
+import { useFormatSize, useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 
 /** Shows the user's file storage usage, if there is a quota. */
 export function StorageUsage() {

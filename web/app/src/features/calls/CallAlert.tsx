@@ -1,4 +1,4 @@
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
 import { restoreFocus } from "./focus";
 
 /** An error message with one action, which removes it. */

@@ -1,9 +1,8 @@
+import { isNotes, useChat, useChatState } from "@kodama/chat";
+import { canPost } from "@kodama/chat/messages";
 import type { Room } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { isNotes } from "@kodama/react/internal/chat/store/names";
-import { canPost } from "@kodama/react/internal/features/messages/permissions";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
+import { IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Phone } from "lucide-react";
 import { useStore } from "zustand";
 import { preloadCalls } from "./Calls";

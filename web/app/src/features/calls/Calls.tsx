@@ -1,5 +1,5 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
+import { useChat, useChatState } from "@kodama/chat";
+import { lazyPage, withTexts } from "@kodama/ui";
 import { useStore } from "zustand";
 import { IncomingCalls } from "./IncomingCalls";
 import { ownCallOf } from "./store";

@@ -1,11 +1,7 @@
+import { useChat, useChatState, useName } from "@kodama/chat";
 import type { RoomCall } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { userColor } from "@kodama/react/internal/ui/userColor";
+import { Avatar, Button, cx, userColor } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Phone, PhoneOff } from "lucide-react";
 import { useEffect, useId } from "react";
 import { createPortal } from "react-dom";

@@ -1,8 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { Video } from "lucide-react";
 import { useRoomCall } from "./CallButton";
 import { requestCall } from "./store";

@@ -1,10 +1,8 @@
+import { useChat, useUsers } from "@kodama/chat";
+import { useNameList } from "@kodama/chat/calls";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useUsers } from "@kodama/react/internal/chat/store/useUsers";
-import { useNameList } from "@kodama/react/internal/features/calls/useNameList";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { AvatarStack } from "@kodama/react/internal/ui/AvatarStack";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { AvatarStack, Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useMemo } from "react";
 import { useRoomCall } from "./CallButton";
 import { restoreFocus } from "./focus";

@@ -1,4 +1,4 @@
-import { focusPage } from "@kodama/react/internal/ui/focus";
+import { focusPage } from "@kodama/ui";
 
 /** A ref that returns the focus to the page if its element is removed while it has the focus. */
 export function restoreFocus(element: HTMLElement | null): () => void {

@@ -1,11 +1,8 @@
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import type {
-  CallSnapshot,
-  RemoteParticipant,
-} from "@kodama/react/internal/features/calls/media/types";
+import { createChatStore } from "@kodama/chat";
+import type { CallSnapshot, RemoteParticipant } from "@kodama/chat/calls";
+import { member, OTHER, room, SELF } from "@kodama/chat/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStore } from "zustand";
-import { member, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import { hangUpWhenAlone, RING_MS, watchDecline } from "./hangUp";
 
 beforeEach(() => void vi.useFakeTimers());

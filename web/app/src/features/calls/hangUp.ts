@@ -1,4 +1,4 @@
-import type { ChatStore } from "@kodama/react/internal/chat/store/store";
+import type { ChatStore } from "@kodama/chat";
 import type { MediaCall } from "./media/mediaCall";
 
 /** How long the server lets a call ring. */

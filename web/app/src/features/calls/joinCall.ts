@@ -1,4 +1,4 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
+import type { Chat } from "@kodama/chat";
 import { hangUpWhenAlone, watchDecline } from "./hangUp";
 import { MediaCall } from "./media/mediaCall";
 import { ownCallOf } from "./store";

@@ -1,8 +1,7 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { type Chat, createChatStore } from "@kodama/chat";
+import { member, SELF } from "@kodama/chat/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createStore } from "zustand";
-import { member, SELF } from "../../../../packages/react/test/values";
 import { callsPlugin, OFFLINE_REQUEST_MS, ownCallOf, requestCall } from "./store";
 
 beforeEach(() => void vi.useFakeTimers());

@@ -1,6 +1,5 @@
-import type { Chat, ChatPlugin } from "@kodama/react/internal/chat/chat";
-import { perChat } from "@kodama/react/internal/chat/perChat";
-import type { CallFailure, JoinOptions } from "@kodama/react/internal/features/calls/media/types";
+import { type Chat, type ChatPlugin, perChat } from "@kodama/chat";
+import type { CallFailure, JoinOptions } from "@kodama/chat/calls";
 import { createStore } from "zustand/vanilla";
 import { onCallAnswered } from "../notifications/push";
 import type { MediaCall } from "./media/mediaCall";

@@ -1,4 +1,4 @@
-import { usePreferences } from "@kodama/react/internal/browser/preferences";
+import { usePreferences } from "@kodama/ui/browser";
 import { useEffect } from "react";
 import { audioContext, tone } from "../notifications/sound";
 

@@ -1,9 +1,8 @@
+import { roomTitle, useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { roomTitle } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmDialog } from "@kodama/ui/requests";
 import { Lock } from "lucide-react";
 import { useState } from "react";
 

@@ -1,15 +1,12 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { ChannelLabel } from "@kodama/react/internal/features/channels/ChannelLabel";
-import { channelLink } from "@kodama/react/internal/features/channels/channelLinks";
-import { tokenAt } from "@kodama/react/internal/features/input/suggestions/token";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { ChannelLabel, channelLink } from "@kodama/chat/channels";
+import { tokenAt } from "@kodama/chat/input";
+import { member, room, SELF } from "@kodama/chat/testing";
+import { useLanguage } from "@kodama/ui/i18n";
 import { act, render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import type { ReactNode } from "react";
 import { beforeEach, expect, test, vi } from "vitest";
-import { member, room, SELF } from "../../../../packages/react/test/values";
 import CreateRoomDialog from "../rooms/CreateRoomDialog";
 
 function show(children: ReactNode) {

@@ -1,5 +1,5 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useChat } from "@kodama/chat";
+import { useLoad } from "@kodama/ui/requests";
 
 const DEBOUNCE_MS = 200;
 

@@ -1,9 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { Button, ErrorNotice, Setting } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { downloadFile } from "../../browser/download";
 
 /** Exports all of the user's personal data as a file. */

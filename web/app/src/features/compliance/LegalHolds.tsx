@@ -1,13 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { LegalHold } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { Button, Empty, ErrorNotice, Setting } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { downloadFile } from "../../browser/download";
 

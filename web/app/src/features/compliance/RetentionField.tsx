@@ -1,6 +1,6 @@
-import { type Language, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { Setting } from "@kodama/ui";
+import { type Language, useLanguage, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog } from "@kodama/ui/requests";
 import { useId } from "react";
 
 const FOREVER = 0;

@@ -1,10 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { ErrorNotice } from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { formatRetention, isShorter, RetentionDialog, RetentionField } from "./RetentionField";
 

@@ -1,5 +1,5 @@
 import type { AdminApi } from "@kodama/client";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useLoad } from "@kodama/ui/requests";
 
 const DAY_MS = 86_400_000;
 

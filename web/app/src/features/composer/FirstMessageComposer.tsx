@@ -1,26 +1,25 @@
-import type { Room, User } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { DropOverlay } from "@kodama/react/internal/features/attachments/DropOverlay";
-import { useDroppedFiles } from "@kodama/react/internal/features/attachments/useDroppedFiles";
-import { useUploads } from "@kodama/react/internal/features/attachments/useUploads";
-import { ComposerNote } from "@kodama/react/internal/features/composer/ComposerNote";
-import { ComposerForm } from "@kodama/react/internal/features/composer/layout/ComposerForm";
-import { LeadingButtons } from "@kodama/react/internal/features/composer/layout/LeadingButtons";
-import { SendButton } from "@kodama/react/internal/features/composer/SendButton";
-import { requestRecording } from "@kodama/react/internal/features/composer/voice/recordingRequest";
-import { VoiceButton } from "@kodama/react/internal/features/composer/voice/VoiceButton";
-import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
+import { useChat, useChatState } from "@kodama/chat";
+import { DropOverlay, useDroppedFiles, useUploads } from "@kodama/chat/attachments";
+import {
+  ComposerForm,
+  ComposerNote,
+  LeadingButtons,
+  requestRecording,
+  SendButton,
+  VoiceButton,
+} from "@kodama/chat/composer";
+import { draftsOf } from "@kodama/chat/drafts";
 import {
   codePoints,
+  type Field,
   hasEmptyCodeBlock,
+  MessageInput,
   trimContent,
-} from "@kodama/react/internal/features/input/content";
-import type { Field } from "@kodama/react/internal/features/input/field";
-import { MessageInput } from "@kodama/react/internal/features/input/MessageInput";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { hasKeyboard } from "@kodama/react/internal/ui/focus";
+} from "@kodama/chat/input";
+import type { Room, User } from "@kodama/client";
+import { hasKeyboard, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { Paperclip } from "lucide-react";
 import { useEffect, useId, useRef, useState } from "react";
 

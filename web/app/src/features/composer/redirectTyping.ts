@@ -1,13 +1,12 @@
 import {
-  FIELDS,
-  isNavigating,
-  isWithin,
-  lastClicked,
-  OVERLAYS,
-} from "@kodama/react/internal/browser/inputMode";
-import { isComposing } from "@kodama/react/internal/ui/composing";
-import { focusEnd, hasKeyboard, MESSAGE_INPUT } from "@kodama/react/internal/ui/focus";
-import { IS_APPLE, isShortcut } from "@kodama/react/internal/ui/shortcuts";
+  focusEnd,
+  hasKeyboard,
+  IS_APPLE,
+  isComposing,
+  isShortcut,
+  MESSAGE_INPUT,
+} from "@kodama/ui";
+import { FIELDS, isNavigating, isWithin, lastClicked, OVERLAYS } from "@kodama/ui/browser";
 
 /** Whether the user has typed with an input method (IME) on this page. */
 let hasComposed = false;

@@ -1,20 +1,18 @@
+import { useChat, useChatState, useRoomTitle } from "@kodama/chat";
+import { usePlainText } from "@kodama/chat/content";
+import {
+  draftsOf,
+  fetchDraftsOnce,
+  parseDraftKey,
+  typedTextOf,
+  useDraftKeys,
+  useStoredDraft,
+} from "@kodama/chat/drafts";
 import type { Room } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
-import { usePlainText } from "@kodama/react/internal/content/useSummary";
-import { parseDraftKey } from "@kodama/react/internal/features/drafts/draftKey";
-import { typedTextOf } from "@kodama/react/internal/features/drafts/draftText";
-import { useDraftKeys, useStoredDraft } from "@kodama/react/internal/features/drafts/hooks";
-import { draftsOf, fetchDraftsOnce } from "@kodama/react/internal/features/drafts/plugin";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { textDirection } from "@kodama/react/internal/text/textDirection";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { copyToClipboard } from "@kodama/react/internal/ui/clipboard";
-import { plainName } from "@kodama/react/internal/ui/FileName";
-import { focusPage } from "@kodama/react/internal/ui/focus";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { Button, copyToClipboard, focusPage, Link, plainName } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
+import { textDirection } from "@kodama/ui/text";
 import { useId } from "react";
 
 /** The drafts of all rooms and threads. */

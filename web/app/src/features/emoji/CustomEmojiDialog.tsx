@@ -1,21 +1,21 @@
-import { type CustomEmoji, ProblemError } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useChat, useChatState } from "@kodama/chat";
 import {
   fetchCustomEmoji,
+  findEmojiByName,
+  loadEmoji,
   reloadCustomEmoji,
   useCustomEmoji,
-} from "@kodama/react/internal/features/emoji/customEmoji";
-import { findEmojiByName, loadEmoji } from "@kodama/react/internal/features/emoji/emoji";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { type PolicyReason, policyReasonOf } from "@kodama/react/internal/requests/uploadPolicy";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+} from "@kodama/chat/emoji";
+import { type CustomEmoji, ProblemError } from "@kodama/client";
+import { Button, cx, Dialog, DialogBody, ErrorNotice, Field, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import {
+  LoadStatus,
+  type PolicyReason,
+  policyReasonOf,
+  useAction,
+  useLoad,
+} from "@kodama/ui/requests";
 import { ImagePlus, Trash2 } from "lucide-react";
 import { type DragEvent, type FormEvent, useEffect, useRef, useState } from "react";
 

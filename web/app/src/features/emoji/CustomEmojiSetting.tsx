@@ -1,8 +1,6 @@
-import { useCustomEmoji } from "@kodama/react/internal/features/emoji/customEmoji";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { useCustomEmoji } from "@kodama/chat/emoji";
+import { Button, lazyComponent, Setting } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense, useState } from "react";
 
 const CustomEmojiDialog = lazyComponent(() => import("./CustomEmojiDialog"));

@@ -1,9 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Import, ImportCounts } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useRef, useState } from "react";
 
 const POLL_INTERVAL_MS = 1000;

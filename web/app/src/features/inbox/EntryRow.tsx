@@ -1,4 +1,4 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { AlarmClock, BellOff, Check } from "lucide-react";
 import { ConversationRow } from "../listdetail/ConversationRow";
 import type { Selection } from "../listdetail/selection";

@@ -1,14 +1,9 @@
-import { useIsSplit } from "@kodama/react/internal/browser/page";
-import type { InboxRoute } from "@kodama/react/internal/browser/routes";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useDraftCount } from "@kodama/react/internal/features/drafts/hooks";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { Empty } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { useChat, useChatState } from "@kodama/chat";
+import { useDraftCount } from "@kodama/chat/drafts";
+import { Button, Empty, IconButton, Loading, lazyComponent, SegmentedControl } from "@kodama/ui";
+import { type InboxRoute, useIsSplit } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus } from "@kodama/ui/requests";
 import { AtSign, CheckCheck, MessagesSquare } from "lucide-react";
 import { type ComponentType, type ReactNode, Suspense, useEffect, useLayoutEffect } from "react";
 import { navigate } from "../../browser/router";
@@ -25,7 +20,7 @@ import { type Filter, useEntries } from "./useEntries";
 import { useRows } from "./useRows";
 
 const DraftList = lazyComponent(() => import("../drafts/DraftList"));
-const TimeDialog = lazyComponent(() => import("@kodama/react/internal/requests/TimeDialog"));
+const TimeDialog = lazyComponent(() => import("@kodama/ui/requests/TimeDialog"));
 
 const FILTERS = ["all", "mentions", "threads", "drafts"] as const;
 const NONE: readonly never[] = [];

@@ -1,6 +1,6 @@
+import type { Chat } from "@kodama/chat";
+import { setReminder } from "@kodama/chat/messages";
 import type { Message, Room } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { setReminder } from "@kodama/react/internal/features/messages/reminders";
 import { changeRoomSettings } from "../notifications/roomSettings";
 
 /** A change that accompanies the clearing of a row. */

@@ -1,3 +1,4 @@
+import { byActivity, isMuted, isUnreadMention, type Rooms } from "@kodama/chat";
 import {
   type FollowedThread,
   isDirectMessage,
@@ -5,9 +6,6 @@ import {
   type ReadPositions,
   type Room,
 } from "@kodama/client";
-import { isUnreadMention } from "@kodama/react/internal/chat/store/mentions";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
-import { byActivity, type Rooms } from "@kodama/react/internal/chat/store/rooms";
 import type { Item } from "../listdetail/selection";
 
 /** In display order. The unread entries of the first three make up `inboxCount`. */

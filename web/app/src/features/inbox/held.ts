@@ -1,8 +1,6 @@
+import { findThread, perChat, type Rooms } from "@kodama/chat";
 import type { FollowedThread } from "@kodama/client";
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import { perChat } from "@kodama/react/internal/chat/perChat";
-import type { Rooms } from "@kodama/react/internal/chat/store/rooms";
-import { findThread } from "@kodama/react/internal/chat/store/threads";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
 import { createStore } from "zustand/vanilla";
 import { type Entry, entryOf, GROUPS, type Group } from "./entries";
 import { HELD_KEY_PREFIX } from "./plugin";

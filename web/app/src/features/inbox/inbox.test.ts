@@ -1,9 +1,8 @@
+import { markRoomsRead, undoLast } from "@kodama/chat";
+import { message, OTHER, room } from "@kodama/chat/testing";
 import { NetworkError, type Room } from "@kodama/client";
-import { markRoomsRead } from "@kodama/react/internal/chat/store/markAsRead";
-import { undoLast } from "@kodama/react/internal/chat/store/undo";
 import { describe, expect, it, vi } from "vitest";
-import { until } from "../../../../packages/react/test/until";
-import { message, OTHER, room } from "../../../../packages/react/test/values";
+import { until } from "../../../../testing/until";
 import { FakeServer } from "../../../test/fake-server";
 import { inboxCount } from "../notifications/badge";
 import { type Entry, positionsOf, unreadEntries } from "./entries";

@@ -1,5 +1,5 @@
-import { clearStorage } from "@kodama/react/internal/browser/storage";
-import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
+import type { ChatPlugin } from "@kodama/chat";
+import { clearStorage } from "@kodama/ui/browser";
 import { isAtInbox } from "../../browser/router";
 
 export const HELD_KEY_PREFIX = "kodama.inbox.";

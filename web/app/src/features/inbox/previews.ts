@@ -1,10 +1,12 @@
+import {
+  type Chat,
+  findThread,
+  isUnreadMention,
+  keyOf,
+  useChat,
+  useServerList,
+} from "@kodama/chat";
 import type { Message } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { isUnreadMention } from "@kodama/react/internal/chat/store/mentions";
-import { keyOf } from "@kodama/react/internal/chat/store/messageCache";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
-import { findThread } from "@kodama/react/internal/chat/store/threads";
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import type { Entry } from "./entries";

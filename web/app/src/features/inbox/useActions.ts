@@ -1,9 +1,6 @@
+import { knownPositions, markRead, nameOfRoom, useChat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { knownPositions, markRead } from "@kodama/react/internal/chat/store/markAsRead";
-import { nameOfRoom } from "@kodama/react/internal/chat/store/names";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import type { Selection } from "../listdetail/selection";
 import { type Change, mute, snooze, unfollow } from "./actions";

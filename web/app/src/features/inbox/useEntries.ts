@@ -1,7 +1,6 @@
+import { type ServerList, useChat, useChatState } from "@kodama/chat";
 import { NetworkError } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import type { ServerList } from "@kodama/react/internal/chat/store/serverList";
-import { type LoadState, useLoad } from "@kodama/react/internal/requests/useLoad";
+import { type LoadState, useLoad } from "@kodama/ui/requests";
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { useSidebarLayout } from "../rooms/sidebarLayout";

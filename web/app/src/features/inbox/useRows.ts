@@ -1,5 +1,4 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
+import { useChat, useChatState, useServerList } from "@kodama/chat";
 import { useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { type Entry, type Group, isUnread } from "./entries";

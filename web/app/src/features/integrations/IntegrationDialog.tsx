@@ -1,9 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
 import { CopyField } from "../../ui/CopyField";
 

@@ -1,8 +1,6 @@
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { type LoadState, useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { type LoadState, useAction, useLoad } from "@kodama/ui/requests";
 import { type ReactNode, useId } from "react";
 
 /** A list of integrations loaded from the server. */

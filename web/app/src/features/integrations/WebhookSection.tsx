@@ -1,8 +1,7 @@
-import { usePermission } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { usePermission } from "@kodama/chat";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus } from "@kodama/ui/requests";
 import { type ReactNode, useState } from "react";
 import { IntegrationItem, type Integrations, useIntegrations } from "./IntegrationList";
 

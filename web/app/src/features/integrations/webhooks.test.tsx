@@ -1,9 +1,8 @@
+import { member, room, showInChat } from "@kodama/chat/testing";
 import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
 import { screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../packages/react/test/show";
-import { member, room } from "../../../../packages/react/test/values";
 
 import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";

@@ -1,7 +1,6 @@
-import { usePermission } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { usePermission } from "@kodama/chat";
+import { Button, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense, useState } from "react";
 
 const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));

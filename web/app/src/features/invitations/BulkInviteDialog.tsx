@@ -1,11 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { ListEncoding, UserListEntry, UserListPreview } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, cx, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { downloadCsv } from "../../browser/csv";
 import { BulkInviteReview, isRequested, NOT_REVIEWED } from "./BulkInviteReview";

@@ -1,6 +1,6 @@
+import { usePermission } from "@kodama/chat";
 import type { UserListEntry } from "@kodama/client";
-import { usePermission } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import type { ReactNode } from "react";
 
 /** The skipped rows that the administrator has chosen to invite. */

@@ -1,8 +1,7 @@
 import type { KodamaApi } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation } from "./invitations";

@@ -1,6 +1,11 @@
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { type Language, loadLanguage, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { matchLanguage } from "@kodama/react/internal/i18n/languages";
+import {
+  type Language,
+  loadLanguage,
+  matchLanguage,
+  useDates,
+  useLanguage,
+  useT,
+} from "@kodama/ui/i18n";
 import { useState } from "react";
 import { CopyField } from "../../ui/CopyField";
 import { LanguageSelect } from "../../ui/LanguageSelect";

@@ -1,11 +1,14 @@
-import { useChat, usePermission } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { useChat, usePermission } from "@kodama/chat";
+import {
+  Button,
+  Dialog,
+  DialogActions,
+  DialogBody,
+  ErrorNotice,
+  SegmentedControl,
+} from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { DurationSelect } from "../../ui/DurationSelect";
 import { isEmailAddress, MAX_ADDRESSES, parseAddresses } from "./emailAddresses";

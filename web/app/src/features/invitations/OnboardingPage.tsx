@@ -1,13 +1,9 @@
+import { useChat } from "@kodama/chat";
 import type { ServerSettings } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/ui/text";
 import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useTeamName } from "../../browser/teamName";

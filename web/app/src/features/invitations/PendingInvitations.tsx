@@ -1,14 +1,8 @@
+import { useChat, useChatState, useName } from "@kodama/chat";
 import type { Invite } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { isolateName, Sentence, useCurrentLanguage, useDates, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useId } from "react";
 import { duration } from "../../i18n/duration";
 

@@ -1,9 +1,7 @@
+import { useChat, useChatState, useRoomName } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useRoomName } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { mayInviteTo } from "./invitations";
 
 /** Selects the rooms that invited users will join, among those that the user may invite to. */

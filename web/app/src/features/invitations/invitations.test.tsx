@@ -1,11 +1,9 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { room, SELF } from "@kodama/chat/testing";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
-import { room, SELF } from "../../../../packages/react/test/values";
 import BulkInviteDialog from "./BulkInviteDialog";
 import { parseAddresses } from "./emailAddresses";
 import InviteDialog from "./InviteDialog";

@@ -1,6 +1,5 @@
 import { type InviteRequest, isDirectMessage, type KodamaApi, type Room } from "@kodama/client";
-import { dates } from "@kodama/react/internal/i18n/dates";
-import { type Language, translator } from "@kodama/react/internal/i18n/i18n";
+import { dates, type Language, translator } from "@kodama/ui/i18n";
 
 /** An invitation with a self-contained link, ready to share. */
 export interface ShareableInvitation {

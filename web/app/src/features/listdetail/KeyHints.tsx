@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { SHORTCUTS } from "@kodama/react/internal/ui/shortcuts";
+import { cx, SHORTCUTS } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import type { ListKeys } from "./keys";
 
 export interface KeyHint {

@@ -1,11 +1,7 @@
-import { isNavigating } from "@kodama/react/internal/browser/inputMode";
-import { useWidth } from "@kodama/react/internal/browser/page";
-import type { RoomRoute, Route } from "@kodama/react/internal/browser/routes";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { undoLast } from "@kodama/react/internal/chat/store/undo";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { isShortcut, keyComboOf, onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { undoLast, useChat } from "@kodama/chat";
+import { cx, isShortcut, keyComboOf, onShortcuts } from "@kodama/ui";
+import { isNavigating, type RoomRoute, type Route, useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import {
   type ComponentType,
   type KeyboardEvent,

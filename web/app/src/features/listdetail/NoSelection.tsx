@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { Empty } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { MessageSquareText } from "lucide-react";
 
 /** Takes the place of the conversation until the user selects a row. */

@@ -1,10 +1,5 @@
-import {
-  continuesTyping,
-  FIELDS,
-  isNavigating,
-  OVERLAYS,
-} from "@kodama/react/internal/browser/inputMode";
-import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { onShortcuts } from "@kodama/ui";
+import { continuesTyping, FIELDS, isNavigating, OVERLAYS } from "@kodama/ui/browser";
 import { useEffectEvent, useLayoutEffect, useState } from "react";
 import { CONVERSATION } from "./selection";
 

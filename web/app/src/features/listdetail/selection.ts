@@ -1,12 +1,15 @@
-import { isNavigating, isWithin, startNavigating } from "@kodama/react/internal/browser/inputMode";
-import { useWidth } from "@kodama/react/internal/browser/page";
 import {
   contextOf,
+  isNavigating,
+  isWithin,
   parseRoute,
   pathOf,
   type RoomRoute,
-} from "@kodama/react/internal/browser/routes";
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+  readStorage,
+  startNavigating,
+  useWidth,
+  writeStorage,
+} from "@kodama/ui/browser";
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { currentAddress, previousPath } from "../../browser/history";
 import { navigate, previousRoute } from "../../browser/router";

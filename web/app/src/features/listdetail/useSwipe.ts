@@ -1,4 +1,4 @@
-import { direction } from "@kodama/react/internal/ui/direction";
+import { direction } from "@kodama/ui";
 import { type ComponentProps, useRef } from "react";
 
 /** In pixels: the movement that starts a swipe, and the one that completes it. */

@@ -1,8 +1,8 @@
+import { useChat, usePermission } from "@kodama/chat";
 import type { McpClient } from "@kodama/client";
-import { useChat, usePermission } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { SERVER } from "../../browser/base";
 import { CopyField } from "../../ui/CopyField";

@@ -1,11 +1,10 @@
+import { useChatState, useName } from "@kodama/chat";
+import { usePreview } from "@kodama/chat/content";
+import { routeOf } from "@kodama/chat/messages";
 import { isInRoom, type Message, type Room } from "@kodama/client";
-import { useNavigation } from "@kodama/react/internal/browser/navigation";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { usePreview } from "@kodama/react/internal/content/useSummary";
-import { routeOf } from "@kodama/react/internal/features/messages/navigation";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { useNavigation } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { textDirection } from "@kodama/ui/text";
 import { Pin } from "lucide-react";
 import { useState } from "react";
 

@@ -1,4 +1,4 @@
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { lazyComponent } from "@kodama/ui";
 import { type ComponentProps, Suspense } from "react";
 
 const PinBar = lazyComponent(() => import("./PinBar"), { lazyTexts: false });

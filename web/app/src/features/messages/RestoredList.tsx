@@ -1,4 +1,4 @@
-import { useNavigation } from "@kodama/react/internal/browser/navigation";
+import { useNavigation } from "@kodama/ui/browser";
 import { type ReactNode, useLayoutEffect, useRef } from "react";
 
 /**

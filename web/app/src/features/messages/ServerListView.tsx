@@ -1,8 +1,6 @@
-import type { ServerList } from "@kodama/react/internal/chat/store/serverList";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import type { ServerList } from "@kodama/chat";
+import { ErrorNotice } from "@kodama/ui";
+import { LoadMore, useAction, useLoad } from "@kodama/ui/requests";
 import type { ReactNode } from "react";
 import { useStore } from "zustand";
 import { RestoredList } from "./RestoredList";

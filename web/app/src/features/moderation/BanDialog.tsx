@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { User } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 import { DurationSelect } from "../../ui/DurationSelect";
 

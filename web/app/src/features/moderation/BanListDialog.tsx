@@ -1,10 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { useChat } from "@kodama/chat";
+import { Dialog, DialogBody, Empty } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { isEmptyList, LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback } from "react";
 import { UserListItem } from "../users/UserListItem";
 

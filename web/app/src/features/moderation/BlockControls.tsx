@@ -1,8 +1,7 @@
-import { useChat, useIsBlocked } from "@kodama/react/internal/chat/context";
-import { toggleBlock } from "@kodama/react/internal/features/moderation/actions";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { MenuItem } from "@kodama/react/internal/ui/Menu";
+import { useChat, useIsBlocked } from "@kodama/chat";
+import { toggleBlock } from "@kodama/chat/moderation";
+import { Button, MenuItem } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { CircleSlash } from "lucide-react";
 
 /** Blocks or unblocks the peer in the details of a direct room. */

@@ -1,8 +1,7 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { setBlocked } from "@kodama/react/internal/features/moderation/actions";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { useChat, useChatState } from "@kodama/chat";
+import { setBlocked } from "@kodama/chat/moderation";
+import { Dialog, DialogBody, Empty } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { UserListItem } from "../users/UserListItem";
 
 /** Lists the users that this user has blocked. */

@@ -1,6 +1,6 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { useRef, useState } from "react";
 import { DurationSelect } from "../../ui/DurationSelect";
 

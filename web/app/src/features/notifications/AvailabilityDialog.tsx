@@ -1,9 +1,7 @@
-import { useChatState, useIsManaged } from "@kodama/react/internal/chat/context";
-import { usePlainText } from "@kodama/react/internal/content/useSummary";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { useChatState, useIsManaged } from "@kodama/chat";
+import { usePlainText } from "@kodama/chat/content";
+import { Button, Dialog, DialogBody, Setting } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { type ComponentProps, useState } from "react";
 import { StatusDialog } from "../users/StatusDialog";
 import { PauseSetting } from "./PauseSetting";

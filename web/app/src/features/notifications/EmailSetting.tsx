@@ -1,10 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { ErrorNotice, Setting, Switch } from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { duration } from "../../i18n/duration";
 
 /** The switch for missed-message email. Absent if the server sends none. */

@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
 import { type FormEvent, useId, useRef, useState } from "react";
 import { LeavePrompt } from "../../ui/LeavePrompt";

@@ -1,7 +1,6 @@
 import type { LargeChannelLevel } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { ErrorNotice, Setting, Switch } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { LARGE_CHANNEL_MEMBERS } from "./largeChannels";
 import { useSettingsChange } from "./useSettingsChange";
 

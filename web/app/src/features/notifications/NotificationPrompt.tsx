@@ -1,10 +1,8 @@
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { hasKeyboard } from "@kodama/react/internal/ui/focus";
+import { useChat } from "@kodama/chat";
+import { Button, hasKeyboard, IconButton } from "@kodama/ui";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { useAction, useLoad } from "@kodama/ui/requests";
 import { Bell, X } from "lucide-react";
 import { enablePush, pushState } from "./push";
 

@@ -1,18 +1,9 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { NotificationSettings as Settings } from "@kodama/client";
-import {
-  type Sound,
-  setPreferences,
-  usePreferences,
-} from "@kodama/react/internal/browser/preferences";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
-import { WeekdayPicker } from "@kodama/react/internal/ui/WeekdayPicker";
+import { Button, ErrorNotice, SegmentedControl, Setting, Switch, WeekdayPicker } from "@kodama/ui";
+import { type Sound, setPreferences, usePreferences } from "@kodama/ui/browser";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { useAction, useLoad } from "@kodama/ui/requests";
 import { TestNotification } from "./diagnostics/TestNotification";
 import { EmailSetting } from "./EmailSetting";
 import { KeywordSetting } from "./KeywordSetting";

@@ -1,7 +1,5 @@
-import { daysBetween, useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { daysBetween, useDates, useT } from "@kodama/ui/i18n";
 import { useId, useRef } from "react";
 import { usePausedUntil } from "./pause";
 import { useSettingsChange } from "./useSettingsChange";

@@ -1,9 +1,8 @@
+import { useChatState } from "@kodama/chat";
+import { room, showInChat } from "@kodama/chat/testing";
 import type { RoomNotificationSettings } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
 import { act, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../packages/react/test/show";
-import { room } from "../../../../packages/react/test/values";
 import RoomNotifications from "./RoomNotifications";
 
 function StoredRoom() {

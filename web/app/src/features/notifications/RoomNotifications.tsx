@@ -1,9 +1,8 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { NotificationLevel, Room, RoomNotificationSettings } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { ErrorNotice, SegmentedControl } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { defaultLevel } from "./largeChannels";
 import { changeRoomSettings } from "./roomSettings";
 

@@ -1,8 +1,7 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
+import type { Chat } from "@kodama/chat";
+import { click, fill, room, showInChat } from "@kodama/chat/testing";
 import { act, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { click, fill, showInChat } from "../../../../packages/react/test/show";
-import { room } from "../../../../packages/react/test/values";
 import { KeywordSetting } from "./KeywordSetting";
 import { applyLargeChannelDefault } from "./largeChannels";
 import { PauseSetting } from "./PauseSetting";

@@ -1,6 +1,6 @@
+import { room } from "@kodama/chat/testing";
 import type { Room } from "@kodama/client";
 import { expect, test } from "vitest";
-import { room } from "../../../../packages/react/test/values";
 import { inboxCount } from "./badge";
 
 const MUTED = { notificationSettings: { level: "none" } } as const;

@@ -1,6 +1,7 @@
 // The service worker imports this module, so it must not import React.
+
+import { isMuted } from "@kodama/chat";
 import { isDirectMessage, type Room } from "@kodama/client";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
 
 /** Whether a room is shown as unread. A mention counts even in a muted room. */
 export function hasUnread(room: Room): boolean {

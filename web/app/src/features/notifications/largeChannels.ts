@@ -1,5 +1,5 @@
+import type { Chat } from "@kodama/chat";
 import type { NotificationLevel, NotificationSettings, Room } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
 
 /** A channel with more members is large. The server has the same limit. */
 export const LARGE_CHANNEL_MEMBERS = 100;

@@ -1,6 +1,6 @@
+import type { ChatStore } from "@kodama/chat";
 import type { Message } from "@kodama/client";
-import { usePreferences } from "@kodama/react/internal/browser/preferences";
-import type { ChatStore } from "@kodama/react/internal/chat/store/store";
+import { usePreferences } from "@kodama/ui/browser";
 import { playSound } from "./sound";
 import { whenAudible } from "./soundRules";
 

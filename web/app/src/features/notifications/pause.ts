@@ -1,4 +1,4 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
+import { useChatState } from "@kodama/chat";
 import { useEffect, useState } from "react";
 
 const MAX_TIMER_MS = 2 ** 31 - 1;

@@ -1,7 +1,6 @@
 import type { KodamaApi } from "@kodama/client";
-import { parseRoute } from "@kodama/react/internal/browser/routes";
-import { readStorage, WORKER_CACHE, writeStorage } from "@kodama/react/internal/browser/storage";
-import type { Language } from "@kodama/react/internal/i18n/i18n";
+import { parseRoute, readStorage, WORKER_CACHE, writeStorage } from "@kodama/ui/browser";
+import type { Language } from "@kodama/ui/i18n";
 import { type CallAnswer, takeCallAnswer } from "../../browser/callAnswer";
 import { navigate } from "../../browser/router";
 

@@ -1,6 +1,5 @@
+import { type Chat, withUpdate } from "@kodama/chat";
 import type { RoomNotificationSettings } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { withUpdate } from "@kodama/react/internal/chat/store/rooms";
 
 /** Saves some of a room's notification settings, and keeps the others. */
 export async function changeRoomSettings(

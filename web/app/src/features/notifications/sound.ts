@@ -1,4 +1,4 @@
-import type { Sound } from "@kodama/react/internal/browser/preferences";
+import type { Sound } from "@kodama/ui/browser";
 
 let shared: AudioContext | undefined;
 

@@ -1,5 +1,5 @@
+import { message, OTHER, room, SELF } from "@kodama/chat/testing";
 import { expect, test } from "vitest";
-import { message, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import { isQuietHours, shouldPlaySound } from "./soundRules";
 
 const NOON = new Date("2026-01-15T03:00:00Z"); // in Tokyo

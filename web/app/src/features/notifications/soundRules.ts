@@ -1,4 +1,13 @@
 import {
+  type ChatState,
+  type ChatStore,
+  hasGroupMention,
+  isMuted,
+  isUnreadMention,
+  mentionsUser,
+} from "@kodama/chat";
+import { localTimeAt } from "@kodama/chat/users";
+import {
   isDirectMessage,
   type Message,
   type NotificationSettings,
@@ -6,14 +15,6 @@ import {
   type RoomNotificationSettings,
   type Self,
 } from "@kodama/client";
-import {
-  hasGroupMention,
-  isUnreadMention,
-  mentionsUser,
-} from "@kodama/react/internal/chat/store/mentions";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
-import type { ChatState, ChatStore } from "@kodama/react/internal/chat/store/store";
-import { localTimeAt } from "@kodama/react/internal/features/users/workingHours";
 import { defaultLevel, LARGE_CHANNEL_MEMBERS } from "./largeChannels";
 
 /** A mention that the server confirms later than this plays no sound. */

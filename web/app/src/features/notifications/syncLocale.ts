@@ -1,6 +1,6 @@
 import { type KodamaApi, ProblemError } from "@kodama/client";
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import type { Language } from "@kodama/react/internal/i18n/i18n";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
+import type { Language } from "@kodama/ui/i18n";
 
 const KEY = "kodama.locale";
 

@@ -1,4 +1,4 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
+import { useChatState } from "@kodama/chat";
 import { inboxCount } from "./badge";
 
 export function useInboxCount(): number {

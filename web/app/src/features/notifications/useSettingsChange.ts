@@ -1,6 +1,6 @@
+import { useChat } from "@kodama/chat";
 import type { KodamaApi, NotificationSettings } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useAction } from "@kodama/react/internal/requests/useAction";
+import { useAction } from "@kodama/ui/requests";
 
 /** Saves a part of the account's notification settings, and shows it once the server has it. */
 export function useSettingsChange() {

@@ -1,5 +1,5 @@
-import { isAttending } from "@kodama/react/internal/browser/page";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useChat, useChatState } from "@kodama/chat";
+import { isAttending } from "@kodama/ui/browser";
 import { useEffect } from "react";
 import { setTitleCount } from "../../browser/title";
 import { useInboxCount } from "./useInboxCount";

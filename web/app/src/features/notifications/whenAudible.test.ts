@@ -1,7 +1,7 @@
+import { createChatStore } from "@kodama/chat";
+import { member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import type { Message, NotificationSettings } from "@kodama/client";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { expect, test, vi } from "vitest";
-import { member, message, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import { whenAudible } from "./soundRules";
 
 function receive(change: Partial<Message>, blocked: readonly string[] = [], keywords?: string[]) {

@@ -1,6 +1,6 @@
+import { room } from "@kodama/chat/testing";
 import type { Room } from "@kodama/client";
 import { expect, test } from "vitest";
-import { room } from "../../../../packages/react/test/values";
 import { FakeServer } from "../../../test/fake-server";
 import { Backfill } from "./backfill";
 import { captureState } from "./storedState";

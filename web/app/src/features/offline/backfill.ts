@@ -1,7 +1,5 @@
+import { byActivity, type Chat, isMuted } from "@kodama/chat";
 import { isDirectMessage } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
-import { byActivity } from "@kodama/react/internal/chat/store/rooms";
 import { type Catalog, namedUsers } from "./rules";
 
 /** Without this pause, all members of a large room would look up each new author at once. */

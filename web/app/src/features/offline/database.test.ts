@@ -1,7 +1,7 @@
+import { member, message, OTHER, room, SELF } from "@kodama/chat/testing";
 import { type Message, promisifyRequest, type TimelineSnapshot } from "@kodama/client";
 import { IDBFactory, IDBObjectStore } from "fake-indexeddb";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { member, message, OTHER, room, SELF } from "../../../../packages/react/test/values";
 import {
   currentLease,
   OFFLINE_DATABASE,

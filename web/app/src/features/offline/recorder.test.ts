@@ -1,8 +1,8 @@
+import { Chat } from "@kodama/chat";
+import { member, message, room, SELF } from "@kodama/chat/testing";
 import { KodamaApi, type Self, type Welcome } from "@kodama/client";
-import { Chat } from "@kodama/react/internal/chat/chat";
 import { IDBFactory } from "fake-indexeddb";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { member, message, room, SELF } from "../../../../packages/react/test/values";
 import { currentLease, purgeOfflineCopy } from "../../browser/offlineLease";
 import { readCopy } from "./database";
 import { Recorder } from "./recorder";

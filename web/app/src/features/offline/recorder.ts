@@ -1,7 +1,6 @@
+import type { Chat } from "@kodama/chat";
 import type { Message, RoomChange, Self, TimelineSnapshot, Welcome } from "@kodama/client";
-import { onPageLeave } from "@kodama/react/internal/browser/pageLeave";
-import { contextOf, parseRoute } from "@kodama/react/internal/browser/routes";
-import type { Chat } from "@kodama/react/internal/chat/chat";
+import { contextOf, onPageLeave, parseRoute } from "@kodama/ui/browser";
 import { onLocationChange } from "../../browser/history";
 import { currentLease, leaseOf, purgeOfflineCopy, takeLease } from "../../browser/offlineLease";
 import { Backfill } from "./backfill";

@@ -1,5 +1,5 @@
+import { STORED_MESSAGES } from "@kodama/chat";
 import { type Message, mergeNewer, type TimelineSnapshot } from "@kodama/client";
-import { STORED_MESSAGES } from "@kodama/react/internal/chat/openingPage";
 import { filterMessages, messagesIn, type StoredState } from "./storedState";
 
 /* Decides what the offline copy may contain. Any tab can write, including one that is out of date. */

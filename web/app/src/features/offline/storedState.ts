@@ -1,7 +1,5 @@
+import { type Chat, keyOf, type ServerList } from "@kodama/chat";
 import type { FollowedThread, Message, Room, SavedMessage, User } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { keyOf } from "@kodama/react/internal/chat/store/messageCache";
-import type { ServerList } from "@kodama/react/internal/chat/store/serverList";
 
 /** The part of the offline copy that is not a timeline. A list is undefined if it was never loaded. */
 export interface StoredState {

@@ -1,12 +1,16 @@
+import { useChat, useChatState, useRoomTitle } from "@kodama/chat";
 import { isGroupMessage, type Room, type User } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import {
+  Button,
+  Dialog,
+  DialogActions,
+  DialogBody,
+  ErrorNotice,
+  Setting,
+  Switch,
+} from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useMemo, useState } from "react";
 import { navigate } from "../../browser/router";
 import { UserPicker } from "../users/UserPicker";

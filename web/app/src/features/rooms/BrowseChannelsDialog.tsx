@@ -1,17 +1,20 @@
+import { useChat, usePermission } from "@kodama/chat";
+import { InlineText } from "@kodama/chat/content";
 import type { Channel } from "@kodama/client";
-import { useChat, usePermission } from "@kodama/react/internal/chat/context";
-import { InlineText } from "@kodama/react/internal/content/InlineText";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useSearch } from "@kodama/react/internal/requests/useSearch";
-import { nameComparator } from "@kodama/react/internal/text/collation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Link } from "@kodama/react/internal/ui/Link";
-import { LIST_ITEM, useListNavigation } from "@kodama/react/internal/ui/listNavigation";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Spinner } from "@kodama/react/internal/ui/Spinner";
+import {
+  Button,
+  Dialog,
+  DialogBody,
+  Empty,
+  ErrorNotice,
+  LIST_ITEM,
+  Link,
+  Spinner,
+  useListNavigation,
+} from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useSearch } from "@kodama/ui/requests";
+import { nameComparator } from "@kodama/ui/text";
 import { Hash, Plus } from "lucide-react";
 import { useCallback, useState } from "react";
 import { navigate } from "../../browser/router";

@@ -1,19 +1,19 @@
+import { useChat, useChatState, useIsGuest, usePermission } from "@kodama/chat";
+import { openDirect } from "@kodama/chat/users";
 import type { NewRoom, User } from "@kodama/client";
 import {
-  useChat,
-  useChatState,
-  useIsGuest,
-  usePermission,
-} from "@kodama/react/internal/chat/context";
-import { openDirect } from "@kodama/react/internal/features/users/openDirect";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+  Button,
+  Dialog,
+  DialogActions,
+  DialogBody,
+  ErrorNotice,
+  Field,
+  Setting,
+  Switch,
+} from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/ui/text";
 import { type FormEvent, useState } from "react";
 import { navigate } from "../../browser/router";
 import { useChannelNamed } from "../channels/useChannelNamed";

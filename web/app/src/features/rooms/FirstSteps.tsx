@@ -1,8 +1,7 @@
-import { useChat, useIsGuest, usePermission } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { useChat, useIsGuest, usePermission } from "@kodama/chat";
+import { Button, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { type ReactNode, Suspense, useState } from "react";
 import { Greeting } from "./Greeting";
 

@@ -1,5 +1,4 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { byActivity } from "@kodama/react/internal/chat/store/rooms";
+import { byActivity, useChat, useChatState } from "@kodama/chat";
 import { useEffect, useState } from "react";
 import { RoomItem } from "./RoomItem";
 import { visitedOf } from "./sidebarLayout";

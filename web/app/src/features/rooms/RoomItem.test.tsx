@@ -1,10 +1,7 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { member, message, room, SELF, showInChat } from "@kodama/chat/testing";
 import { render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../packages/react/test/show";
-import { member, message, room, SELF } from "../../../../packages/react/test/values";
 import { RoomItem } from "./RoomItem";
 
 function showUnreadRoom(membersCount: number, userId: string) {

@@ -1,24 +1,11 @@
+import { isMuted, titleMembers, useChatState, useName, useOnline, useRoomName } from "@kodama/chat";
+import { useHasDraft } from "@kodama/chat/drafts";
+import { Preview, Time } from "@kodama/chat/rooms";
+import { StatusBadge } from "@kodama/chat/users";
 import { isGroupMessage, type Room } from "@kodama/client";
-import { useWidth } from "@kodama/react/internal/browser/page";
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
-import {
-  titleMembers,
-  useName,
-  useOnline,
-  useRoomName,
-} from "@kodama/react/internal/chat/store/names";
-import { useHasDraft } from "@kodama/react/internal/features/drafts/hooks";
-import { Preview, Time } from "@kodama/react/internal/features/rooms/LastMessage";
-import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { AvatarStack } from "@kodama/react/internal/ui/AvatarStack";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
-import { userColor } from "@kodama/react/internal/ui/userColor";
+import { Avatar, AvatarStack, cx, LIST_ITEM, Link, userColor } from "@kodama/ui";
+import { type Route, useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Archive, BellOff, Hash, Lock, Pencil, Phone } from "lucide-react";
 import { memo } from "react";
 

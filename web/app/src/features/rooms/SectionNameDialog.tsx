@@ -1,8 +1,8 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import { isRoomName } from "@kodama/react/internal/text/validation";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { useChat } from "@kodama/chat";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
+import { isRoomName } from "@kodama/ui/text";
 import { useState } from "react";
 import { changeLayout, type LayoutChange } from "./sidebarChanges";
 import { useSidebarLayout } from "./sidebarLayout";

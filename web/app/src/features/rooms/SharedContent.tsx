@@ -1,5 +1,5 @@
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { useLoad } from "@kodama/ui/requests";
+import { textDirection } from "@kodama/ui/text";
 import { useEffect, useState } from "react";
 import { clearSharedText, joinSharedText, sharedText } from "../../browser/shareTarget";
 import { clearShare, loadShare } from "../../browser/workerStorage";

@@ -1,8 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 
 export const MAX_TOPIC_LENGTH = 250;

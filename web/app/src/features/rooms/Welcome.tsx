@@ -1,5 +1,5 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { lazyPage, withTexts } from "@kodama/react/internal/ui/lazy";
+import { useChatState } from "@kodama/chat";
+import { lazyPage, withTexts } from "@kodama/ui";
 import type { ReactNode } from "react";
 
 const FirstSteps = lazyPage(withTexts(() => import("./FirstSteps")));

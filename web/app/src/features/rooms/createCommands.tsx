@@ -1,5 +1,5 @@
-import type { Command, CommandContext } from "@kodama/react/internal/commands/command";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import type { Command, CommandContext } from "@kodama/chat/commands";
+import { lazyComponent } from "@kodama/ui";
 import { Compass, Hash, UserRound } from "lucide-react";
 
 const BrowseChannelsDialog = lazyComponent(() => import("./BrowseChannelsDialog"));

@@ -1,9 +1,8 @@
+import { isMuted, markRoomsRead } from "@kodama/chat";
+import type { Command, CommandContext } from "@kodama/chat/commands";
 import { isGroupMessage, type Room, type RoomNotificationSettings } from "@kodama/client";
-import { pathOf } from "@kodama/react/internal/browser/routes";
-import { markRoomsRead } from "@kodama/react/internal/chat/store/markAsRead";
-import { isMuted } from "@kodama/react/internal/chat/store/muted";
-import type { Command, CommandContext } from "@kodama/react/internal/commands/command";
-import { copyToClipboard } from "@kodama/react/internal/ui/clipboard";
+import { copyToClipboard } from "@kodama/ui";
+import { pathOf } from "@kodama/ui/browser";
 import {
   Bell,
   BellOff,

@@ -1,8 +1,7 @@
+import { type Chat, createChatStore } from "@kodama/chat";
+import { SELF } from "@kodama/chat/testing";
 import { ProblemError, type SidebarLayout } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { expect, test, vi } from "vitest";
-import { SELF } from "../../../../packages/react/test/values";
 import {
   changeLayout,
   deleteSection,

@@ -1,6 +1,5 @@
+import { type Chat, perChat } from "@kodama/chat";
 import { ProblemError, type SidebarLayout, type SidebarSection } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { perChat } from "@kodama/react/internal/chat/perChat";
 import { layoutOf } from "./sidebarLayout";
 
 /** Identifies sections by name, so that it also applies to a layout that another device has changed. */

@@ -1,9 +1,6 @@
+import { type Chat, type ChatPlugin, fetchState, perChat, useChat } from "@kodama/chat";
 import type { SidebarLayout } from "@kodama/client";
-import { clearStorage, readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import type { Chat, ChatPlugin } from "@kodama/react/internal/chat/chat";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { perChat } from "@kodama/react/internal/chat/perChat";
-import { fetchState } from "@kodama/react/internal/chat/store/stateBatch";
+import { clearStorage, readStorage, writeStorage } from "@kodama/ui/browser";
 import { createStore, useStore } from "zustand";
 
 const PREFIX = "kodama.sidebar.";

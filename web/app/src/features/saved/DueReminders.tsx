@@ -1,6 +1,5 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { useChat, useServerList } from "@kodama/chat";
+import { lazyComponent } from "@kodama/ui";
 import { Suspense } from "react";
 
 const ReminderBanner = lazyComponent(() => import("./ReminderBanner"));

@@ -1,6 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import TimeDialog from "@kodama/react/internal/requests/TimeDialog";
-import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
+import { TextAreaField } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { TimeDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 import type { Reminder } from "./parseReminder";
 

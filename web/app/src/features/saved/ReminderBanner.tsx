@@ -1,13 +1,8 @@
+import { useChat, useServerList } from "@kodama/chat";
+import { Excerpt, routeOf, setReminder } from "@kodama/chat/messages";
 import type { Message } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
-import { Excerpt } from "@kodama/react/internal/features/messages/Excerpt";
-import { routeOf } from "@kodama/react/internal/features/messages/navigation";
-import { setReminder } from "@kodama/react/internal/features/messages/reminders";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { focusPage } from "@kodama/react/internal/ui/focus";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { focusPage, IconButton, Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
 import { ReminderButton } from "./ReminderButton";
 

@@ -1,12 +1,9 @@
 import type { Message } from "@kodama/client";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { IconButton, lazyComponent } from "@kodama/ui";
 import { AlarmClock } from "lucide-react";
 import { Suspense, useState } from "react";
 
-const ReminderDialog = lazyComponent(
-  () => import("@kodama/react/internal/features/messages/dialogs/ReminderDialog"),
-);
+const ReminderDialog = lazyComponent(() => import("@kodama/chat/messages/ReminderDialog"));
 
 /** Opens the reminder dialog. The dialog keeps its message if `message` changes meanwhile. */
 export function ReminderButton({

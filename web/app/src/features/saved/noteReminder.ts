@@ -1,9 +1,7 @@
+import { type Chat, perChat } from "@kodama/chat";
+import { setReminder } from "@kodama/chat/messages";
 import { type Message, randomUuid } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { perChat } from "@kodama/react/internal/chat/perChat";
-import { setReminder } from "@kodama/react/internal/features/messages/reminders";
-import { dates } from "@kodama/react/internal/i18n/dates";
-import { currentTranslator, useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { currentTranslator, dates, useLanguage } from "@kodama/ui/i18n";
 
 /** The server stores a message after it has accepted it. These are the waits between the lookups. */
 const LOOKUP_DELAYS_MS = [0, 100, 300, 1_000, 3_000];

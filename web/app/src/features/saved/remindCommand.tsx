@@ -1,5 +1,5 @@
-import type { Command } from "@kodama/react/internal/commands/command";
-import { MAX_AHEAD_MS } from "@kodama/react/internal/requests/TimeDialog";
+import type { Command } from "@kodama/chat/commands";
+import { MAX_AHEAD_MS } from "@kodama/ui/requests";
 import { AlarmClock } from "lucide-react";
 import { NoteReminderDialog } from "./NoteReminderDialog";
 import { remindOfNote } from "./noteReminder";

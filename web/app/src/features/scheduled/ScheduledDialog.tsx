@@ -1,11 +1,10 @@
+import { useChat, useChatState } from "@kodama/chat";
+import { MessageField } from "@kodama/chat/input";
+import { scheduledOf } from "@kodama/chat/scheduled";
 import { ProblemError, type ScheduledMessage, type ScheduledMessageUpdate } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { MessageField } from "@kodama/react/internal/features/input/MessageField";
-import { scheduledOf } from "@kodama/react/internal/features/scheduled/scheduledList";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import TimeDialog from "@kodama/react/internal/requests/TimeDialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog, TimeDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 
 export type Action = "edit" | "reschedule" | "delete";

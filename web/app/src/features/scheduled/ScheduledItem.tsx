@@ -1,14 +1,10 @@
+import { useCachedMessage, useChatState, useRoomTitle } from "@kodama/chat";
+import { usePlainText } from "@kodama/chat/content";
+import { Excerpt } from "@kodama/chat/messages";
 import type { MessageRef, Room, ScheduledMessage } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useRoomTitle } from "@kodama/react/internal/chat/store/names";
-import { useCachedMessage } from "@kodama/react/internal/chat/store/useCachedMessage";
-import { usePlainText } from "@kodama/react/internal/content/useSummary";
-import { Excerpt } from "@kodama/react/internal/features/messages/Excerpt";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { textDirection } from "@kodama/react/internal/text/textDirection";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { Button, Link } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { textDirection } from "@kodama/ui/text";
 import { useId } from "react";
 import type { Action } from "./ScheduledDialog";
 

@@ -1,8 +1,7 @@
+import { useChat, useServerList } from "@kodama/chat";
+import { scheduledOf } from "@kodama/chat/scheduled";
 import type { ScheduledMessage } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useServerList } from "@kodama/react/internal/chat/store/serverList";
-import { scheduledOf } from "@kodama/react/internal/features/scheduled/scheduledList";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { ServerListView } from "../messages/ServerListView";
 import { type Action, ScheduledDialog } from "./ScheduledDialog";

@@ -1,15 +1,14 @@
-import type { Room } from "@kodama/client";
 import {
   type Command,
   type CommandContext,
   isAvailable,
   runCommand,
-} from "@kodama/react/internal/commands/command";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { loadLanguage, translator, useCurrentLanguage } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
-import { SHORTCUTS } from "@kodama/react/internal/ui/shortcuts";
+  useCommandContext,
+} from "@kodama/chat/commands";
+import type { Room } from "@kodama/client";
+import { LIST_ITEM, SHORTCUTS } from "@kodama/ui";
+import { loadLanguage, translator, useCurrentLanguage } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { KeyCombo } from "../../commands/KeyCombo";
 import { matchCommands } from "../../commands/matchCommands";
 import { ResultGroup, ROW_CLASSES } from "./RoomResults";

@@ -1,7 +1,6 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { type Translate, useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { useChatState } from "@kodama/chat";
+import { cx } from "@kodama/ui";
+import { type Translate, useDates, useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
 import { isCommitted, isComplete, SUGGESTED_FILTERS, withFilter } from "./filters";
 import { type QueryTerm, withoutTerm } from "./queryParser";

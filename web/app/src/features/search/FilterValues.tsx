@@ -1,17 +1,17 @@
+import {
+  byActivity,
+  matchRooms,
+  nameOfRoom,
+  roomSearchTerm,
+  useChat,
+  useChatState,
+} from "@kodama/chat";
+import { UserBadge } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { matchRooms } from "@kodama/react/internal/chat/store/matchRooms";
-import { nameOfRoom, roomSearchTerm } from "@kodama/react/internal/chat/store/names";
-import { byActivity } from "@kodama/react/internal/chat/store/rooms";
-import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useToday } from "@kodama/react/internal/i18n/today";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useSearch } from "@kodama/react/internal/requests/useSearch";
-import { matchRank } from "@kodama/react/internal/text/fold";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { Avatar, LIST_ITEM } from "@kodama/ui";
+import { useDates, useT, useToday } from "@kodama/ui/i18n";
+import { LoadStatus, useSearch } from "@kodama/ui/requests";
+import { matchRank } from "@kodama/ui/text";
 import {
   Bookmark,
   CalendarDays,

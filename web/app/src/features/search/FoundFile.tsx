@@ -1,7 +1,6 @@
 import type { Attachment, FileMatch } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
-import { plainName } from "@kodama/react/internal/ui/FileName";
+import { plainName } from "@kodama/ui";
+import { useFormatSize, useT } from "@kodama/ui/i18n";
 import { FileThumbnail } from "../attachments/FileThumbnail";
 import { fileTypeOf } from "./fileType";
 import { Highlighted } from "./Highlighted";

@@ -1,7 +1,5 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { pathOf } from "@kodama/react/internal/browser/routes";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { previewItem } from "@kodama/react/internal/ui/listNavigation";
+import { cx, previewItem } from "@kodama/ui";
+import { pathOf, useWidth } from "@kodama/ui/browser";
 import type { MouseEvent } from "react";
 import { type Selection, withContext } from "../listdetail/selection";
 import type { Hit, HitGroup } from "./results";

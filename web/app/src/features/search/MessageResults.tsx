@@ -1,10 +1,8 @@
+import { useChat, useChatState } from "@kodama/chat";
 import { NetworkError } from "@kodama/client";
-import { useHasNetwork } from "@kodama/react/internal/browser/page";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Empty } from "@kodama/react/internal/ui/Notice";
-import { Spinner } from "@kodama/react/internal/ui/Spinner";
+import { Button, Empty, Spinner } from "@kodama/ui";
+import { useHasNetwork } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { SearchX } from "lucide-react";
 import { useEffect, useId, useRef } from "react";
 import { useStore } from "zustand";

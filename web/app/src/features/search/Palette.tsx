@@ -1,10 +1,13 @@
 import type { Room as RoomValue } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isComposing } from "@kodama/react/internal/ui/composing";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { LIST_ITEM, useListNavigation } from "@kodama/react/internal/ui/listNavigation";
-import { keyComboOf } from "@kodama/react/internal/ui/shortcuts";
+import {
+  isComposing,
+  keyComboOf,
+  LIST_ITEM,
+  Loading,
+  lazyComponent,
+  useListNavigation,
+} from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Search } from "lucide-react";
 import {
   type KeyboardEvent,

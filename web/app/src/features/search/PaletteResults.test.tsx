@@ -1,11 +1,9 @@
-import { tabId } from "@kodama/react/internal/browser/tabId";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { room, SELF } from "@kodama/chat/testing";
+import { tabId } from "@kodama/ui/browser";
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { room, SELF } from "../../../../packages/react/test/values";
 import PaletteResults from "./PaletteResults";
 
 test("finds a global shortcut by the name of its bot, and runs it", async () => {

@@ -1,14 +1,14 @@
-import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
+import { useChat } from "@kodama/chat";
 import {
   runBotShortcut,
+  ShortcutLabel,
   shortcutKey,
-} from "@kodama/react/internal/features/integrations/bots/botShortcuts";
-import { ShortcutLabel } from "@kodama/react/internal/features/integrations/bots/ShortcutLabel";
-import { useGlobalShortcuts } from "@kodama/react/internal/features/integrations/bots/useGlobalShortcuts";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+  useGlobalShortcuts,
+} from "@kodama/chat/integrations";
+import type { Room } from "@kodama/client";
+import { LIST_ITEM } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus } from "@kodama/ui/requests";
 import { Zap } from "lucide-react";
 import { MATCH } from "../../commands/matchCommands";
 import { CommandResults, useCommandMatches } from "./CommandResults";

@@ -1,7 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { useChat } from "@kodama/chat";
+import { Button, IconButton, LIST_ITEM } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { History, X } from "lucide-react";
 import { useStore } from "zustand";
 import { searchOf } from "./plugin";

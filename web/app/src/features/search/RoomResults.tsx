@@ -1,19 +1,18 @@
+import {
+  byActivity,
+  matchRooms,
+  nameOfRoom,
+  useChat,
+  useChatState,
+  useIsManaged,
+  useOnline,
+} from "@kodama/chat";
+import { AccountBadge, openDirect } from "@kodama/chat/users";
 import { type Channel, isGroupMessage, type Room, type User } from "@kodama/client";
-import { useChat, useChatState, useIsManaged } from "@kodama/react/internal/chat/context";
-import { matchRooms } from "@kodama/react/internal/chat/store/matchRooms";
-import { nameOfRoom, useOnline } from "@kodama/react/internal/chat/store/names";
-import { byActivity } from "@kodama/react/internal/chat/store/rooms";
-import { openDirect } from "@kodama/react/internal/features/users/openDirect";
-import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useSearch } from "@kodama/react/internal/requests/useSearch";
-import { fold } from "@kodama/react/internal/text/fold";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Avatar, Button, ErrorNotice, LIST_ITEM } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useSearch } from "@kodama/ui/requests";
+import { fold } from "@kodama/ui/text";
 import { Hash } from "lucide-react";
 import { type ComponentType, type ReactNode, useCallback, useRef, useState } from "react";
 import { flushSync } from "react-dom";

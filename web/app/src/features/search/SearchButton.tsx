@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { IS_APPLE } from "@kodama/react/internal/ui/shortcuts";
+import { cx, IS_APPLE } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Search } from "lucide-react";
 
 /** Opens the command palette. Only its icon shows while the sidebar is collapsed. */

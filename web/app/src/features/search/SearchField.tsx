@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isComposing } from "@kodama/react/internal/ui/composing";
+import { useChat } from "@kodama/chat";
+import { isComposing } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft, Search, X } from "lucide-react";
 import type { Ref } from "react";
 import { useStore } from "zustand";

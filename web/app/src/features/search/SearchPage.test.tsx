@@ -1,12 +1,10 @@
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { message, room, SELF } from "@kodama/chat/testing";
 import type { SearchResultPage } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
 import { render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { afterEach, expect, test, vi } from "vitest";
-import { until } from "../../../../packages/react/test/until";
-import { message, room, SELF } from "../../../../packages/react/test/values";
+import { until } from "../../../../testing/until";
 import { SearchPage } from "./SearchPage";
 
 const PDF = { fileId: "1", name: "may.pdf", contentType: "application/pdf", size: 9 };

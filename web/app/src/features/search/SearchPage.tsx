@@ -1,9 +1,7 @@
-import type { RoomRoute } from "@kodama/react/internal/browser/routes";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { useListNavigation } from "@kodama/react/internal/ui/listNavigation";
+import { useChat } from "@kodama/chat";
+import { Loading, lazyComponent, useListNavigation } from "@kodama/ui";
+import type { RoomRoute } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { type ComponentType, Suspense, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { type DetailProps, ListDetail } from "../listdetail/ListDetail";

@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { useChat } from "@kodama/chat";
+import { SegmentedControl } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useStore } from "zustand";
 import { searchOf } from "./plugin";
 import { FILE_TYPES, type FileType, type SearchView } from "./view";

@@ -1,6 +1,6 @@
+import { useMentionedUsers } from "@kodama/chat/content";
+import { plainTextTest, useParser } from "@kodama/chat/markdown";
 import type { SearchResult } from "@kodama/client";
-import { useMentionedUsers } from "@kodama/react/internal/content/useMentionedUsers";
-import { plainTextTest, useParser } from "@kodama/react/internal/markdown/parse";
 import { useMemo } from "react";
 
 type Found = Pick<SearchResult, "content" | "mentions" | "matches">;

@@ -1,4 +1,4 @@
-import type { Key } from "@kodama/react/internal/i18n/i18n";
+import type { Key } from "@kodama/ui/i18n";
 import { type Filter, formatFilter, QUOTE } from "./query";
 import { KINDS, type QueryTerm, toServerQuery } from "./queryParser";
 import type { SearchView } from "./view";

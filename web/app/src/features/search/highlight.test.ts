@@ -1,4 +1,4 @@
-import { loadParser, parseWithSource } from "@kodama/react/internal/markdown/parse";
+import { loadParser, parseWithSource } from "@kodama/chat/markdown";
 import { beforeAll, describe, expect, it, test } from "vitest";
 import { highlightedExcerpt, highlightedName, highlightedSnippet } from "./highlight";
 

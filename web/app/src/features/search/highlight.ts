@@ -1,6 +1,6 @@
+import type { ParsedText, Range } from "@kodama/chat/markdown";
 import type { FileMatch, SearchResult } from "@kodama/client";
-import type { ParsedText, Range } from "@kodama/react/internal/markdown/tree";
-import { matchRanges } from "@kodama/react/internal/text/fold";
+import { matchRanges } from "@kodama/ui/text";
 import { parseQuery } from "./queryParser";
 
 /** Only this many characters of a text are examined. */

@@ -1,3 +1,4 @@
+import { message, SELF } from "@kodama/chat/testing";
 import {
   NetworkError,
   ProblemError,
@@ -5,7 +6,6 @@ import {
   type SearchResultPage,
 } from "@kodama/client";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { message, SELF } from "../../../../packages/react/test/values";
 import { MessageSearch } from "./messageSearch";
 
 interface SearchRequest {

@@ -1,5 +1,4 @@
-import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
-import { perChat } from "@kodama/react/internal/chat/perChat";
+import { type ChatPlugin, perChat } from "@kodama/chat";
 import { MessageSearch } from "./messageSearch";
 
 export const searchOf = perChat(

@@ -1,5 +1,5 @@
+import { routeOf } from "@kodama/chat/messages";
 import type { Attachment, SearchResult } from "@kodama/client";
-import { routeOf } from "@kodama/react/internal/features/messages/navigation";
 import type { Item } from "../listdetail/selection";
 import { fileTypeOf } from "./fileType";
 import type { FileType } from "./view";

@@ -1,5 +1,5 @@
 import type { SearchResult } from "@kodama/client";
-import { matchRanges } from "@kodama/react/internal/text/fold";
+import { matchRanges } from "@kodama/ui/text";
 import { useMemo } from "react";
 import { useStore } from "zustand";
 import type { MessageSearch } from "./messageSearch";

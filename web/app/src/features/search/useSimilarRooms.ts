@@ -1,10 +1,8 @@
+import { byActivity, nameOfRoom, useChat } from "@kodama/chat";
 import type { Channel, Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { nameOfRoom } from "@kodama/react/internal/chat/store/names";
-import { byActivity } from "@kodama/react/internal/chat/store/rooms";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { matchesWithTypo } from "@kodama/react/internal/text/typo";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
+import { matchesWithTypo } from "@kodama/ui/text";
 
 /** The halves of a shorter name match too many channels. */
 const MIN_SERVER_LENGTH = 6;

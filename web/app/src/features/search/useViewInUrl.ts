@@ -1,4 +1,4 @@
-import { parseRoute, pathOf } from "@kodama/react/internal/browser/routes";
+import { parseRoute, pathOf } from "@kodama/ui/browser";
 import { useCallback, useEffectEvent, useLayoutEffect, useRef } from "react";
 import { currentAddress, onLocationChange } from "../../browser/history";
 import type { MessageSearch } from "./messageSearch";

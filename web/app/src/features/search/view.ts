@@ -1,4 +1,4 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
+import type { Route } from "@kodama/ui/browser";
 
 export const FILE_TYPES = [
   "all",

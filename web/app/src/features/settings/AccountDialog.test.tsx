@@ -1,7 +1,7 @@
+import { click, fill, showInChat } from "@kodama/chat/testing";
 import { ProblemError } from "@kodama/client";
 import { screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { click, fill, showInChat } from "../../../../packages/react/test/show";
 import { AccountDialog } from "./AccountDialog";
 import { EmailVerification } from "./EmailVerification";
 

@@ -1,13 +1,8 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { isUsername } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { useChat, useChatState } from "@kodama/chat";
+import { Button, Dialog, DialogBody, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { isUsername } from "@kodama/ui/text";
 import { type FormEvent, useState } from "react";
 import { describeCodes } from "../../requests/describeCodes";
 import { loadReauthentication } from "../signin/reauthentication";

@@ -1,10 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { EmailAddress } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Field } from "@kodama/ui";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 import { describeCodes } from "../../requests/describeCodes";
 import { proofWithoutPassword } from "../signin/passkeys";

@@ -1,9 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { useChat } from "@kodama/chat";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useEffect, useState } from "react";
 import { describeCodes } from "../../requests/describeCodes";
 

@@ -1,21 +1,18 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
+import { useCanAdminister, useChat, useChatState } from "@kodama/chat";
+import { usePlainText } from "@kodama/chat/content";
+import { ProfileDialog, UserBadge } from "@kodama/chat/users";
 import {
-  setPreferences,
-  usePreferences,
-  usePrefersRichText,
-} from "@kodama/react/internal/browser/preferences";
-import { useCanAdminister, useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { usePlainText } from "@kodama/react/internal/content/useSummary";
-import { ProfileDialog } from "@kodama/react/internal/features/users/ProfileDialog";
-import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { chooseLanguage, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { hasKeyboard } from "@kodama/react/internal/ui/focus";
-import { Link } from "@kodama/react/internal/ui/Link";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
-import { Setting, SettingGroup } from "@kodama/react/internal/ui/Setting";
+  Avatar,
+  Button,
+  hasKeyboard,
+  Link,
+  SegmentedControl,
+  Setting,
+  SettingGroup,
+} from "@kodama/ui";
+import { setPreferences, usePreferences, usePrefersRichText, useWidth } from "@kodama/ui/browser";
+import { chooseLanguage, useLanguage, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog } from "@kodama/ui/requests";
 import { ChevronRight, ExternalLink } from "lucide-react";
 import { type ReactNode, useState } from "react";
 import { BASE } from "../../browser/base";

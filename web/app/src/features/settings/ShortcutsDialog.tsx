@@ -1,14 +1,15 @@
-import { usePreferences } from "@kodama/react/internal/browser/preferences";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { useCommandContext } from "@kodama/chat/commands";
 import {
+  Dialog,
+  DialogBody,
   FORMAT_SHORTCUTS,
   type FormatShortcut,
   SHORTCUTS,
   type Shortcut,
-} from "@kodama/react/internal/ui/shortcuts";
+} from "@kodama/ui";
+import { usePreferences } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { KeyCombo } from "../../commands/KeyCombo";
 
 /** Lists the keyboard shortcuts and the built-in slash commands. Pairs that differ only in direction share a line. */

@@ -1,8 +1,7 @@
-import type { Route } from "@kodama/react/internal/browser/routes";
-import { useCanAdminister } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { useCanAdminister } from "@kodama/chat";
+import { cx, Link } from "@kodama/ui";
+import type { Route } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { type LucideIcon, Shield, SlidersHorizontal, UsersRound } from "lucide-react";
 import type { ReactNode } from "react";
 import { useRoute } from "../../browser/router";

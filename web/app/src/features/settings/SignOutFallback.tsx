@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { useChat } from "@kodama/chat";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 
 /** Signs out when the settings page, and with it the app's confirmation dialog, cannot be loaded. */
 export function SignOutFallback() {

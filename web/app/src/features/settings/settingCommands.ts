@@ -1,6 +1,6 @@
-import { pathOf } from "@kodama/react/internal/browser/routes";
-import type { Command } from "@kodama/react/internal/commands/command";
-import type { PlainKey } from "@kodama/react/internal/i18n/format";
+import type { Command } from "@kodama/chat/commands";
+import { pathOf } from "@kodama/ui/browser";
+import type { PlainKey } from "@kodama/ui/i18n";
 import { Moon, SlidersHorizontal, Sun, SunMoon } from "lucide-react";
 import { revealInDialog, revealSetting } from "../../commands/reveal";
 import { type Theme, useTheme } from "../../theme/theme";

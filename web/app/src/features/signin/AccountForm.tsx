@@ -1,10 +1,8 @@
 import type { Registration } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { isDisplayName, isPassword, isUsername } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
+import { isDisplayName, isPassword, isUsername } from "@kodama/ui/text";
 import { KeyRound } from "lucide-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { NameFields } from "./NameFields";

@@ -1,4 +1,4 @@
-import { chooseLanguage, useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { chooseLanguage, useLanguage, useT } from "@kodama/ui/i18n";
 import { Languages } from "lucide-react";
 import type { ReactNode } from "react";
 import { BASE } from "../../browser/base";

@@ -1,9 +1,7 @@
 import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
-import { pathOf, type Route } from "@kodama/react/internal/browser/routes";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Link } from "@kodama/react/internal/ui/Link";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { Link, Loading, lazyComponent } from "@kodama/ui";
+import { pathOf, type Route } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { Suspense, useState } from "react";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";

@@ -6,10 +6,9 @@ import {
   type Session,
   type TwoFactorSetup,
 } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { canUsePasskeys, createPasskey } from "./passkeys";
 import { AuthenticatorSetup, RecoveryCodes } from "./security/TwoFactorSteps";

@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { AuthLayout } from "./AuthLayout";
 
 /** The page for an expired or invalid link, with the next step. */

@@ -6,14 +6,9 @@ import {
   type Session,
   type SignInOptions,
 } from "@kodama/client";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Loading } from "@kodama/ui";
+import { isolateName, Sentence, useCurrentLanguage, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { navigate } from "../../browser/router";
 import { duration } from "../../i18n/duration";

@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect, useRef } from "react";
 import { isKana, suggestUsername } from "./suggestUsername";
 

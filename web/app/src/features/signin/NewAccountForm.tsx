@@ -1,9 +1,8 @@
 import type { ConfirmedIdentity } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { isDisplayName, isUsername } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
+import { isDisplayName, isUsername } from "@kodama/ui/text";
 import { type FormEvent, useState } from "react";
 import { NameFields, type Names } from "./NameFields";
 

@@ -1,8 +1,7 @@
 import { KodamaApi, type Session } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { KeyRound } from "lucide-react";
 import { getPasskey } from "./passkeys";
 import { describeSignInError } from "./policy";

@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Eye, EyeOff } from "lucide-react";
 import { type ComponentProps, useState } from "react";
 

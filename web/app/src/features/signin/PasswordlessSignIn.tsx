@@ -1,11 +1,7 @@
 import { type IdentityProvider, KodamaApi, type Session } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { isolateName, Sentence, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { Building2, QrCode } from "lucide-react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
 import { navigate } from "../../browser/router";

@@ -1,9 +1,7 @@
 import type { KodamaApi } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction, useLoad } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 import { AuthLayout } from "./AuthLayout";
 import { PasswordField } from "./PasswordField";

@@ -1,9 +1,7 @@
 import { KodamaApi } from "@kodama/client";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Field } from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 
 /**

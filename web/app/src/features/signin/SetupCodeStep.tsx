@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Button, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { parseSetupCode } from "./setupCode";
 

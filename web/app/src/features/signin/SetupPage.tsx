@@ -1,8 +1,7 @@
 import { ProblemError, type Registration, type ServerInfo, type Session } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isRoomName, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Button, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { isRoomName, MAX_ROOM_NAME } from "@kodama/ui/text";
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useTeamName } from "../../browser/teamName";
 import { AccountForm } from "./AccountForm";

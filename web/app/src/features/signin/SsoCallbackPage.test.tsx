@@ -1,5 +1,5 @@
 import { KodamaApi, type Session } from "@kodama/client";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, expect, it, vi } from "vitest";

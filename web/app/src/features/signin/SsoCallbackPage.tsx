@@ -1,7 +1,7 @@
 import { type ConfirmedIdentity, KodamaApi, type Registration, type Session } from "@kodama/client";
-import { parseRoute } from "@kodama/react/internal/browser/routes";
-import { type Translate, useT } from "@kodama/react/internal/i18n/i18n";
-import { Spinner } from "@kodama/react/internal/ui/Spinner";
+import { Spinner } from "@kodama/ui";
+import { parseRoute } from "@kodama/ui/browser";
+import { type Translate, useT } from "@kodama/ui/i18n";
 import { useEffect, useRef, useState } from "react";
 import { navigate } from "../../browser/router";
 import { describeCodes } from "../../requests/describeCodes";

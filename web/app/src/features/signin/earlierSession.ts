@@ -1,5 +1,5 @@
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
-import type { ChatPlugin } from "@kodama/react/internal/chat/chat";
+import type { ChatPlugin } from "@kodama/chat";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
 
 const KEY = "kodama.hadSession";
 

@@ -1,7 +1,6 @@
 import { KodamaApi, ProblemError, type SignInOptions } from "@kodama/client";
-import type { Translate } from "@kodama/react/internal/i18n/i18n";
-import { describeError } from "@kodama/react/internal/requests/errors";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import type { Translate } from "@kodama/ui/i18n";
+import { describeError, useLoad } from "@kodama/ui/requests";
 
 export const DEFAULT_OPTIONS: SignInOptions = {
   ssoOnly: false,

@@ -1,5 +1,5 @@
 import type { EmailAddressChange, KodamaApi, ProviderCallback } from "@kodama/client";
-import { clearStorage, readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { clearStorage, readStorage, writeStorage } from "@kodama/ui/browser";
 import { hadSession } from "./earlierSession";
 import { takeSetupCode } from "./setupCode";
 

@@ -1,6 +1,4 @@
-import { fold } from "@kodama/react/internal/text/fold";
-import { toRomaji } from "@kodama/react/internal/text/romaji";
-import { isUsername } from "@kodama/react/internal/text/validation";
+import { fold, isUsername, toRomaji } from "@kodama/ui/text";
 
 /** The Hepburn spellings that differ from those of `toRomaji`. */
 const HEPBURN: Readonly<Record<string, string>> = {

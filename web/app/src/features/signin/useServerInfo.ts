@@ -1,5 +1,5 @@
 import { KodamaApi, type ServerInfo } from "@kodama/client";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useLoad } from "@kodama/ui/requests";
 import { useEffect, useState } from "react";
 import { fetchOrUsePrefetched } from "../../browser/prefetch";
 

@@ -1,11 +1,7 @@
 import { ProblemError, type Session } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Loading } from "@kodama/react/internal/ui/Loading";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, Field, Loading, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { type FormEvent, type ReactNode, Suspense, useCallback, useState } from "react";
 import { PasskeyButton } from "./PasskeyButton";
 import { canUsePasskeys } from "./passkeys";

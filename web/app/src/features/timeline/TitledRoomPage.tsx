@@ -1,7 +1,7 @@
+import { useChatState } from "@kodama/chat";
+import { RoomPage } from "@kodama/chat/timeline";
 import type { Room } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { RoomPage } from "@kodama/react/internal/features/timeline/Conversation";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { lazyComponent } from "@kodama/ui";
 import { type ComponentProps, Suspense } from "react";
 import { ConversationHeader } from "./ConversationHeader";
 

@@ -1,7 +1,6 @@
+import { click, fill, member, SELF, showInChat } from "@kodama/chat/testing";
 import { waitFor } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { click, fill, showInChat } from "../../../../packages/react/test/show";
-import { member, SELF } from "../../../../packages/react/test/values";
 import { StatusDialog } from "./StatusDialog";
 
 test.each([{}, { until: "2099-05-04T10:30:00.000Z" }])("an edit keeps the end %o", async (end) => {

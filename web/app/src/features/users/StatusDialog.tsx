@@ -1,11 +1,7 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Popover } from "@kodama/react/internal/ui/Popover";
+import { useChat, useChatState } from "@kodama/chat";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice, Popover } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { SmilePlus } from "lucide-react";
 import { type FormEvent, type ReactNode, useState } from "react";
 import { EXPIRY_OPTIONS, type ExpiryOption, expiryTime } from "./statusExpiry";

@@ -1,6 +1,6 @@
+import { jobOf } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { jobOf } from "@kodama/react/internal/features/users/jobOf";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
 
 /** The username and the job, which distinguish users with the same name. */
 export function UserCaption({

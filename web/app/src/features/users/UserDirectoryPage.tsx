@@ -1,10 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { byName } from "@kodama/react/internal/chat/store/members";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
-import { useListNavigation } from "@kodama/react/internal/ui/listNavigation";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { byName, useChat } from "@kodama/chat";
+import { Empty, useListNavigation } from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { isEmptyList, LoadStatus, usePages } from "@kodama/ui/requests";
 import { SearchX } from "lucide-react";
 import { type ReactNode, useCallback, useState } from "react";
 import { useDebounced } from "../../requests/useDebounced";

@@ -1,13 +1,9 @@
+import { useChatState, useOnline } from "@kodama/chat";
+import { ProfileButton, StatusBadge } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useOnline } from "@kodama/react/internal/chat/store/names";
-import { ProfileButton } from "@kodama/react/internal/features/users/ProfileButton";
-import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { Avatar, LIST_ITEM } from "@kodama/ui";
+import { useWidth } from "@kodama/ui/browser";
+import { isolateName, Sentence, useT } from "@kodama/ui/i18n";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { memo, useEffect, useState } from "react";
 import { UserCaption } from "./UserCaption";

@@ -1,10 +1,7 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { AccountBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { useChatState, useName } from "@kodama/chat";
+import { AccountBadge } from "@kodama/chat/users";
+import { Avatar, Button, ErrorNotice } from "@kodama/ui";
+import { useAction } from "@kodama/ui/requests";
 import { useId } from "react";
 
 /** A user in a dialog's list, with an optional button that removes them from that list. */

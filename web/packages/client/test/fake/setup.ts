@@ -1,8 +1,8 @@
 import { IDBKeyRange } from "fake-indexeddb";
 import { afterEach, beforeEach, vi } from "vitest";
+import { Random } from "../../../../testing/random.js";
 import { simulateTime } from "./clock.js";
 import { cleanUp } from "./harness.js";
-import { Random } from "./random.js";
 import { FakeServer } from "./server.js";
 
 // Browsers define this global. Each test creates a separate `indexedDB` per simulated browser.

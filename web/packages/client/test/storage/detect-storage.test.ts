@@ -1,5 +1,6 @@
 import { IDBFactory } from "fake-indexeddb";
 import { afterEach, expect, it, vi } from "vitest";
+import { FakeLockManager } from "../../../../testing/lock-manager.js";
 import {
   IndexedDbTokenStore,
   LeaseLocks,
@@ -10,7 +11,6 @@ import {
 } from "../../src/index.js";
 import { detectStorage } from "../../src/storage/detect-storage.js";
 import { atEnd, startServer } from "../fake/harness.js";
-import { FakeLockManager } from "../fake/lock-manager.js";
 
 afterEach(() => vi.unstubAllGlobals());
 

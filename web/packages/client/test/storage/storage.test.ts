@@ -1,5 +1,6 @@
 import { IDBFactory } from "fake-indexeddb";
 import { afterEach, describe, expect, it } from "vitest";
+import { FakeLockManager } from "../../../../testing/lock-manager.js";
 import {
   Database,
   IndexedDbOutboxStore,
@@ -13,7 +14,6 @@ import {
 } from "../../src/index.js";
 import { elapse } from "../fake/clock.js";
 import { until } from "../fake/harness.js";
-import { FakeLockManager } from "../fake/lock-manager.js";
 
 /** Each call simulates another tab. */
 const lockers: Record<string, () => () => Locks> = {

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
+import { Random } from "../../../../testing/random.js";
 import { liveEvents, NetworkError, ProblemError, StreamReader } from "../../src/index.js";
 import { StreamText } from "../../src/streams/stream-text.js";
 import { elapse } from "../fake/clock.js";
 import { atEnd, startServer, TestClient, until } from "../fake/harness.js";
-import { Random } from "../fake/random.js";
 
 /** Returns a reader that has fetched the text "a". */
 async function startReader() {

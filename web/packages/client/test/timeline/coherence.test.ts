@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
+import { Random } from "../../../../testing/random.js";
 import { fromWire } from "../../src/http/json.js";
 import { isInRoom, type Message, type Timeline } from "../../src/index.js";
 import { startServer, until, upTo } from "../fake/harness.js";
-import { Random } from "../fake/random.js";
 import { MemoryTimelineStore, Reader } from "../fake/reader.js";
 import type { FakeRoom } from "../fake/room.js";
 import type { FakeServer } from "../fake/server.js";

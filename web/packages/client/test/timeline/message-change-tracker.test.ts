@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, it } from "vitest";
+import { Random } from "../../../../testing/random.js";
 import { ChangeFeed, type ChangesFrame } from "../../src/changes/change-feed.js";
 import type { ChangePage, ChangeRange, Message, Timeline } from "../../src/index.js";
 import { MessageChangeTracker } from "../../src/timeline/message-change-tracker.js";
 import { elapse } from "../fake/clock.js";
 import { atEnd, startServer, TestClient, until } from "../fake/harness.js";
-import { Random } from "../fake/random.js";
 import type { FakeServer, OutboundFault } from "../fake/server.js";
 
 const ROOM = "r1";

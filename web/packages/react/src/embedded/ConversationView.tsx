@@ -1,18 +1,15 @@
+import { useChat, useChatState } from "@kodama/chat";
+import { CommandProvider } from "@kodama/chat/commands";
+import { Layers, MessageContexts } from "@kodama/chat/conversation";
+import { MessageDialogs } from "@kodama/chat/messages";
+import { Empty, Loading, usePortal } from "@kodama/ui";
+import { CoveredContext } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { Suspense, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
-import { CoveredContext } from "../browser/page";
-import { useChat, useChatState } from "../chat/context";
-import { CommandProvider } from "../commands/context";
-import { Layers } from "../conversation/Layers";
-import { MessageContexts } from "../conversation/MessageContexts";
-import { MessageDialogs } from "../features/messages/dialogs/MessageDialogs";
-import { useT } from "../i18n/i18n";
 import type { ConversationProps } from "../public/Conversation";
 import { useKodama } from "../public/context";
-import { useLoad } from "../requests/useLoad";
-import { Loading } from "../ui/Loading";
-import { Empty } from "../ui/Notice";
-import { usePortal } from "../ui/portal";
 import { RoomView } from "./RoomView";
 import { useLayerOwner } from "./useLayerOwner";
 

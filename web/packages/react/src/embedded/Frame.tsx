@@ -1,12 +1,9 @@
+import { ChatProvider } from "@kodama/chat";
+import { AvatarContext, Loading, PortalContext } from "@kodama/ui";
+import { directionOf, LanguageProvider, useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { type ReactNode, Suspense, useState } from "react";
-import { ChatProvider } from "../chat/context";
-import { LanguageProvider, useCurrentLanguage, useT } from "../i18n/i18n";
-import { directionOf } from "../i18n/languages";
 import { useKodama } from "../public/context";
 import { useConnection } from "../public/hooks";
-import { AvatarContext } from "../ui/avatars";
-import { Loading } from "../ui/Loading";
-import { PortalContext } from "../ui/portal";
 
 interface Props {
   /** Whether to explain why the chat is unavailable. One component in a page is enough. */

@@ -1,15 +1,11 @@
+import { useChatState, useRoomName } from "@kodama/chat";
+import { MoreRooms, Preview, Time } from "@kodama/chat/rooms";
 import type { Room } from "@kodama/client";
+import { Avatar, cx, Loading } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import type { ReactNode } from "react";
-import { useChatState } from "../chat/context";
-import { useRoomName } from "../chat/store/names";
-import { Preview, Time } from "../features/rooms/LastMessage";
-import MoreRooms from "../features/rooms/sidebar/MoreRooms";
-import { useT } from "../i18n/i18n";
 import { useRooms } from "../public/hooks";
 import type { RoomListProps } from "../public/RoomList";
-import { Avatar } from "../ui/Avatar";
-import { cx } from "../ui/classes";
-import { Loading } from "../ui/Loading";
 
 export default function RoomListView({ selected, onSelect, subtitle }: RoomListProps) {
   const t = useT();

@@ -1,18 +1,13 @@
+import { useChatState, useRoomName } from "@kodama/chat";
+import { MESSAGE_SLOTS, ThreadPane, Tools } from "@kodama/chat/conversation";
+import { RoomPage } from "@kodama/chat/timeline";
 import type { Room } from "@kodama/client";
+import { IconButton, Loading } from "@kodama/ui";
+import { CoveredContext, NavigationContext, type RoomRoute } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft } from "lucide-react";
 import { Suspense, use, useId, useRef, useState, useSyncExternalStore } from "react";
-import { NavigationContext } from "../browser/navigation";
-import { CoveredContext } from "../browser/page";
-import type { RoomRoute } from "../browser/routes";
-import { useChatState } from "../chat/context";
-import { useRoomName } from "../chat/store/names";
-import { MESSAGE_SLOTS, Tools } from "../conversation/messageSlots";
-import { ThreadPane } from "../conversation/ThreadPane";
-import { RoomPage } from "../features/timeline/Conversation";
-import { useT } from "../i18n/i18n";
 import type { ConversationProps } from "../public/Conversation";
-import { IconButton } from "../ui/Button";
-import { Loading } from "../ui/Loading";
 import { roomNavigation } from "./roomNavigation";
 
 /** One room. An open thread covers it. */

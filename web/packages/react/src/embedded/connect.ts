@@ -1,7 +1,7 @@
+import type { Chat } from "@kodama/chat";
+import { purgeSavedDrafts } from "@kodama/chat/drafts";
 import { KodamaApi, TokenSession, UnauthenticatedError } from "@kodama/client";
-import { embed, host } from "../browser/host";
-import type { Chat } from "../chat/chat";
-import { purgeSavedDrafts } from "../features/drafts/savedDrafts";
+import { embed, host } from "@kodama/ui/browser";
 import { createChat } from "./embeddedChat";
 import {
   erase,

@@ -1,9 +1,9 @@
+import { Chat, type ChatPlugin } from "@kodama/chat";
+import { uploadsPlugin } from "@kodama/chat/attachments";
+import { draftsOf, draftsPlugin } from "@kodama/chat/drafts";
+import { ephemeralPlugin } from "@kodama/chat/integrations";
 import type { Self, TokenSession } from "@kodama/client";
-import { clearStorage, readStorage, storageKeys, writeStorage } from "../browser/storage";
-import { Chat, type ChatPlugin } from "../chat/chat";
-import { uploadsPlugin } from "../features/attachments/plugin";
-import { draftsOf, draftsPlugin } from "../features/drafts/plugin";
-import { ephemeralPlugin } from "../features/integrations/bots/commandResponses";
+import { clearStorage, readStorage, storageKeys, writeStorage } from "@kodama/ui/browser";
 
 const widgetDraftPrefix = ({ client }: Chat) => `kodama.widget.${client.userId}.`;
 

@@ -1,6 +1,4 @@
-import { host } from "../browser/host";
-import { type Navigation, NO_NAVIGATION } from "../browser/navigation";
-import { pathOf, type Route } from "../browser/routes";
+import { host, type Navigation, NO_NAVIGATION, pathOf, type Route } from "@kodama/ui/browser";
 
 /** Navigates between the messages and threads of one room, in memory. Other rooms go to `openRoom`. */
 export function roomNavigation(roomId: string, openRoom: (roomId: string) => void): Navigation {

@@ -1,7 +1,7 @@
-import { lazyComponent } from "../ui/lazy";
+import { lazyComponent } from "@kodama/ui";
 
 // The provider loads this module in the browser. A page that uses only hooks loads no component.
-export { switchLanguage } from "../i18n/i18n";
+export { switchLanguage } from "@kodama/ui/i18n";
 export { connect, countUnsent, signOut } from "./connect";
 export { Frame } from "./Frame";
 

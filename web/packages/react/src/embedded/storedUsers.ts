@@ -1,3 +1,4 @@
+import { Chat } from "@kodama/chat";
 import {
   Database,
   IndexedDbTokenStore,
@@ -5,9 +6,7 @@ import {
   UnauthenticatedError,
   WebLocks,
 } from "@kodama/client";
-import { host } from "../browser/host";
-import { readStorage, storageKeys, writeStorage } from "../browser/storage";
-import { Chat } from "../chat/chat";
+import { host, readStorage, storageKeys, writeStorage } from "@kodama/ui/browser";
 import { PLUGINS } from "./embeddedChat";
 
 /**

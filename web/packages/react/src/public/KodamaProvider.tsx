@@ -1,3 +1,4 @@
+import type { Chat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
 import {
   type ComponentType,
@@ -7,7 +8,6 @@ import {
   useMemo,
   useState,
 } from "react";
-import type { Chat } from "../chat/chat";
 import { KodamaContext, type Runtime } from "./context.js";
 
 export interface KodamaProviderProps {

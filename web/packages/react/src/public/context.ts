@@ -1,6 +1,5 @@
+import type { Chat, Extensions } from "@kodama/chat";
 import { createContext, use } from "react";
-import type { Chat } from "../chat/chat";
-import type { Extensions } from "../chat/extensions";
 
 export type Runtime = typeof import("../embedded/runtime");
 

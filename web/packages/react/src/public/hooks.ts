@@ -1,3 +1,4 @@
+import { byActivity, type Chat, type ChatState, isMuted } from "@kodama/chat";
 import {
   isInRoom,
   type Message,
@@ -8,10 +9,6 @@ import {
   type User,
 } from "@kodama/client";
 import { useEffect, useMemo, useState, useSyncExternalStore } from "react";
-import type { Chat } from "../chat/chat";
-import { isMuted } from "../chat/store/muted";
-import { byActivity } from "../chat/store/rooms";
-import type { ChatState } from "../chat/store/store";
 import { useKodama } from "./context.js";
 
 /** `offline` follows a lost connection, which is retried. `signed_out` is final. */

@@ -1,6 +1,5 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider } from "@kodama/chat";
+import { useLanguage } from "@kodama/ui/i18n";
 import { fireEvent, render, screen, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
 import ApiKeysPage from "./ApiKeysPage";

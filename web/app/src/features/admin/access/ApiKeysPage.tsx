@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { ApiKey } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { SettingGroup } from "@kodama/react/internal/ui/Setting";
+import { Button, SettingGroup } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, LoadStatus, useLoad } from "@kodama/ui/requests";
 import { useId, useState } from "react";
 import { ConfigForm } from "../config/ConfigForm";
 import { ConfigQuantity } from "../config/ConfigQuantity";

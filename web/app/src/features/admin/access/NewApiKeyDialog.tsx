@@ -1,7 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { Field, Setting, Switch } from "@kodama/ui";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { duration } from "../../../i18n/duration";
 import { DurationSelect } from "../../../ui/DurationSelect";

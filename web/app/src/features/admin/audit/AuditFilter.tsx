@@ -1,6 +1,6 @@
 import type { AuditRange } from "@kodama/client";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { nameComparator } from "@kodama/react/internal/text/collation";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { nameComparator } from "@kodama/ui/text";
 import { type ReactNode, useId } from "react";
 import { ACTIONS } from "./actions";
 

@@ -1,8 +1,6 @@
+import { useName } from "@kodama/chat";
 import type { AuditEntry } from "@kodama/client";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { type Translate, useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { type Translate, useCurrentLanguage, useDates, useFormatSize, useT } from "@kodama/ui/i18n";
 import { duration } from "../../../i18n/duration";
 import { ACTIONS } from "./actions";
 import { FieldChange } from "./FieldChange";

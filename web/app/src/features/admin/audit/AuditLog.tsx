@@ -1,11 +1,8 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { AuditEntry, AuditPage, AuditRange } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { usePages } from "@kodama/react/internal/requests/usePages";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Empty, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadMore, useAction, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { downloadCsv } from "../../../browser/csv";
 import { useDebounced } from "../../../requests/useDebounced";

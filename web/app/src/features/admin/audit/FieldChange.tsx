@@ -1,7 +1,5 @@
 import type { AuditChange, AuditEntry } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { useCurrentLanguage, useDates, useFormatSize, useT } from "@kodama/ui/i18n";
 import { duration } from "../../../i18n/duration";
 import { ChannelName, RoomName, UserName, UserText } from "./names";
 import { RUNTIME_LABELS, RuntimeValue } from "./runtimeSettings";

@@ -1,7 +1,6 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { roomTitle, useName } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { roomTitle, useChat, useChatState, useName } from "@kodama/chat";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 
 export function UserName({ userId }: { readonly userId: string }) {
   const name = useName(userId);

@@ -1,7 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import type { PlainKey } from "@kodama/react/internal/i18n/format";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useChat } from "@kodama/chat";
+import { type PlainKey, useCurrentLanguage, useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { formatQuantity, parseQuantity } from "../config/quantities";
 import { allGroups } from "../permissions/allGroups";
 import { UserText } from "./names";

@@ -1,4 +1,4 @@
-import { translator } from "@kodama/react/internal/i18n/i18n";
+import { translator } from "@kodama/ui/i18n";
 import { expect, test } from "vitest";
 import { describeSettingChanges, type Formatters } from "./settingChanges";
 

@@ -1,4 +1,4 @@
-import type { Language, Translate } from "@kodama/react/internal/i18n/i18n";
+import type { Language, Translate } from "@kodama/ui/i18n";
 import { duration } from "../../../i18n/duration";
 import { formatRetention } from "../../compliance/RetentionField";
 

@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { SettingGroup } from "@kodama/react/internal/ui/Setting";
+import { ErrorNotice, SettingGroup } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { MeetingLinkForm } from "./MeetingLinkForm";
 import { RelaySection } from "./RelaySection";
 

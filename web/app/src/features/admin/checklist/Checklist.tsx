@@ -1,7 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button, buttonClass } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { Button, buttonClass, cx, Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Circle, CircleCheck, CircleMinus } from "lucide-react";
 import { type ReactNode, useId, useState } from "react";
 import { InviteButton } from "../../invitations/InviteButton";

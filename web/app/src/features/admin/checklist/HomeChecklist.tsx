@@ -1,5 +1,5 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
+import { useChatState } from "@kodama/chat";
+import { lazyComponent } from "@kodama/ui";
 import { Suspense } from "react";
 import { useDismissed } from "./choices";
 

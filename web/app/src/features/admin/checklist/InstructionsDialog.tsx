@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Button, Dialog, DialogActions, DialogBody } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { CopyField } from "../../../ui/CopyField";
 
 const EXAMPLES = {

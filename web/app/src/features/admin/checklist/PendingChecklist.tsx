@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { buttonClass, IconButton } from "@kodama/react/internal/ui/Button";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { buttonClass, IconButton, Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
 import { useEffect } from "react";
 import { InviteButton } from "../../invitations/InviteButton";

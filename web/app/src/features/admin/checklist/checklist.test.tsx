@@ -1,8 +1,7 @@
+import { member, SELF, showInChat } from "@kodama/chat/testing";
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
-import { showInChat } from "../../../../../packages/react/test/show";
-import { member, SELF } from "../../../../../packages/react/test/values";
 import { isLoopback } from "../../invitations/loopback";
 import { useDismissed } from "./choices";
 import { HomeChecklist } from "./HomeChecklist";

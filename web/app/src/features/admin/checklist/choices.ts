@@ -1,4 +1,4 @@
-import { readStorage, writeStorage } from "@kodama/react/internal/browser/storage";
+import { readStorage, writeStorage } from "@kodama/ui/browser";
 import { create } from "zustand";
 
 const KEY = "kodama.checklist";

@@ -1,5 +1,5 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useChat, useChatState } from "@kodama/chat";
+import { useLoad } from "@kodama/ui/requests";
 import { useDismissed } from "./choices";
 import { loadProgress, STEPS } from "./progress";
 

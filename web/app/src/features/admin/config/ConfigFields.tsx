@@ -1,8 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
-import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
+import { Field, IconButton, Setting, Switch, TextAreaField } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Lock, X } from "lucide-react";
 import type { ReactNode } from "react";
 import { useConfigForm, useConfigValue } from "./ConfigForm";

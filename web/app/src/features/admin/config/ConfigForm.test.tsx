@@ -1,8 +1,8 @@
+import { click, showInChat } from "@kodama/chat/testing";
 import { type ConfigSetting, ProblemError } from "@kodama/client";
 import { act, fireEvent, screen, within } from "@testing-library/react";
 import type { ReactElement } from "react";
 import { expect, test, vi } from "vitest";
-import { click, showInChat } from "../../../../../packages/react/test/show";
 import EmailPage from "./EmailPage";
 import SsoPage from "./SsoPage";
 

@@ -1,15 +1,13 @@
+import { useChat } from "@kodama/chat";
 import {
   type ConfigSetting,
   type ConfigValues,
   ProblemError,
   type ServerConfig,
 } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { createContext, type ReactNode, use, useState } from "react";
 import { SettingsForm } from "../SettingsForm";
 import { TeamSettingsContext } from "../settings/TeamSettings";

@@ -1,5 +1,5 @@
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { useId, useState } from "react";
 import { ConfigText, LockedNote } from "./ConfigFields";
 import { useConfigValue } from "./ConfigForm";

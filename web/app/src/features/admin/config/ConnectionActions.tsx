@@ -1,7 +1,7 @@
 import type { ConfigValues, ConnectionReport, LdapTestResult } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 import { CheckResult } from "../CheckResult";
 import { useConfigForm } from "./ConfigForm";

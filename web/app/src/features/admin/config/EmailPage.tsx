@@ -1,7 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { useChat } from "@kodama/chat";
+import { ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { ConfigSecret, ConfigSelect, ConfigText, MoreFields } from "./ConfigFields";
 import { ConfigForm, useConfigForm } from "./ConfigForm";

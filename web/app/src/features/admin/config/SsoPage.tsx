@@ -1,10 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { SettingGroup } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { Button, Field, SettingGroup } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 import { ProviderForm } from "./ProviderForm";
 

@@ -1,4 +1,4 @@
-import type { Language } from "@kodama/react/internal/i18n/i18n";
+import type { Language } from "@kodama/ui/i18n";
 
 /** The units of the server's settings, each with its name in `Intl.NumberFormat`. */
 const UNITS = {

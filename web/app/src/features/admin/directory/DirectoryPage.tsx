@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { SettingGroup } from "@kodama/react/internal/ui/Setting";
+import { useChat } from "@kodama/chat";
+import { SettingGroup } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { CopyField } from "../../../ui/CopyField";
 import { LdapForm } from "./LdapForm";

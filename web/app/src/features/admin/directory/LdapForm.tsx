@@ -1,5 +1,5 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useChat } from "@kodama/chat";
+import { useT } from "@kodama/ui/i18n";
 import {
   ConfigSecret,
   ConfigSelect,

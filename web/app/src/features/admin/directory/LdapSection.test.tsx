@@ -1,7 +1,7 @@
+import { click, showInChat } from "@kodama/chat/testing";
 import type { LdapSyncReport } from "@kodama/client";
 import { act, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { click, showInChat } from "../../../../../packages/react/test/show";
 import { LdapSection } from "./LdapSection";
 
 const STOPPED: LdapSyncReport = {

@@ -1,6 +1,5 @@
 import type { LdapSyncReport } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useDates, useT } from "@kodama/ui/i18n";
 
 /** The result of an LDAP sync or dry run. The server writes the details in English. */
 export function SyncReport({

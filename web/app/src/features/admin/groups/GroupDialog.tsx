@@ -1,10 +1,10 @@
+import { useChat } from "@kodama/chat";
 import type { Group } from "@kodama/client";
 import { ProblemError } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import { isRoomName, isUsername, MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
+import { isRoomName, isUsername, MAX_ROOM_NAME } from "@kodama/ui/text";
 import { useRef, useState } from "react";
 import { GroupRooms } from "./GroupRooms";
 

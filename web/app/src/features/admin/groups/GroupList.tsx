@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Group } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { Button, Empty, IconButton, Menu, MenuItem, MenuSeparator } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, isEmptyList, LoadMore, usePages } from "@kodama/ui/requests";
 import { Ellipsis, Pencil, Trash2, UsersRound } from "lucide-react";
 import { useCallback, useState } from "react";
 import { useDebounced } from "../../../requests/useDebounced";

@@ -1,7 +1,6 @@
+import { member, showInChat } from "@kodama/chat/testing";
 import { screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../../packages/react/test/show";
-import { member } from "../../../../../packages/react/test/values";
 import { GroupMembersDialog } from "./GroupMembersDialog";
 
 test.each([

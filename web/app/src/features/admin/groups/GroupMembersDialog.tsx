@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Group, User } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { isEmptyList, usePages } from "@kodama/react/internal/requests/usePages";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { isEmptyList, LoadMore, useAction, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { UserListItem } from "../../users/UserListItem";
 import { UserPicker } from "../../users/UserPicker";

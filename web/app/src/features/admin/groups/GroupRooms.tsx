@@ -1,10 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { AdminRoom, AdminRoomRange } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { useSearch } from "@kodama/react/internal/requests/useSearch";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad, useSearch } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 
 const PAGE_SIZE = 200;

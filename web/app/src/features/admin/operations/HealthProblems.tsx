@@ -1,7 +1,6 @@
 import type { HealthProblem } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { CircleAlert, TriangleAlert } from "lucide-react";
 import { createContext } from "react";
 

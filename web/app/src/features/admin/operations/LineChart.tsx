@@ -1,5 +1,4 @@
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { type PointerEvent, useId, useState } from "react";
 import type { Sample } from "./metrics";
 import { niceCeiling } from "./scale";

@@ -1,8 +1,6 @@
 import type { HealthProblem, StoredFiles } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
+import { useDates, useFormatSize, useT } from "@kodama/ui/i18n";
 import { CircleAlert, CircleCheck, TriangleAlert } from "lucide-react";
 import { filesLevel, type Level, maintenanceStatus } from "./maintenance";
 import type { Process } from "./metrics";

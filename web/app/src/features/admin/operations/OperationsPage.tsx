@@ -1,9 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Empty } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
-import { Spinner } from "@kodama/react/internal/ui/Spinner";
+import { useChat } from "@kodama/chat";
+import { cx, Empty, SegmentedControl, Spinner } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { ChartNoAxesCombined, ShieldX } from "lucide-react";
 import { type ReactNode, use, useState } from "react";
 import { HealthProblemsContext } from "./HealthProblems";

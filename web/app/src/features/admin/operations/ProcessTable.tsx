@@ -1,6 +1,5 @@
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { CircleAlert, CircleCheck, CircleHelp } from "lucide-react";
 import type { Process } from "./metrics";
 import { formatBytes, formatNumber } from "./scale";

@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { HealthProblem } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useCurrentLanguage } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useCurrentLanguage } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { usePolling } from "../../../requests/usePolling";
 
 const POLL_INTERVAL_MS = 15_000;

@@ -1,5 +1,5 @@
 import { ProblemError, type Session, type StoredFiles } from "@kodama/client";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useLoad } from "@kodama/ui/requests";
 import { useEffect, useRef, useState } from "react";
 import { usePolling } from "../../../requests/usePolling";
 import { type Process, readMetrics, type Sample, withSamples } from "./metrics";

@@ -1,6 +1,6 @@
 import type { Group } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 
 const MAX_MATCHES = 12;

@@ -1,6 +1,6 @@
 import type { Group } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Setting } from "@kodama/react/internal/ui/Setting";
+import { Setting } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { LockedNote } from "../config/ConfigFields";
 import { useConfigValue } from "../config/ConfigForm";

@@ -1,7 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
+import { useChat } from "@kodama/chat";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { ConfigForm } from "../config/ConfigForm";
 import { TeamChoice } from "../settings/TeamFields";
 import { TeamSettings, useTeamSettings } from "../settings/TeamSettings";

@@ -1,7 +1,7 @@
+import { showInChat } from "@kodama/chat/testing";
 import { screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { showInChat } from "../../../../../packages/react/test/show";
 import { InviteButton } from "../../invitations/InviteButton";
 import PermissionsPage from "./PermissionsPage";
 

@@ -1,6 +1,6 @@
 import type { Message } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { textDirection } from "@kodama/react/internal/text/textDirection";
+import { useT } from "@kodama/ui/i18n";
+import { textDirection } from "@kodama/ui/text";
 
 /** What a reported message shows besides its text. Nothing in it is a link or a control. */
 export function ReportedParts({ message }: { readonly message: Message }) {

@@ -1,10 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { AdminRoom } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadMore } from "@kodama/react/internal/requests/LoadMore";
-import { usePages } from "@kodama/react/internal/requests/usePages";
-import { Empty } from "@kodama/react/internal/ui/Notice";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { Empty, SegmentedControl } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { useDebounced } from "../../../requests/useDebounced";
 import { AdminRoomRow } from "./AdminRoomRow";

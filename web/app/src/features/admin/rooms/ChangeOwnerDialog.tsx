@@ -1,14 +1,9 @@
+import { useChat } from "@kodama/chat";
+import { UserBadge } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { UserBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useSearch } from "@kodama/react/internal/requests/useSearch";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
-import { Spinner } from "@kodama/react/internal/ui/Spinner";
+import { Avatar, Dialog, DialogBody, ErrorNotice, Spinner } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useSearch } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 
 /**

@@ -1,8 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Setting } from "@kodama/react/internal/ui/Setting";
-import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
+import { Button, Setting, TextAreaField } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 import { isFixed } from "./settings";
 import { FixedSetting } from "./TeamFields";

@@ -1,6 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { MAX_ROOM_NAME } from "@kodama/react/internal/text/validation";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { MAX_ROOM_NAME } from "@kodama/ui/text";
 import { ConfigForm } from "../config/ConfigForm";
 import { isFixed } from "./settings";
 import { FixedSetting } from "./TeamFields";

@@ -1,4 +1,4 @@
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { duration } from "../../../i18n/duration";
 import { CustomEmojiSetting } from "../../emoji/CustomEmojiSetting";
 import { ConfigForm } from "../config/ConfigForm";

@@ -1,7 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { useChat } from "@kodama/chat";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useLoad } from "@kodama/ui/requests";
 import { ConfigForm } from "../config/ConfigForm";
 import { isFixed } from "./settings";
 import { FixedSetting, TeamChoice } from "./TeamFields";

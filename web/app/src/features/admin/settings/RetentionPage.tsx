@@ -1,5 +1,5 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
+import { useChat } from "@kodama/chat";
+import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import {
   formatRetention,

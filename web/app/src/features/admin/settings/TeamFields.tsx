@@ -1,6 +1,6 @@
 import type { ServerSettings } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { Setting, Switch } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { isFixed, withValue } from "./settings";
 import { useTeamSettings } from "./TeamSettings";
 

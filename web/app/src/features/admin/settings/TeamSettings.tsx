@@ -1,8 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { EditableSettings, ServerSettings } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { isRoomName } from "@kodama/react/internal/text/validation";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
+import { isRoomName } from "@kodama/ui/text";
 import { createContext, type ReactNode, use, useState } from "react";
 import { useTeamName } from "../../../browser/teamName";
 

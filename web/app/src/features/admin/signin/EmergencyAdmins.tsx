@@ -1,8 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { usePages } from "@kodama/react/internal/requests/usePages";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { useChat } from "@kodama/chat";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, usePages } from "@kodama/ui/requests";
 import { useCallback } from "react";
 import { LockedNote } from "../config/ConfigFields";
 import { useConfigValue } from "../config/ConfigForm";

@@ -1,8 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { SignInPreview } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Button, Dialog, DialogActions, DialogBody } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import type { FormState } from "../config/ConfigForm";
 

@@ -1,5 +1,4 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
+import { useFormatSize, useT } from "@kodama/ui/i18n";
 import { TeamNumber } from "../settings/TeamFields";
 
 const MEGABYTE = 1024 * 1024;

@@ -1,10 +1,8 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { SELF } from "@kodama/chat/testing";
+import { useLanguage } from "@kodama/ui/i18n";
 import { fireEvent, render, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { SELF } from "../../../../../packages/react/test/values";
 import UploadsPage from "./UploadsPage";
 
 test.each([

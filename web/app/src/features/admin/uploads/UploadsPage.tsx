@@ -1,8 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { ConfigValues, ScannerTestResult } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { ConfigText } from "../config/ConfigFields";
 import { ConfigForm, useConfigForm, useConfigValue } from "../config/ConfigForm";

@@ -1,7 +1,7 @@
+import { showInChat } from "@kodama/chat/testing";
 import { screen } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
-import { showInChat } from "../../../../../packages/react/test/show";
 import UsagePage from "./UsagePage";
 
 it("summarizes the chosen period and lists its days in a table", async () => {

@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { UsageDay, UsageStatistics } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useCurrentLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { useFormatSize } from "@kodama/react/internal/i18n/size";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { SegmentedControl } from "@kodama/react/internal/ui/SegmentedControl";
+import { Button, SegmentedControl } from "@kodama/ui";
+import { useCurrentLanguage, useDates, useFormatSize, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { downloadCsv } from "../../../browser/csv";
 import { usePolling } from "../../../requests/usePolling";

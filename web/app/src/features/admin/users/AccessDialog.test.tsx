@@ -1,8 +1,7 @@
+import { click, fill, member, showInChat } from "@kodama/chat/testing";
 import type { UserAccount } from "@kodama/client";
 import { act } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { click, fill, showInChat } from "../../../../../packages/react/test/show";
-import { member } from "../../../../../packages/react/test/values";
 import { AccessDialog } from "./AccessDialog";
 
 const GUEST: UserAccount = {

@@ -1,8 +1,7 @@
 import type { UserAccount, UserAccountChange } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { FormDialog } from "@kodama/react/internal/requests/FormDialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { Field, Setting, Switch } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 
 /** Makes a user a guest or a regular user, and sets the last day of their access. */

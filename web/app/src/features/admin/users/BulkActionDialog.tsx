@@ -1,3 +1,4 @@
+import { useChat } from "@kodama/chat";
 import {
   type AccountRole,
   ProblemError,
@@ -5,13 +6,9 @@ import {
   type UserAction,
   type UserActionResult,
 } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { describeError } from "@kodama/react/internal/requests/errors";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { describeError, useAction } from "@kodama/ui/requests";
 import { useEffect, useRef, useState } from "react";
 
 /** Small enough for a request to finish quickly, even if it deletes users. */

@@ -1,8 +1,7 @@
+import { useChatState } from "@kodama/chat";
 import type { UserAccount, UserAction } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Menu, MenuItem } from "@kodama/react/internal/ui/Menu";
+import { Button, Menu, MenuItem } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { ChevronDown, LogOut, Shield, Trash2, UserCheck, UserX } from "lucide-react";
 import { useState } from "react";
 import { BulkActionDialog } from "./BulkActionDialog";

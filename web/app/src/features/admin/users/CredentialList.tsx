@@ -1,8 +1,6 @@
 import type { UserCredential } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useToday } from "@kodama/react/internal/i18n/today";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useDates, useT, useToday } from "@kodama/ui/i18n";
 
 const KINDS = [
   "access_token",

@@ -1,15 +1,9 @@
+import { useChat, useName } from "@kodama/chat";
 import type { MessageDelivery, UserAccount } from "@kodama/client";
-import { parseRoute } from "@kodama/react/internal/browser/routes";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogBody, Empty, Field } from "@kodama/ui";
+import { parseRoute } from "@kodama/ui/browser";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 import { DeliveryReport } from "../../notifications/diagnostics/DeliveryReport";
 

@@ -1,12 +1,9 @@
+import { useChat } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { isDisplayName, isUsername } from "@kodama/react/internal/text/validation";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
+import { isDisplayName, isUsername } from "@kodama/ui/text";
 import { type FormEvent, useState } from "react";
 import { describeCodes } from "../../../requests/describeCodes";
 

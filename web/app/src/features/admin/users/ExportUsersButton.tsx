@@ -1,9 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { UserSearch } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { downloadCsv } from "../../../browser/csv";
 import { describeAccount } from "./accounts";
 import { COLUMNS, loadAllUsers } from "./userView";

@@ -1,14 +1,8 @@
+import { useChat } from "@kodama/chat";
 import { type IdentityProvider, ProblemError, type UserAccount } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { describeError } from "@kodama/react/internal/requests/errors";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Field } from "@kodama/react/internal/ui/Field";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice, Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { describeError, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 
 /** Only the server's text names the account that has the identity. */

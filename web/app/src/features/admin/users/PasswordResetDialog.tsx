@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { ResetLink, UserAccount } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
+import { isolateName, Sentence, useDates, useT } from "@kodama/ui/i18n";
+import { useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { CopyField } from "../../../ui/CopyField";
 import { describeSignInError } from "../../signin/policy";

@@ -1,7 +1,6 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { Button, Dialog, DialogActions, DialogBody } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmDialog } from "@kodama/ui/requests";
 import { useState } from "react";
 
 type Messages = "keep" | "delete";

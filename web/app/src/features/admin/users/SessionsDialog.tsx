@@ -1,14 +1,8 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { UserAccount, UserCredential } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useToday } from "@kodama/react/internal/i18n/today";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Empty, ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice } from "@kodama/ui";
+import { useDates, useT, useToday } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { clientName } from "../../../browser/clientName";
 import { CredentialList } from "./CredentialList";
 

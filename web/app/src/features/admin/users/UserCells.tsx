@@ -1,11 +1,7 @@
+import { useChatState } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { useToday } from "@kodama/react/internal/i18n/today";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { cx } from "@kodama/react/internal/ui/classes";
+import { Avatar, cx } from "@kodama/ui";
+import { isolateName, Sentence, useDates, useT, useToday } from "@kodama/ui/i18n";
 import { describeAccount } from "./accounts";
 
 /** A user's cells in the table. A compact row has only one, which lists the main properties. */

@@ -1,5 +1,5 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { useId } from "react";
 import { type ChangeView, COLUMNS, FILTERS, sortingOf, type UserView } from "./userView";
 

@@ -1,12 +1,18 @@
+import { useChat, useChatState } from "@kodama/chat";
 import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
-import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import {
+  Button,
+  Dialog,
+  DialogActions,
+  DialogBody,
+  ErrorNotice,
+  IconButton,
+  Menu,
+  MenuItem,
+  MenuSeparator,
+} from "@kodama/ui";
+import { useLanguage, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, useAction } from "@kodama/ui/requests";
 import {
   Bell,
   Building2,

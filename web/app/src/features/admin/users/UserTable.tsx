@@ -1,10 +1,9 @@
+import { useChat } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import type { Pages } from "@kodama/react/internal/requests/usePages";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { type Pages, useLoad } from "@kodama/ui/requests";
 import { ArrowDown, ArrowUp } from "lucide-react";
 import { useCanManage } from "./accounts";
 import { UserCells } from "./UserCells";

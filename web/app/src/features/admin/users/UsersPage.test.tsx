@@ -1,9 +1,8 @@
+import { member, SELF, showInChat } from "@kodama/chat/testing";
 import { NetworkError, type UserAction } from "@kodama/client";
 import { screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, it, vi } from "vitest";
-import { showInChat } from "../../../../../packages/react/test/show";
-import { member, SELF } from "../../../../../packages/react/test/values";
 import AdminPage from "../AdminPage";
 
 function account(userId: string, admin = false) {

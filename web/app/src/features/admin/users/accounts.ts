@@ -1,6 +1,6 @@
+import { useChatState } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
-import { useChatState } from "@kodama/react/internal/chat/context";
-import type { Translate } from "@kodama/react/internal/i18n/i18n";
+import type { Translate } from "@kodama/ui/i18n";
 import { FILTERS } from "./userView";
 
 const DEACTIVATION_SOURCES = [

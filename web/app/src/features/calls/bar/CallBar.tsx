@@ -1,7 +1,7 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { useNameList } from "@kodama/react/internal/features/calls/useNameList";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Link } from "@kodama/react/internal/ui/Link";
+import { useChatState } from "@kodama/chat";
+import { useNameList } from "@kodama/chat/calls";
+import { Link } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useLayoutEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { CallAlert } from "../CallAlert";

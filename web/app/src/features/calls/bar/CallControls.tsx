@@ -1,6 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { Popover } from "@kodama/react/internal/ui/Popover";
+import { cx, Popover } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import {
   ChevronDown,
   ChevronUp,

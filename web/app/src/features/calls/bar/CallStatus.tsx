@@ -1,7 +1,6 @@
-import { useChatState } from "@kodama/react/internal/chat/context";
-import { formatClock } from "@kodama/react/internal/features/calls/clock";
-import type { CallSnapshot } from "@kodama/react/internal/features/calls/media/types";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useChatState } from "@kodama/chat";
+import { type CallSnapshot, formatClock } from "@kodama/chat/calls";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
 import { RING_MS } from "../hangUp";

@@ -1,4 +1,4 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import type { MediaCall } from "../media/mediaCall";

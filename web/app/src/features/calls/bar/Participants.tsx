@@ -1,10 +1,8 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import type { RemoteParticipant } from "@kodama/react/internal/features/calls/media/types";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { userColor } from "@kodama/react/internal/ui/userColor";
+import { useName } from "@kodama/chat";
+import type { RemoteParticipant } from "@kodama/chat/calls";
+import { Avatar, cx, userColor } from "@kodama/ui";
+import { useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { AudioLines, Ellipsis, MicOff, WifiOff } from "lucide-react";
 import { StreamVideo } from "./StreamVideo";
 

@@ -1,6 +1,5 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useName } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useChat, useName } from "@kodama/chat";
+import { useT } from "@kodama/ui/i18n";
 import { Maximize, Minimize } from "lucide-react";
 import { useRef, useSyncExternalStore } from "react";
 import { restoreFocus } from "../focus";

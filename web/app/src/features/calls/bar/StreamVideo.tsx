@@ -1,4 +1,4 @@
-import { cx } from "@kodama/react/internal/ui/classes";
+import { cx } from "@kodama/ui";
 import { useCallback } from "react";
 
 /** Fills its positioned parent with a video stream. The call plays the audio separately. */

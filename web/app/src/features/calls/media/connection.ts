@@ -1,4 +1,4 @@
-import type { Source } from "@kodama/react/internal/features/calls/media/types";
+import type { Source } from "@kodama/chat/calls";
 import { encodingLimits } from "./encoding";
 import type { Negotiation } from "./signals";
 

@@ -1,4 +1,4 @@
-import type { Source } from "@kodama/react/internal/features/calls/media/types";
+import type { Source } from "@kodama/chat/calls";
 
 /**
  * Returns the limits for sending a source to one peer, in bit/s. A mesh encodes and uploads one copy

@@ -1,10 +1,11 @@
 import {
   capture,
   captureProblem,
+  type DeviceProblem,
   preferredDevice,
+  type Source,
   setPreferredDevice,
-} from "@kodama/react/internal/features/calls/media/devices";
-import type { DeviceProblem, Source } from "@kodama/react/internal/features/calls/media/types";
+} from "@kodama/chat/calls";
 import type { Streams } from "./connection";
 
 interface Listener {

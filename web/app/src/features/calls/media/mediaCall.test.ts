@@ -1,15 +1,14 @@
+import { EventEmitter } from "node:events";
+import type { JoinOptions } from "@kodama/chat/calls";
 import {
   type JoinedCall,
   type KodamaClient,
-  type KodamaEvents,
   NetworkError,
   ProblemError,
   type RoomCall,
 } from "@kodama/client";
-import type { JoinOptions } from "@kodama/react/internal/features/calls/media/types";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { Emitter } from "../../../../../packages/client/src/runtime/emitter";
-import { Cell } from "../../../../../packages/client/src/runtime/readable";
+import { createStore } from "zustand";
 import { MediaCall } from "./mediaCall";
 import { JOIN_TIMEOUT_MS, RETRY_MS } from "./membership";
 
@@ -17,8 +16,14 @@ const SELF = { sessionId: "s1", userId: "ann" };
 const JOINED: JoinedCall = { callId: "c", participants: [SELF], iceServers: [] };
 const FRAME: RoomCall = { roomId: "r", callId: "c", state: "active", participants: [SELF] };
 
-const events = new Emitter<KodamaEvents>();
-const connection = new Cell({});
+function observable(value: object) {
+  const store = createStore(() => value);
+  const set = (next: object) => store.setState(next, true);
+  return { get: store.getState, set, subscribe: store.subscribe };
+}
+
+const events = new EventEmitter();
+const connection = observable({});
 const frames = new Map<string, RoomCall>();
 const [join, leave, getUserMedia] = [vi.fn(), vi.fn(), vi.fn()];
 const capturing = new Set<{ enabled: boolean; onended(): void }>();
@@ -48,9 +53,12 @@ class SilentAudio {
 async function start(options: Partial<JoinOptions> = {}): Promise<MediaCall> {
   const client = {
     api: { calls: { join, leave } },
-    calls: new Cell(frames),
+    calls: observable(frames),
     connection,
-    on: events.on.bind(events),
+    on: (event: string, listener: () => void) => {
+      events.on(event, listener);
+      return () => events.off(event, listener);
+    },
     signal() {},
     reconnectNow() {},
   };

@@ -1,16 +1,14 @@
-import type { JoinedCall, KodamaClient } from "@kodama/client";
 import {
+  type CallFailure,
+  type CallSnapshot,
+  type DeviceKind,
+  type JoinOptions,
   listDevices,
   preferredDevice,
+  type Source,
   setPreferredDevice,
-} from "@kodama/react/internal/features/calls/media/devices";
-import type {
-  CallFailure,
-  CallSnapshot,
-  DeviceKind,
-  JoinOptions,
-  Source,
-} from "@kodama/react/internal/features/calls/media/types";
+} from "@kodama/chat/calls";
+import type { JoinedCall, KodamaClient } from "@kodama/client";
 import { createStore } from "zustand";
 import { LocalMedia } from "./localMedia";
 import { Membership } from "./membership";
@@ -19,7 +17,7 @@ import { Playback } from "./playback";
 import { SpeakingDetector } from "./speaking";
 import { keepScreenAwake } from "./wakeLock";
 
-export { canShareScreen } from "@kodama/react/internal/features/calls/media/devices";
+export { canShareScreen } from "@kodama/chat/calls";
 
 const INITIAL: CallSnapshot = {
   phase: "joining",

@@ -1,3 +1,4 @@
+import type { CallFailure, JoinOptions } from "@kodama/chat/calls";
 import {
   type CallParticipant,
   type IceServer,
@@ -6,7 +7,6 @@ import {
   ProblemError,
   type RoomCall,
 } from "@kodama/client";
-import type { CallFailure, JoinOptions } from "@kodama/react/internal/features/calls/media/types";
 
 export const RETRY_MS = 2_000;
 export const JOIN_TIMEOUT_MS = 20_000;

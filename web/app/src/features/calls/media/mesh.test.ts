@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Random } from "../../../../../packages/client/test/fake/random";
+import { Random } from "../../../../../testing/random";
 import { Mesh } from "./mesh";
 import { CHECK_INTERVAL_MS } from "./peer";
 import type { Signal } from "./signals";

@@ -1,5 +1,5 @@
+import type { PeerConnectionState } from "@kodama/chat/calls";
 import { randomUuid } from "@kodama/client";
-import type { PeerConnectionState } from "@kodama/react/internal/features/calls/media/types";
 import { Connection, type Outgoing, type Streams } from "./connection";
 import type { MediaFlags, Signal, SignalBody } from "./signals";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Random } from "../../../../../packages/client/test/fake/random";
+import { Random } from "../../../../../testing/random";
 import { parseSignal } from "./signals";
 
 const HEAD = { id: "a", peer: "", seq: 0 };

@@ -1,15 +1,13 @@
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { CommandProvider } from "@kodama/chat/commands";
+import { Composer } from "@kodama/chat/composer";
+import { room, SELF } from "@kodama/chat/testing";
 import { type BotResponse, ProblemError, type RoomCommand } from "@kodama/client";
-import { tabId } from "@kodama/react/internal/browser/tabId";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { CommandProvider } from "@kodama/react/internal/commands/context";
-import { Composer } from "@kodama/react/internal/features/composer/Composer";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { tabId } from "@kodama/ui/browser";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
-import { room, SELF } from "../../../../../packages/react/test/values";
 import { LEAVE } from "../../rooms/roomCommands";
 import { REMIND } from "../../saved/remindCommand";
 

@@ -1,18 +1,15 @@
 import { Blob as NodeBlob } from "node:buffer";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { uploadsOf } from "@kodama/chat/attachments";
+import { Composer } from "@kodama/chat/composer";
+import { draftsOf } from "@kodama/chat/drafts";
+import { click, member, OTHER, room, SELF } from "@kodama/chat/testing";
 import { type Attachment, ProblemError, type Room } from "@kodama/client";
-import { CoveredContext } from "@kodama/react/internal/browser/page";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { uploadsOf } from "@kodama/react/internal/features/attachments/plugin";
-import { Composer } from "@kodama/react/internal/features/composer/Composer";
-import { draftsOf } from "@kodama/react/internal/features/drafts/plugin";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { CoveredContext } from "@kodama/ui/browser";
+import { useLanguage } from "@kodama/ui/i18n";
 import { act, fireEvent, render, screen, waitFor } from "@testing-library/react";
 import { type ReactNode, StrictMode } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { click } from "../../../../../packages/react/test/show";
-import { member, OTHER, room, SELF } from "../../../../../packages/react/test/values";
 import { FirstMessageComposer } from "../FirstMessageComposer";
 
 const KEPT = "The recording stopped and was kept as a draft.";

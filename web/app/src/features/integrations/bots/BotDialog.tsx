@@ -1,8 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { Bot, BotCommand, BotFeatures } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Button, Field, IconButton } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { X } from "lucide-react";
 import { useState } from "react";
 import { CopyField } from "../../../ui/CopyField";

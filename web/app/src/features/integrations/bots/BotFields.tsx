@@ -1,6 +1,6 @@
 import type { AnyBotPermission, BotFeatures } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Field } from "@kodama/react/internal/ui/Field";
+import { Field } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import type { ReactNode } from "react";
 
 export const MAIN_RIGHTS: readonly AnyBotPermission[] = ["read", "write", "users", "rooms"];

@@ -1,7 +1,6 @@
+import { type Chat, ChatProvider } from "@kodama/chat";
 import { type Bot, type BotKeys, type ManifestPreview, ProblemError } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";

@@ -1,12 +1,8 @@
+import { useChat } from "@kodama/chat";
 import type { Bot, UnsupportedSlackMethod } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ConfirmDialog } from "@kodama/react/internal/requests/ConfirmDialog";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { Button, IconButton } from "@kodama/react/internal/ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice, IconButton, Menu, MenuItem, MenuSeparator } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, LoadStatus } from "@kodama/ui/requests";
 import { Ellipsis, FileCode, KeyRound, Pencil, Trash2 } from "lucide-react";
 import { useCallback, useState } from "react";
 

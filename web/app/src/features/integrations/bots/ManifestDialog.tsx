@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/chat";
 import { type Bot, type ManifestPreview, ProblemError } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { TextAreaField } from "@kodama/react/internal/ui/TextAreaField";
+import { TextAreaField } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect, useRef, useState } from "react";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
 import {

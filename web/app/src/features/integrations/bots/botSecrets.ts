@@ -1,6 +1,6 @@
+import { useChat } from "@kodama/chat";
 import type { Bot, BotKeys } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import type { OneTimeSecret } from "../IntegrationDialog";
 
 /** Returns the field with the URL that replaces Slack's in an SDK. */

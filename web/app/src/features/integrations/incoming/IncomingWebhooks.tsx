@@ -1,6 +1,6 @@
+import { useChat } from "@kodama/chat";
 import type { IncomingWebhook, Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { useCallback, useState } from "react";
 import { IntegrationDialog, isIntegrationName, NameField, UrlField } from "../IntegrationDialog";
 import { LastUsed } from "../IntegrationList";

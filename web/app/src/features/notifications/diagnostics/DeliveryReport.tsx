@@ -1,6 +1,5 @@
 import type { MessageDelivery } from "@kodama/client";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { DeviceResults } from "./DeviceResults";
 
 /** The known statuses. A newer server may report others. */

@@ -1,9 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { Dialog, DialogActions, DialogBody } from "@kodama/react/internal/ui/Dialog";
+import { useChat } from "@kodama/chat";
+import { Button, Dialog, DialogActions, DialogBody } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useLoad } from "@kodama/ui/requests";
 import { navigate } from "../../../browser/router";
 import { DeliveryReport } from "./DeliveryReport";
 

@@ -1,10 +1,9 @@
+import { isNotes } from "@kodama/chat";
+import { InlineText } from "@kodama/chat/content";
+import { UserProfile } from "@kodama/chat/users";
 import type { Room } from "@kodama/client";
-import { isNotes } from "@kodama/react/internal/chat/store/names";
-import { InlineText } from "@kodama/react/internal/content/InlineText";
-import { UserProfile } from "@kodama/react/internal/features/users/UserProfile";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useDates, useT } from "@kodama/ui/i18n";
 import { MeetingButton } from "../../calls/MeetingButton";
 import { OutgoingWebhooksNotice } from "../../integrations/outgoing/OutgoingWebhooks";
 import { BlockButton } from "../../moderation/BlockControls";

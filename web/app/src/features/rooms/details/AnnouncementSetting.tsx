@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Setting, Switch } from "@kodama/react/internal/ui/Setting";
+import { Setting, Switch } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 
 /** Restricts posting to the room's admins. */
 export function AnnouncementSetting({ room }: { readonly room: Room }) {

@@ -1,13 +1,8 @@
+import { nameOf, useChatState, useIsBlocked, useIsManaged, useOnline } from "@kodama/chat";
+import { opensProfile, ProfileButton, StatusBadge } from "@kodama/chat/users";
 import type { Member, Role, Room } from "@kodama/client";
-import { useChatState, useIsBlocked, useIsManaged } from "@kodama/react/internal/chat/context";
-import { nameOf, useOnline } from "@kodama/react/internal/chat/store/names";
-import { opensProfile, ProfileButton } from "@kodama/react/internal/features/users/ProfileButton";
-import { StatusBadge } from "@kodama/react/internal/features/users/UserBadges";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { isolateName, Sentence } from "@kodama/react/internal/i18n/Sentence";
-import { Avatar } from "@kodama/react/internal/ui/Avatar";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { Menu, MenuItem, MenuSeparator } from "@kodama/react/internal/ui/Menu";
+import { Avatar, IconButton, Menu, MenuItem, MenuSeparator } from "@kodama/ui";
+import { isolateName, Sentence, useT } from "@kodama/ui/i18n";
 import {
   Ban,
   Crown,

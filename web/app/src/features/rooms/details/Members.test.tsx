@@ -1,11 +1,9 @@
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { member, room, SELF } from "@kodama/chat/testing";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
-import { member, room, SELF } from "../../../../../packages/react/test/values";
 import { UserPicker } from "../../users/UserPicker";
 import { Members } from "./Members";
 

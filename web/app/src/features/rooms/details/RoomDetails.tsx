@@ -1,9 +1,8 @@
+import { useRoomName } from "@kodama/chat";
 import { isGroupMessage, type Room } from "@kodama/client";
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useRoomName } from "@kodama/react/internal/chat/store/names";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { direction } from "@kodama/react/internal/ui/direction";
+import { direction, IconButton } from "@kodama/ui";
+import { useWidth } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft, X } from "lucide-react";
 import { Tabs } from "radix-ui";
 import { useEffect, useRef, useState } from "react";

@@ -1,12 +1,10 @@
+import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
+import { room, SELF } from "@kodama/chat/testing";
 import type { Room } from "@kodama/client";
-import type { Chat } from "@kodama/react/internal/chat/chat";
-import { ChatProvider } from "@kodama/react/internal/chat/context";
-import { createChatStore } from "@kodama/react/internal/chat/store/store";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
+import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { beforeEach, expect, test, vi } from "vitest";
-import { room, SELF } from "../../../../../packages/react/test/values";
 import { RoomSettings } from "./RoomSettings";
 
 function show(fields: Partial<Room>, guest = false) {

@@ -1,5 +1,5 @@
+import { useIsGuest } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useIsGuest } from "@kodama/react/internal/chat/context";
 
 export function useRoomRights(room: Room) {
   return roomRights(room, useIsGuest());

@@ -1,12 +1,9 @@
+import { useRoomName } from "@kodama/chat";
+import { type Command, isAvailable, useCommandContext } from "@kodama/chat/commands";
 import type { Room, RoomNotificationSettings } from "@kodama/client";
-import { useRoomName } from "@kodama/react/internal/chat/store/names";
-import { type Command, isAvailable } from "@kodama/react/internal/commands/command";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useLanguage, useT } from "@kodama/react/internal/i18n/i18n";
-import { deviceTimeZone, presetTime } from "@kodama/react/internal/i18n/localTime";
-import TimeDialog from "@kodama/react/internal/requests/TimeDialog";
-import { MenuItem, MenuPopup, MenuSeparator, Submenu } from "@kodama/react/internal/ui/Menu";
+import { MenuItem, MenuPopup, MenuSeparator, Submenu } from "@kodama/ui";
+import { deviceTimeZone, presetTime, useDates, useLanguage, useT } from "@kodama/ui/i18n";
+import { TimeDialog } from "@kodama/ui/requests";
 import { BellOff, FolderInput, Plus } from "lucide-react";
 import { useMemo } from "react";
 import { CommandItem } from "../../../commands/CommandItem";

@@ -1,5 +1,4 @@
-import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
-import { useLongPress } from "@kodama/react/internal/ui/useLongPress";
+import { onShortcuts, useLongPress } from "@kodama/ui";
 import { useLayoutEffect } from "react";
 import { create } from "zustand";
 

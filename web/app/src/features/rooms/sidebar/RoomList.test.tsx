@@ -1,8 +1,7 @@
+import { click, room, showInChat } from "@kodama/chat/testing";
 import { act, cleanup, fireEvent, screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { create } from "zustand";
-import { click, showInChat } from "../../../../../packages/react/test/show";
-import { room } from "../../../../../packages/react/test/values";
 import { RoomMenuLayer } from "../menu/RoomMenuLayer";
 import { Sidebar } from "./Sidebar";
 

@@ -1,11 +1,7 @@
-import { useChatState, useIsGuest, useIsManaged } from "@kodama/react/internal/chat/context";
-import { runCommand } from "@kodama/react/internal/commands/command";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { Empty } from "@kodama/react/internal/ui/Notice";
+import { useChatState, useIsGuest, useIsManaged } from "@kodama/chat";
+import { runCommand, useCommandContext } from "@kodama/chat/commands";
+import { Button, cx, Empty, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Compass, Plus } from "lucide-react";
 import { type ReactNode, Suspense } from "react";
 import { BROWSE_CHANNELS, NEW_DIRECT } from "../createCommands";
@@ -13,9 +9,7 @@ import { ROW_CLASSES } from "../RoomItem";
 import { RoomSection } from "./RoomSection";
 import type { Section } from "./sections";
 
-const MoreRooms = lazyComponent(
-  () => import("@kodama/react/internal/features/rooms/sidebar/MoreRooms"),
-);
+const MoreRooms = lazyComponent(() => import("@kodama/chat/rooms/MoreRooms"));
 
 /** The sidebar's room list, in sections. */
 export function RoomList({

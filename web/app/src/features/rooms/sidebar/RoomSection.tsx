@@ -1,9 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { lazyComponent } from "@kodama/react/internal/ui/lazy";
-import { LIST_ITEM } from "@kodama/react/internal/ui/listNavigation";
+import { cx, LIST_ITEM, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { ChevronDown, Plus } from "lucide-react";
 import { type ReactNode, Suspense, useRef, useState } from "react";
 import { flushSync } from "react-dom";

@@ -1,6 +1,6 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Menu, MenuItem } from "@kodama/react/internal/ui/Menu";
+import { useChat } from "@kodama/chat";
+import { Menu, MenuItem } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { Ellipsis } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { SectionNameDialog } from "../SectionNameDialog";

@@ -1,13 +1,8 @@
+import { nextRoom, nextUnread, useChat } from "@kodama/chat";
+import { useCommandContext } from "@kodama/chat/commands";
 import type { Room } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { nextRoom, nextUnread } from "@kodama/react/internal/chat/store/rooms";
-import { useCommandContext } from "@kodama/react/internal/commands/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { IconButton } from "@kodama/react/internal/ui/Button";
-import { cx } from "@kodama/react/internal/ui/classes";
-import { useListNavigation } from "@kodama/react/internal/ui/listNavigation";
-import { Menu } from "@kodama/react/internal/ui/Menu";
-import { onShortcuts } from "@kodama/react/internal/ui/shortcuts";
+import { cx, IconButton, Menu, onShortcuts, useListNavigation } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { ListFilter, PenLine } from "lucide-react";
 import { type ReactNode, useLayoutEffect } from "react";
 import { useStore } from "zustand";

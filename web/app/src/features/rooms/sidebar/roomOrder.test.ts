@@ -1,6 +1,6 @@
+import { room } from "@kodama/chat/testing";
 import type { Room } from "@kodama/client";
 import { expect, test } from "vitest";
-import { room } from "../../../../../packages/react/test/values";
 import { EMPTY_LAYOUT } from "../sidebarLayout";
 import { EMPTY_ORDER, type OrderContext, orderRooms } from "./roomOrder";
 import { type SectionOptions, toSections } from "./sections";

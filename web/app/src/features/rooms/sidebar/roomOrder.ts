@@ -1,5 +1,5 @@
+import { activityOf } from "@kodama/chat";
 import type { Room } from "@kodama/client";
-import { activityOf } from "@kodama/react/internal/chat/store/rooms";
 import { hasUnread } from "../../notifications/badge";
 
 /** Bounds the rows that stay listed only because the user has opened their rooms. */

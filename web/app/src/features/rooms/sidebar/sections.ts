@@ -1,5 +1,5 @@
 import { isDirectMessage, type Room, type SidebarLayout } from "@kodama/client";
-import { nameComparator } from "@kodama/react/internal/text/collation";
+import { nameComparator } from "@kodama/ui/text";
 import { type Placement, PRIORITY, type RoomOrder } from "./roomOrder";
 
 /** A room without a message for this long is listed under "More". */

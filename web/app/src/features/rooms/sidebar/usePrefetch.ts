@@ -1,4 +1,4 @@
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
+import { useChat, useChatState } from "@kodama/chat";
 import { useEffect } from "react";
 
 /** Lets the open room load first, and skips rooms that the user only passes. */

@@ -1,7 +1,6 @@
-import { useWidth } from "@kodama/react/internal/browser/page";
-import { useChat, useChatState } from "@kodama/react/internal/chat/context";
-import { useLanguage } from "@kodama/react/internal/i18n/i18n";
-import { useToday } from "@kodama/react/internal/i18n/today";
+import { useChat, useChatState } from "@kodama/chat";
+import { useWidth } from "@kodama/ui/browser";
+import { useLanguage, useToday } from "@kodama/ui/i18n";
 import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { collapsedOf, useSidebarLayout, visitedOf } from "../sidebarLayout";

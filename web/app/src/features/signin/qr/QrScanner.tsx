@@ -1,5 +1,5 @@
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import decodeQR from "qr/decode.js";
 import { useEffect, useRef, useState } from "react";
 import { SERVER } from "../../../browser/base";

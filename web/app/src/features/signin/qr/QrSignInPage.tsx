@@ -1,10 +1,7 @@
 import { KodamaApi, ProblemError, type Session } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useEffect, useState } from "react";
 import { navigate, previousRoute } from "../../../browser/router";
 import { AuthLayout } from "../AuthLayout";

@@ -1,12 +1,7 @@
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useDates } from "@kodama/react/internal/i18n/dates";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { useToday } from "@kodama/react/internal/i18n/today";
-import { LoadStatus } from "@kodama/react/internal/requests/LoadStatus";
-import { useAction } from "@kodama/react/internal/requests/useAction";
-import { useLoad } from "@kodama/react/internal/requests/useLoad";
-import { Button } from "@kodama/react/internal/ui/Button";
-import { ErrorNotice } from "@kodama/react/internal/ui/Notice";
+import { useChat } from "@kodama/chat";
+import { Button, ErrorNotice } from "@kodama/ui";
+import { useDates, useT, useToday } from "@kodama/ui/i18n";
+import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";

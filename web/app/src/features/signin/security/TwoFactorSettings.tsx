@@ -1,7 +1,7 @@
+import { useChat } from "@kodama/chat";
 import type { TwoFactorSetup, TwoFactorStatus } from "@kodama/client";
-import { useChat } from "@kodama/react/internal/chat/context";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { InlinePrompt } from "./InlinePrompt";
 import { AuthenticatorSetup, RecoveryCodes } from "./TwoFactorSteps";

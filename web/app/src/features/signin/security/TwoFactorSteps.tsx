@@ -1,6 +1,6 @@
 import type { TwoFactorSetup } from "@kodama/client";
-import { useT } from "@kodama/react/internal/i18n/i18n";
-import { Button } from "@kodama/react/internal/ui/Button";
+import { Button } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
 import { CopyField } from "../../../ui/CopyField";
 import { QrCode } from "../../../ui/QrCode";
 import { InlinePrompt } from "./InlinePrompt";

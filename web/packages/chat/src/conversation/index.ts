@@ -1,0 +1,4 @@
+export { Layers } from "./Layers";
+export { MessageContexts } from "./MessageContexts";
+export { MESSAGE_SLOTS, plainEmojiSlot, Tools } from "./messageSlots";
+export { ThreadPane } from "./ThreadPane";

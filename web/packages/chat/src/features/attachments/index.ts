@@ -1,0 +1,9 @@
+export { DropOverlay } from "./DropOverlay";
+export { FileAnchor } from "./FileAnchor";
+export { FileImage } from "./FileImage";
+export { useFileLink } from "./fileLinks";
+export { isImage } from "./imageSize";
+export { uploadsOf, uploadsPlugin } from "./plugin";
+export { useDroppedFiles } from "./useDroppedFiles";
+export { useFileSource } from "./useFileSource";
+export { useUploads } from "./useUploads";

@@ -1,0 +1,2 @@
+export { ChannelLabel } from "./ChannelLabel";
+export { channelLink } from "./channelLinks";

@@ -1,0 +1,56 @@
+import { Button, copyToClipboard, focusPage } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { textDirection } from "@kodama/ui/text";
+import type { MouseEvent, ReactNode } from "react";
+import { useChat } from "../../../chat/context";
+
+/** Text that was not sent or saved, with the reason and the actions that recover it. */
+export function UnsentText({
+  reason,
+  text,
+  actionSlot,
+  onDiscard,
+}: {
+  readonly reason: string;
+  readonly text: string;
+  readonly actionSlot: ReactNode;
+  readonly onDiscard: () => void;
+}) {
+  const t = useT();
+  const chat = useChat();
+  const copyText = async () =>
+    chat.notify(t((await copyToClipboard(text)) ? "message.copied" : "message.copyFailed"));
+  const discard = ({ currentTarget }: MouseEvent) => {
+    // The button is about to be removed.
+    const row = currentTarget.closest("article");
+    if (row) {
+      row.focus();
+    } else {
+      focusPage();
+    }
+    onDiscard();
+  };
+  return (
+    <div className="my-1 max-w-136 rounded-xl border border-line bg-raise px-3 pt-2 pb-1 text-fine print:hidden">
+      <p className="phrases text-danger">{reason}</p>
+      <p
+        dir={textDirection(text)}
+        translate="no"
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll it
+        tabIndex={0}
+        className="quiet-scroll max-h-24 overflow-y-auto text-sm whitespace-pre-wrap wrap-anywhere select-text"
+      >
+        {text}
+      </p>
+      <div className="-mx-2.5 flex flex-wrap">
+        {actionSlot}
+        <Button kind="quiet" size="small" onClick={copyText}>
+          {t("message.copy")}
+        </Button>
+        <Button kind="quiet" size="small" onClick={discard}>
+          {t("message.discard")}
+        </Button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+import type { OutboxEntry } from "@kodama/client";
+import type { Navigation } from "@kodama/ui/browser";
+import { useT } from "@kodama/ui/i18n";
+import { describeRefusal, describeRejection } from "@kodama/ui/requests";
+import { useSyncExternalStore } from "react";
+import type { Chat } from "../../../chat/chat";
+import { useChat } from "../../../chat/context";
+import { uploadsOf } from "../../attachments/plugin";
+import { draftKeyOf, parseDraftKey } from "../../drafts/draftKey";
+import { useReplacedTexts } from "../../drafts/hooks";
+import { draftsOf } from "../../drafts/plugin";
+import { parseEditDraft } from "./editDraft";
+import { useOrphanedDrafts } from "./useOrphanedDrafts";
+
+/** Text that the server has rejected, or that the user can no longer send from where it was written. */
+export interface Unsent {
+  readonly key: string;
+  readonly roomId: string;
+  /** The thread for which it was written. */
+  readonly rootSeq?: number | undefined;
+  readonly text: string;
+  readonly reason: string;
+  /** Whether it has attachments, which cannot be moved to the composer. */
+  readonly hasFiles?: boolean;
+  readonly discard: () => void;
+}
+
+/** All unsent text of the user in this browser. */
+export function useUnsentTexts(): readonly Unsent[] {
+  const t = useT();
+  const chat = useChat();
+  const { outbox, changes } = chat.client;
+  const messages = useSyncExternalStore(outbox.subscribe, outbox.get)
+    .filter(({ state }) => state === "refused")
+    .map((entry) => ({ ...unsentOf(chat, entry), reason: describeRefusal(entry.refusal, t) }));
+  const edits = useSyncExternalStore(changes.pending.subscribe, changes.pending.get).flatMap(
+    (change) =>
+      change.state === "refused" && change.deed.kind === "edit"
+        ? {
+            key: change.clientId,
+            roomId: change.roomId,
+            text: change.deed.content,
+            reason: describeRejection(change, t),
+            discard: () => changes.discard(change.clientId),
+          }
+        : [],
+  );
+  const drafts = useOrphanedDrafts().map(({ place: draftKey, roomId, isEdit, stored, reason }) => ({
+    key: draftKey,
+    roomId,
+    text: isEdit ? (parseEditDraft(stored)?.text ?? stored) : stored,
+    reason: t(reason),
+    discard: () => draftsOf(chat).discard(draftKey),
+  }));
+  const replaced = useReplacedTexts().map(([draftKey, text]) => ({
+    key: `${draftKey} ${text}`,
+    roomId: parseDraftKey(draftKey).roomId,
+    rootSeq: parseDraftKey(draftKey).seq,
+    text,
+    reason: t("unsent.replaced"),
+    discard: () => draftsOf(chat).discardReplaced(draftKey, text),
+  }));
+  return [...messages, ...edits, ...drafts, ...replaced];
+}
+
+function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> {
+  return {
+    key: entry.clientId,
+    roomId: entry.roomId,
+    rootSeq: entry.threadSeq,
+    text: [entry.content, ...(entry.poll?.options ?? [])].join("\n- "),
+    hasFiles: entry.files !== undefined,
+    discard: () => client.discard(entry.clientId),
+  };
+}
+
+/** Moves the text of a rejected message to the composer. */
+export function recoverEntry(chat: Chat, navigation: Navigation, entry: OutboxEntry): void {
+  // The user may have clicked twice while this script was loading.
+  if (chat.client.outbox.get().includes(entry)) {
+    moveToComposer(chat, navigation, unsentOf(chat, entry));
+  }
+}
+
+/** Appends the text to the draft of its room or thread, and opens that. A message with files is kept. */
+export function moveToComposer(
+  chat: Chat,
+  { navigate, currentRoute }: Navigation,
+  unsent: Omit<Unsent, "reason">,
+): void {
+  const { roomId, rootSeq, text } = unsent;
+  const draftKey = draftKeyOf(roomId, rootSeq);
+  // A message that waits for its uploads would clear the draft when it is sent.
+  uploadsOf(chat).post(draftKey, undefined);
+  draftsOf(chat).append(draftKey, text);
+  if (!unsent.hasFiles) {
+    unsent.discard();
+  }
+  const route = currentRoute();
+  const isOpen = route.page === "room" && route.roomId === roomId;
+  if (rootSeq !== undefined) {
+    navigate({ page: "room", roomId, panel: "thread", root: rootSeq });
+  } else if (!isOpen) {
+    navigate({ page: "room", roomId });
+  }
+  const part = rootSeq === undefined ? "[data-conversation]" : "[data-part=panel]";
+  document.querySelector<HTMLElement>(`${part} [data-composer] [data-message-input]`)?.focus();
+}

@@ -1,0 +1,2 @@
+export { fetchCustomEmoji, reloadCustomEmoji, useCustomEmoji } from "./customEmoji";
+export { findEmojiByName, loadEmoji } from "./emoji";

@@ -1,0 +1,58 @@
+import { MenuItem, MenuSeparator, messageShortcutKey, Submenu } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { Ellipsis, Zap } from "lucide-react";
+import { Fragment } from "react";
+import { type ActionGroups, groupActions, MENU } from "./actionGroups";
+import type { MessageAction } from "./messageActions";
+import { type MessageInRoom, useMessageShortcuts } from "./useMessageShortcuts";
+
+/** The content of a message's menu. */
+export function MessageMenuItems({
+  actions,
+  ...target
+}: MessageInRoom & { readonly actions: readonly MessageAction[] }) {
+  const t = useT();
+  const { common, more, last } = groupActions(actions, MENU);
+  return (
+    <>
+      <Groups groups={common} />
+      <MenuSeparator />
+      <Submenu label={t("message.moreActions")} icon={<Ellipsis size={17} aria-hidden="true" />}>
+        <Groups groups={more} />
+        <BotShortcuts {...target} />
+      </Submenu>
+      <Groups groups={last} />
+    </>
+  );
+}
+
+function BotShortcuts(target: MessageInRoom) {
+  return useMessageShortcuts(target).map(({ key, labelSlot, run }, index) => (
+    <Fragment key={key}>
+      {index === 0 && <MenuSeparator />}
+      <MenuItem icon={<Zap size={17} aria-hidden="true" />} onSelect={run}>
+        {labelSlot}
+      </MenuItem>
+    </Fragment>
+  ));
+}
+
+function Groups({ groups }: { readonly groups: ActionGroups }) {
+  const t = useT();
+  return groups.map((group, index) => (
+    <Fragment key={group[0]?.name}>
+      {index > 0 && <MenuSeparator />}
+      {group.map(({ name, label, icon, danger, run }) => (
+        <MenuItem
+          key={name}
+          icon={icon}
+          danger={danger === true}
+          press={messageShortcutKey(name)}
+          onSelect={run}
+        >
+          {t(label)}
+        </MenuItem>
+      ))}
+    </Fragment>
+  ));
+}

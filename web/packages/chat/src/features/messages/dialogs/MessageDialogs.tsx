@@ -1,0 +1,43 @@
+import { lazyComponent } from "@kodama/ui";
+import { type ComponentType, Suspense, use, useEffect } from "react";
+import { ExtensionsContext } from "../../../chat/extensions";
+import {
+  closeMessageDialog,
+  type MessageDialog,
+  type MessageDialogProps,
+  useMessageDialog,
+} from "./openDialog";
+
+const ReadersDialog = lazyComponent(() => import("./ReadersDialog"));
+
+const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
+  reactors: lazyComponent(() => import("./ReactorsDialog")),
+  readers: (props) => <ReadersDialog {...props} kind="readers" />,
+  confirmations: (props) => <ReadersDialog {...props} kind="confirmations" />,
+  forward: lazyComponent(() => import("./ForwardDialog")),
+  remind: lazyComponent(() => import("./ReminderDialog")),
+  voters: lazyComponent(() => import("./VotersDialog")),
+  closePoll: lazyComponent(() => import("./ClosePollDialog")),
+  diagnostics: Diagnostics,
+};
+
+function Diagnostics({ message, onClose }: MessageDialogProps) {
+  const { DiagnosticsDialog } = use(ExtensionsContext);
+  return (
+    DiagnosticsDialog && (
+      <DiagnosticsDialog roomId={message.roomId} seq={message.seq} onClose={onClose} />
+    )
+  );
+}
+
+/** Renders the open dialog outside the message list, whose rows and menus can unmount at any time. */
+export function MessageDialogs() {
+  const { name, message } = useMessageDialog();
+  useEffect(() => closeMessageDialog, []);
+  const Open = name && DIALOGS[name];
+  return (
+    <Suspense>
+      {Open && message && <Open message={message} onClose={closeMessageDialog} />}
+    </Suspense>
+  );
+}

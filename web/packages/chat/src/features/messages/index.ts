@@ -1,0 +1,7 @@
+export { MessageDialogs } from "./dialogs/MessageDialogs";
+export { showMessageDialog } from "./dialogs/openDialog";
+export { Excerpt } from "./Excerpt";
+export { routeOf } from "./navigation";
+export { canPost } from "./permissions";
+export { setReminder } from "./reminders";
+export { useDestinations } from "./useDestinations";

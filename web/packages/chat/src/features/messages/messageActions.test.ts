@@ -1,0 +1,67 @@
+import type { Room } from "@kodama/client";
+import { NO_NAVIGATION } from "@kodama/ui/browser";
+import { expect, test } from "vitest";
+import { member, message, OTHER, room, SELF } from "../../../test/values";
+import type { Chat } from "../../chat/chat";
+import { NO_MEMBERS, withMembers } from "../../chat/store/members";
+import type { ChatState } from "../../chat/store/store";
+import { createChatStore } from "../../chat/store/store";
+import { groupActions, MENU, SHEET } from "./actionGroups";
+import { type MessageAction, messageActions } from "./messageActions";
+
+function actionsOf(userId: string, shown: Room, state: Partial<ChatState>) {
+  const store = createChatStore(member(SELF));
+  store.setState(state);
+  const chat = { store, client: { userId: SELF }, saved: new Set() } as unknown as Chat;
+  return messageActions(chat, NO_NAVIGATION, message(1, { userId }), shown, undefined).map(
+    ({ name }) => name,
+  );
+}
+
+test("in a blocked direct room, an own message can be deleted but not changed", () => {
+  const direct = room({ roomType: "direct", peer: member(OTHER) });
+  expect(actionsOf(SELF, direct, { blocked: new Set([OTHER]) })).toEqual([
+    "thread",
+    "save",
+    "forward",
+    "remind",
+    "copy",
+    "copyLink",
+    "markUnread",
+    "delete",
+  ]);
+});
+
+test("a guest can report a former member, but block only a current one", () => {
+  const state = {
+    self: member(SELF, { guest: true }),
+    members: new Map([["r1", withMembers(NO_MEMBERS, [member(OTHER)], true)]]),
+  };
+  expect(actionsOf(OTHER, room(), state).slice(-2)).toEqual(["report", "block"]);
+  expect(actionsOf("former", room(), state).at(-1)).toBe("report");
+});
+
+test("only admins can quote in an announcement room", () => {
+  expect(actionsOf(OTHER, room({ postsFrom: "admins" }), {})).not.toContain("quote");
+  expect(actionsOf(OTHER, room({ postsFrom: "admins", role: "admin" }), {})).toContain("quote");
+});
+
+test.each([SELF, OTHER])(
+  "menus have each action once, and at most seven outside the submenu",
+  (author) => {
+    const names = actionsOf(author, room({ role: "admin" }), {});
+    for (const layout of [MENU, SHEET]) {
+      const { common, more, last } = groupActions(
+        names.map((name) => ({ name }) as MessageAction),
+        layout,
+      );
+      expect([common, last].flat(2).length).toBeLessThanOrEqual(7);
+      expect(
+        [common, more, last]
+          .flat(2)
+          .map(({ name }) => name)
+          .sort(),
+      ).toEqual(names.toSorted());
+    }
+  },
+);

@@ -1,0 +1,69 @@
+import { MESSAGE_INPUT } from "@kodama/ui";
+import { isWithin } from "@kodama/ui/browser";
+import { type RefObject, useEffect, useState } from "react";
+
+/** A rendered message. */
+export interface ActiveMessage {
+  readonly element: HTMLElement;
+  readonly seq: number;
+  /** Whether the list has no space for the toolbar above it. */
+  readonly isHigh: boolean;
+}
+
+const BAR_HEIGHT = 32;
+const MESSAGE = "[role=log] article[data-seq]";
+
+/**
+ * Returns the message that contains the target, if it is inside the pane that matches the selector.
+ */
+export function messageAt(target: EventTarget | null, part: string): ActiveMessage | null {
+  const element =
+    target instanceof Element && target.closest(part) ? target.closest<HTMLElement>(MESSAGE) : null;
+  const list = element?.closest("[role=log]");
+  if (!element || !list) {
+    return null;
+  }
+  const above = element.getBoundingClientRect().top - list.getBoundingClientRect().top;
+  return { element, seq: Number(element.dataset["seq"]), isHigh: above < BAR_HEIGHT };
+}
+
+/**
+ * Returns the hovered or focused message. The result does not change while a toolbar menu is open.
+ */
+export function useActiveMessage(
+  bar: RefObject<HTMLElement | null>,
+  part: string,
+): ActiveMessage | null {
+  const [active, setActive] = useState<ActiveMessage | null>(null);
+  useEffect(() => {
+    const point = (event: Event) => {
+      const isTouch =
+        event instanceof PointerEvent
+          ? event.pointerType !== "mouse"
+          : !matchMedia("(any-hover: hover)").matches;
+      // A click on a message can pass the focus on to the composer, and so does the text area that
+      // the editor replaces.
+      const staysHovered =
+        event instanceof FocusEvent &&
+        isWithin(event, MESSAGE_INPUT) &&
+        ((event.relatedTarget as Element | null)?.matches(`${MESSAGE}:hover`) ?? true);
+      if (isTouch || staysHovered || bar.current?.querySelector("[aria-expanded=true]")) {
+        return;
+      }
+      const next = messageAt(event.target, part);
+      setActive((before) => (before?.element === next?.element ? before : next));
+    };
+    // This code loads lazily, so the pointer or the focus may already be on a message.
+    if (matchMedia("(any-hover: hover)").matches) {
+      const hovered = document.querySelector(`${part} ${MESSAGE}:hover`);
+      setActive(messageAt(document.activeElement, part) ?? messageAt(hovered, part));
+    }
+    document.addEventListener("pointerover", point);
+    document.addEventListener("focusin", point);
+    return () => {
+      document.removeEventListener("pointerover", point);
+      document.removeEventListener("focusin", point);
+    };
+  }, [bar, part]);
+  return active;
+}

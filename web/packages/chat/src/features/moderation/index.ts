@@ -1,0 +1,1 @@
+export { setBlocked, toggleBlock } from "./actions";

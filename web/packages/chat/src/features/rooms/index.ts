@@ -1,0 +1,2 @@
+export { Preview, Time } from "./LastMessage";
+export { default as MoreRooms } from "./sidebar/MoreRooms";

@@ -1,0 +1,1 @@
+export { scheduledOf, scheduledPlugin } from "./scheduledList";

@@ -1,0 +1,139 @@
+import { cx, lazyComponent } from "@kodama/ui";
+import { useT } from "@kodama/ui/i18n";
+import { type ReactNode, Suspense, use } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { ExtensionsContext } from "../../chat/extensions";
+import { KeywordContext } from "../../markdown/TextRun";
+import { attachmentsHeight } from "../attachments/imageSize";
+import { CustomMessage } from "./CustomMessage";
+import { MessageBody } from "./MessageBody";
+import type { BubbleRow } from "./rows";
+import { MessageSlotsContext } from "./slots";
+import { streamedTextsOf } from "./streaming/streamedTexts";
+import { useMentionRanges } from "./useMentions";
+
+const Attachments = lazyComponent(() => import("../attachments/Attachments"));
+const CallMessage = lazyComponent(() => import("../calls/CallMessage"));
+const Forwarded = lazyComponent(() => import("./embeds/Forwarded"));
+const KeywordNote = lazyComponent(() => import("./KeywordNote"));
+export const MessageBlocks = lazyComponent(() => import("../blocks/MessageBlocks"));
+const UnfinishedAnswer = lazyComponent(() => import("./streaming/UnfinishedAnswer"));
+
+/** The message text, if any, and the attachments below it, which stay visible during an edit. */
+export function MessageContent({
+  row,
+  id,
+  isMention,
+  className,
+}: {
+  readonly row: BubbleRow;
+  readonly id: string;
+  readonly isMention: boolean;
+  readonly className: string;
+}) {
+  const { message, pending, content } = row.bubble;
+  const mentions = useMentionRanges(message, isMention);
+  // An upload that an image block displays is not listed again.
+  const files = (message ?? pending)?.files?.filter(
+    ({ fileId }) => !JSON.stringify(message?.blocks ?? []).includes(`"fileId":"${fileId}"`),
+  );
+  const forwarded = message?.forwarded;
+  // A forward without a comment has the forwarded text as its content.
+  const hasText =
+    content !== forwarded?.content &&
+    (!files || (content !== "" && message?.messageType !== "file"));
+  const t = useT();
+  const chat = useChat();
+  const canCheck = useChatState(({ rooms }) => {
+    const room = rooms.get(message?.roomId ?? "");
+    return row.mine && !room?.archived && room?.role !== null;
+  });
+  const keywords = useChatState(({ notificationSettings: settings }) =>
+    !row.mine && settings?.keywords?.length ? settings.keywords : undefined,
+  );
+  const { messageTypes = {} } = use(ExtensionsContext);
+  const type = message?.messageType ?? "";
+  const Custom = Object.hasOwn(messageTypes, type) ? messageTypes[type] : undefined;
+  if (message?.call) {
+    return (
+      <Text row={row}>
+        <Suspense fallback={<div className="h-12" />}>
+          <CallMessage id={id} message={message} />
+        </Suspense>
+      </Text>
+    );
+  }
+  // An answer that the user saw grow must not collapse when it ends.
+  const collapsible = !streamedTextsOf(chat).has(message?.messageId ?? "");
+  const body = {
+    id,
+    content: message?.streaming ? t("message.writing") : content,
+    mentions,
+    collapsible,
+    className: files || forwarded ? cx("w-fit max-w-full", className) : className,
+  };
+  if (message?.streaming || message?.interrupted) {
+    return (
+      <Text row={row}>
+        <Suspense fallback={<MessageBody {...body} />}>
+          <UnfinishedAnswer message={message} {...body} />
+        </Suspense>
+      </Text>
+    );
+  }
+  const textSlot = hasText && (
+    <MessageBody
+      {...body}
+      onCheck={
+        message && canCheck
+          ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
+          : undefined
+      }
+    />
+  );
+  return (
+    <>
+      <KeywordContext value={keywords}>
+        <Text row={row}>
+          {message && Custom ? (
+            <CustomMessage id={id} fallback={textSlot}>
+              <Suspense fallback={textSlot}>
+                <Custom message={message} />
+              </Suspense>
+            </CustomMessage>
+          ) : message?.blocks ? (
+            <Suspense fallback={textSlot}>
+              <MessageBlocks message={message} {...body} />
+            </Suspense>
+          ) : (
+            textSlot
+          )}
+        </Text>
+      </KeywordContext>
+      {forwarded && (
+        <Suspense>
+          <Forwarded id={hasText || files ? `${id}-forwarded` : id} forwarded={forwarded} />
+        </Suspense>
+      )}
+      {files && (
+        <div id={hasText ? undefined : id}>
+          <Suspense fallback={<div style={{ height: attachmentsHeight(files) }} />}>
+            <Attachments files={files} />
+          </Suspense>
+        </div>
+      )}
+      {isMention && keywords && message && (
+        <Suspense>
+          <KeywordNote message={message} keywords={keywords} />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+/** Wraps the text in the slot that other features provide. */
+function Text({ row, children }: { readonly row: BubbleRow; readonly children: ReactNode }) {
+  const slots = use(MessageSlotsContext);
+  const { message } = row.bubble;
+  return message === undefined ? children : <slots.Text message={message}>{children}</slots.Text>;
+}

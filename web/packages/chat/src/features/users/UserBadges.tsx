@@ -1,0 +1,45 @@
+import type { User } from "@kodama/client";
+import { useT } from "@kodama/ui/i18n";
+import { useChatState, useIsManaged } from "../../chat/context";
+import { usePlainText } from "../../content/useSummary";
+
+/** Shows a user's account badge, and the status emoji with its text as tooltip and accessible label. */
+export function StatusBadge({ userId }: { readonly userId: string }) {
+  const { status, deactivated } = useChatState((state) => state.users.get(userId)) ?? {};
+  const label = usePlainText(status?.text ?? status?.emoji);
+  return (
+    <>
+      <AccountBadge userId={userId} />
+      {!deactivated && status?.emoji !== undefined && (
+        <span role="img" aria-label={label} title={label} translate="no" className="shrink-0">
+          {status.emoji}
+        </span>
+      )}
+    </>
+  );
+}
+
+/** The badge of a cached user. */
+export function AccountBadge({ userId }: { readonly userId: string }) {
+  const user = useChatState((state) => state.users.get(userId));
+  // To a managed user, nearly everyone is a guest.
+  const marksGuests = !useIsManaged();
+  return user && (marksGuests || !user.guest || user.deactivated) && <UserBadge user={user} />;
+}
+
+/** Marks a deactivated user, a bot or a guest beside the name. */
+export function UserBadge({ user }: { readonly user: User }) {
+  const t = useT();
+  const label = user.deactivated
+    ? "presence.deactivated"
+    : user.bot
+      ? "bot"
+      : user.guest && "guest";
+  return (
+    label && (
+      <span className="shrink-0 self-center rounded-md bg-press px-1.5 text-xs leading-4.5 font-normal text-ink-soft">
+        {t(label)}
+      </span>
+    )
+  );
+}

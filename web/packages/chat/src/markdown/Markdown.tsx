@@ -1,0 +1,112 @@
+import type { Mention } from "@kodama/client";
+import { useT } from "@kodama/ui/i18n";
+import { textDirection } from "@kodama/ui/text";
+import { memo, use, useMemo, useState } from "react";
+import { excerptOf } from "./excerpt";
+import { ChecklistContext, renderParagraph } from "./inline";
+import { withMentions } from "./mentions";
+import { needsParser, parse, useParser } from "./parse";
+import { sources } from "./sources";
+import { KeywordContext } from "./TextRun";
+
+export { MentionContext } from "./inline";
+export { EmojiTextContext } from "./TextRun";
+
+type OnCheck = ((source: string) => void) | undefined;
+
+const NO_MENTIONS: readonly Mention[] = [];
+
+/** The long texts that the user has expanded. They stay expanded while the list scrolls. */
+const expanded = new Set<string>();
+
+/**
+ * Renders a message's Markdown as React elements, so text can never become HTML. A long text is
+ * collapsed until the user expands it.
+ */
+export const Markdown = memo(function Markdown({
+  source,
+  mentions = NO_MENTIONS,
+  onCheck,
+  collapsible = true,
+}: {
+  readonly source: string;
+  /** The positions of the mentions in the text. */
+  readonly mentions?: readonly Mention[] | undefined;
+  /** Receives the new text when the user toggles a checklist item. Without it, checklists are read-only. */
+  readonly onCheck?: OnCheck;
+  readonly collapsible?: boolean | undefined;
+}) {
+  const t = useT();
+  const excerpt = useMemo(() => excerptOf(source), [source]);
+  const [whole, setWhole] = useState(expanded.has(source));
+  if (excerpt === undefined || !collapsible) {
+    return <Text whole={source} shown={source} mentions={mentions} onCheck={onCheck} />;
+  }
+  const fold = () => {
+    expanded[whole ? "delete" : "add"](source);
+    setWhole(!whole);
+  };
+  return (
+    <figure>
+      <div className={whole ? undefined : "mask-b-from-60%"}>
+        <Text
+          whole={source}
+          shown={whole ? source : excerpt}
+          mentions={mentions}
+          onCheck={onCheck}
+        />
+      </div>
+      <button
+        type="button"
+        data-aside
+        aria-expanded={whole}
+        onClick={fold}
+        className="mt-1 text-fine font-semibold underline decoration-dotted underline-offset-4 hover:decoration-solid"
+      >
+        {whole ? t("message.fold") : t("message.unfold")}
+      </button>
+    </figure>
+  );
+});
+
+/**
+ * A changed text is remounted as a whole, because browser translation may have replaced any of its
+ * nodes. Toggling a checklist item is exempt, so that its checkbox keeps the focus.
+ */
+function Text({
+  whole,
+  shown,
+  mentions,
+  onCheck,
+}: {
+  readonly whole: string;
+  readonly shown: string;
+  readonly mentions: readonly Mention[];
+  readonly onCheck: OnCheck;
+}) {
+  const keywords = use(KeywordContext);
+  const reader = useParser();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: with the parser there, it is read anew
+  const blocks = useMemo(() => {
+    const parsed = parse(shown);
+    return mentions.length === 0 ? parsed : withMentions(parsed, whole, mentions);
+  }, [shown, whole, mentions, reader]);
+  return (
+    <div
+      key={`${keywords}${needsParser(shown) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
+      ref={(element) => {
+        if (element) {
+          sources.set(element, { whole, shown });
+        }
+      }}
+      dir={textDirection(shown)}
+      // Font selection and line breaking depend on this, also on English pages.
+      lang={/[\p{sc=Hira}\p{sc=Kana}]/u.test(shown) ? "ja" : undefined}
+      data-typed
+    >
+      <ChecklistContext value={onCheck && { source: whole, onCheck }}>
+        {blocks.map(reader?.renderBlock ?? renderParagraph)}
+      </ChecklistContext>
+    </div>
+  );
+}

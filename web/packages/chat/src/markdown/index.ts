@@ -1,0 +1,4 @@
+export { Markdown, MentionContext } from "./Markdown";
+export { loadParser, parseWithSource, plainTextTest, useParser } from "./parse";
+export { sources } from "./sources";
+export type { Block, Inline, Marks, ParsedText, Range } from "./tree";

@@ -1,6 +1,0 @@
-import { useT } from "../../../i18n/i18n";
-
-/** Follows a bot's name. It is separate from `BotStatus`, which loads without the lazy texts. */
-export default function WorkingStatus() {
-  return <bdi>{` ${useT()("bots.working")}`}</bdi>;
-}

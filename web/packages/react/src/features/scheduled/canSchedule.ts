@@ -1,6 +1,0 @@
-import { host } from "../../browser/host";
-
-/** Only the web app has the page on which users edit and cancel scheduled messages. */
-export function canSchedule(): boolean {
-  return !host.isEmbedded;
-}
