@@ -32,10 +32,12 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   const [manualInvitations, setManualInvitations] = useState<readonly ManualInvitation[]>([]);
   const working = useAction();
   const read = (list: File, encoding?: ListEncoding) => {
-    setFile(list);
-    setPreview(undefined);
-    setReview(NOT_REVIEWED);
-    void working.run(async () => setPreview(await api.admin.previewPeople(list, { encoding })));
+    void working.run(async () => {
+      setFile(list);
+      setPreview(undefined);
+      setReview(NOT_REVIEWED);
+      setPreview(await api.admin.previewPeople(list, { encoding }));
+    });
   };
   const users = preview?.people ?? [];
   const requested = users.filter((person) => isRequested(person, review));
