@@ -4,12 +4,11 @@ core.audit: [queue_audit_entry]
 core.room: [change_state_rev, change_state_rev_of_linked_rooms, change_state_rev_of_rows, check_room, current_state_rev, keep_bots_members,
   keep_former_room_name, log_room_change]
 core.rules: [note_sending_rule_change, record_slow_mode_post]
-core.store: [clear_extras, counted_replies, default_mention_time, delete_sent_extras, erase_responses, extras_text, forget_message_changes,
-  has_sent_extras, is_named_response, keep_sent_extras, leave_buttons, leave_files, load_mention_time, load_thread_state, member_mentions,
-  message_snapshot, movable_messages, name_parts, named_responses, next_remote_write, note_change_time, note_mentions, own_messages,
-  remote_writes, reply_authors, skipped_messages, snapshot_without_user, unread_mentions, update_thread_followers]
-core.user: [forget_external_id, note_profile_shown, note_shown, note_standing, note_user_manager, protect_former_usernames, room_peers,
-  set_profile_xid]
+core.store: [counted_replies, delete_sent_extras, erase_responses, extras_text, forget_message_changes, has_sent_extras, is_named_response,
+  load_mention_time, load_thread_state, member_mentions, message_snapshot, movable_messages, name_parts, named_responses, next_remote_write,
+  note_change_time, note_mentions, own_messages, remote_writes, reply_authors, skipped_messages, snapshot_without_user, unread_mentions,
+  update_thread_followers]
+core.user: [forget_external_id, note_profile_shown, protect_former_usernames, room_peers]
 feature.attachments: [delete_unsent_files, forget_files, hold_room_for_file, note_file_moves, note_removed_files, release_scheduled_files,
   retain_scheduled_files]
 feature.compliance: [has_holds, held_users, hold_changed_message, hold_message, hold_removed_members, hold_removed_messages,

@@ -103,7 +103,9 @@ class PollingCostIT {
       }
       Sql logged =
           Sql.parse(
-              "SELECT substring(pg_get_triggerdef(oid) FROM 'log_change..([a-z_]+)') FROM pg_trigger WHERE tgfoid = 'log_change'::regproc");
+              """
+              SELECT (regexp_matches(pg_get_triggerdef(t.oid) || prosrc, 'log_(change|topic).''([a-z_]+)', 'g'))[2]
+              FROM pg_trigger t JOIN pg_proc p ON p.oid = tgfoid""");
 
       assertThat(topics)
           .isNotEmpty()

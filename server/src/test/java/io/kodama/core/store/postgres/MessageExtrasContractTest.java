@@ -306,20 +306,10 @@ public abstract class MessageExtrasContractTest {
     MessageExtras extras = MessageExtras.NONE.withCall(new MessageExtras.Call(65, users, false));
     append(draft("Call ended", extras));
     apply(1, bob, new Change.React("ok", true));
-    // An earlier release drops the extras when it changes a message.
-    execute("/* unversioned */ UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
     assertThat(read(1).extras()).isEqualTo(extras);
 
     apply(1, ann, new Change.Delete());
     assertThat(read(1).extras().call()).isNull();
-  }
-
-  @Test
-  void shouldKeepPollWhenEarlierReleaseRewritesExtras() {
-    sendPoll(false);
-    execute("/* unversioned */ UPDATE message_changes SET extras = NULL WHERE room_id = " + room);
-
-    assertThat(read(1).extras().poll()).isNotNull();
   }
 
   @Test
