@@ -5,7 +5,6 @@ import static org.flywaydb.core.api.MigrationVersion.fromVersion;
 
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.TestPostgres;
-import io.kodama.releases.Release;
 import io.kodama.schema.SchemaObject.Kind;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,15 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks the firing order that triggers depend on, and the purpose of each new trigger. */
+/** Checks the firing order that triggers depend on, and the purpose of each trigger. */
 class TriggerRulesIT {
 
   private static final Pattern PURPOSE =
       Pattern.compile(
-          "Purpose: (?:change signal|invariant|rolling upgrade, removed in (\\d+\\.\\d+\\.\\d+))\\.");
-
-  /** The migrations of 0.4.0, whose triggers need no purpose. */
-  private static final Path EXEMPT = Release.all().get(3).data().resolve("schema.sql");
+          "Purpose: (?:change signal|invariant|derived data|cascade|history|legal hold"
+              + "|rolling upgrade, removed in (\\d+\\.\\d+\\.\\d+))\\.");
 
   private static List<SchemaObject> triggers;
 
@@ -39,7 +36,7 @@ class TriggerRulesIT {
   @Test
   void shouldHoldAMessageVersionAfterEveryChangeOfTheRow() {
     assertThat(firingOrder("BEFORE", "UPDATE", "message_changes", "ROW"))
-        .contains("message_extras_deleted", "message_sent_extras_kept")
+        .contains("message_details_cleared")
         .endsWith("message_version_held");
   }
 
@@ -59,25 +56,31 @@ class TriggerRulesIT {
   @Test
   void shouldRevertARenameBeforeRecordingIt() {
     assertThat(firingOrder("BEFORE", "UPDATE", "users", "ROW"))
-        .containsSubsequence("users_group_handles", "users_name_changed", "users_profile_changed");
+        .containsSubsequence("users_group_handles", "users_stamped");
   }
 
   @Test
-  void shouldGiveEveryNewTriggerAnAllowedPurpose() {
-    String exempt = TableLifecycle.read(EXEMPT);
+  void shouldGiveEveryTriggerAnAllowedPurpose() {
     Matcher version =
         Pattern.compile("<version>([\\d.]+)").matcher(TableLifecycle.read(Path.of("pom.xml")));
     assertThat(version.find()).isTrue();
 
     assertThat(triggers)
-        .filteredOn(trigger -> !exempt.contains("TRIGGER " + trigger.qualifiedName() + " IS"))
-        .filteredOn(
-            trigger -> !exempt.contains(trigger.tableName() + " RENAME TO " + trigger.name() + ";"))
         .filteredOn(trigger -> !isAllowed(trigger.comment(), version.group(1)))
         .extracting(SchemaObject::qualifiedName)
         .as(
             "triggers that have no allowed purpose or are due for removal. See docs/contribute/migrations.md.")
         .isEmpty();
+  }
+
+  @Test
+  void shouldLabelTheHoldFunctionsAsLegalHolds() {
+    assertThat(triggers)
+        .filteredOn(trigger -> trigger.comment().contains("Purpose: legal hold."))
+        .containsExactlyElementsOf(
+            triggers.stream()
+                .filter(trigger -> trigger.functionName().matches("hold_(?!paused_).*"))
+                .toList());
   }
 
   @ParameterizedTest
