@@ -22,8 +22,7 @@ feature.moderation: [detach_reports, erase_report_snapshot, expire_reports, is_b
 feature.notifications: [keep_notification_options, keep_notification_rule, keyword_checkpoints, notification_level, push_forget_device,
   push_watch_room, push_watch_rooms]
 feature.signin: [sign_in_account_kind]
-feature.slack: [delete_agent_threads, deliverable_bot_events, end_bot_backoff, queue_bot_channel_creation, queue_bot_message_change,
-  queue_bot_reaction, queue_bot_room_event, queue_bot_team_joins, queue_bot_user_change, subscribe_added_bots, sync_bot_member,
-  sync_bot_subscriptions, sync_changed_bot]
+feature.slack: [deliverable_bot_events, queue_bot_message_change, queue_bot_reaction, queue_bot_room_event, queue_bot_user_change,
+  sync_bot_member, sync_bot_subscriptions, sync_changed_bot]
 feature.users: [queue_user_erasure, user_summaries]
 platform.db: [backfill, log_change, read_changes]

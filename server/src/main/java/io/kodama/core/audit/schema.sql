@@ -43,12 +43,6 @@ CREATE TABLE audit_log_queue (
   queued_at timestamptz NOT NULL DEFAULT now(),
   CONSTRAINT audit_log_queue_pkey PRIMARY KEY (id)
 );
--- Trigger log_audit: core.audit
-
--- Logs the topic audit.
-CREATE TRIGGER log_audit AFTER INSERT ON audit_log_queue
-  FOR EACH ROW
-  EXECUTE FUNCTION log_change('audit');
 
 CREATE FUNCTION queue_audit_entry()
  RETURNS trigger
@@ -60,15 +54,18 @@ BEGIN
   ELSE
     INSERT INTO audit_log_queue (number) SELECT number FROM added ORDER BY number;
   END IF;
+  IF FOUND THEN
+    PERFORM log_topic('audit');
+  END IF;
   RETURN NULL;
 END $function$;
 
--- Adds new entries to audit_log_queue.
+-- Adds new entries to audit_log_queue, and logs the topic audit. Purpose: change signal.
 CREATE TRIGGER queue_audit_entries AFTER INSERT ON audit_log REFERENCING NEW TABLE AS added
   FOR EACH STATEMENT
   EXECUTE FUNCTION queue_audit_entry();
 
--- Adds a repeated entry to audit_log_queue.
+-- Adds a repeated entry to audit_log_queue, and logs the topic audit. Purpose: change signal.
 CREATE TRIGGER queue_audit_entry AFTER UPDATE OF repeats ON audit_log
   FOR EACH ROW
   EXECUTE FUNCTION queue_audit_entry();

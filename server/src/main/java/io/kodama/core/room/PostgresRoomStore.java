@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.EventPublishers;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -244,15 +244,18 @@ public final class PostgresRoomStore implements RoomStore {
 
   private static List<UserId> deleteRoom(Connection connection, RoomId room, Actor by, Instant now)
       throws SQLException {
-    Optional<String> name =
+    record Deleted(String name, RoomType type) {}
+    Optional<Deleted> deleted =
         DELETE
             .on(connection)
             .set("room_id", room)
-            .one(row -> Objects.requireNonNullElse(row.getString(2), ""));
-    if (name.isEmpty()) {
+            .one(row -> new Deleted(row.getString(1), RoomType.valueOf(row.getString(2))));
+    if (deleted.isEmpty()) {
       return List.of();
     }
-    new AuditLogWriter(connection, by, now).add(Action.ROOM_DELETED, room.toString(), name.get());
+    new StoreEvent.RoomDeleted(room, deleted.get().type()).publish(connection);
+    new AuditLogWriter(connection, by, now)
+        .add(Action.ROOM_DELETED, room.toString(), deleted.get().name());
     DELETE_CURSORS.on(connection).set("room_id", room).update();
     List<UserId> members = new ArrayList<>();
     DELETE_MEMBERS

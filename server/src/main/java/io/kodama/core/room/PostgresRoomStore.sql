@@ -105,9 +105,9 @@ SELECT coalesce(sum(last_seq), 0), count(*) FILTER (WHERE last_seq > 0) FROM roo
 
 -- name: delete_room
 -- The room disappears for all users at commit. A row in deleted_rooms remains until its messages are deleted.
-WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, last_seq, last_rev),
+WITH gone AS (DELETE FROM rooms WHERE room_id = :room_id RETURNING room_id, name, room_type, last_seq, last_rev),
   noted AS (INSERT INTO deleted_rooms (room_id, last_seq, last_rev) SELECT room_id, last_seq, last_rev FROM gone)
-SELECT room_id, name FROM gone
+SELECT coalesce(name, '') AS name, upper(room_type) AS type FROM gone
 
 -- name: delete_cursors
 DELETE FROM device_cursors WHERE room_id = :room_id

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.RoomStore.CreateResult;
 import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
@@ -144,6 +145,12 @@ final class RoomCreationBatch {
     Set<RoomId> inserted = insertRooms(valid);
     List<Plan> created = valid.stream().filter(plan -> inserted.contains(plan.id())).toList();
     insertMembers(created);
+    if (!created.isEmpty()) {
+      List<UserId> members =
+          created.stream().flatMap(plan -> plan.members().stream()).distinct().toList();
+      new StoreEvent.MembersAdded(inserted, members).publish(connection);
+      new StoreEvent.RoomsCreated(inserted).publish(connection);
+    }
     audit(created);
     Map<UserPair, Room> existing =
         findDirect(

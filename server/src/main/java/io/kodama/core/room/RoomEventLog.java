@@ -2,6 +2,7 @@ package io.kodama.core.room;
 
 import io.kodama.core.store.RoomEvent;
 import io.kodama.core.store.RoomEvent.Kind;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Query;
@@ -45,6 +46,8 @@ record RoomEventLog(Connection connection, RoomId room) {
         .set("room_id", room)
         .set("kept", RoomEvent.MAX_RETAINED)
         .update();
+    new StoreEvent.RoomEventsAdded(room, kind, List.of(user), by.equals(user) ? null : by, name)
+        .publish(connection);
   }
 
   /** Returns the newest events that follow a message in this range, newest first. */

@@ -3,6 +3,7 @@ package io.kodama.core.room;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.PostsFrom;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
@@ -54,7 +55,14 @@ public record RoomSettingsChange(Database database, RoomId room) {
 
   /** Turns a channel into a group. Returns false for any other room. */
   public boolean makePrivate() {
-    return apply(connection -> MAKE_PRIVATE.on(connection).set("room_id", room).updateAny());
+    return apply(
+        connection -> {
+          boolean changed = MAKE_PRIVATE.on(connection).set("room_id", room).updateAny();
+          if (changed) {
+            new StoreEvent.RoomMadePrivate(room).publish(connection);
+          }
+          return changed;
+        });
   }
 
   /** Replaces the application data of a group or a channel. Null removes it. */

@@ -75,13 +75,9 @@ CREATE INDEX room_members_by_seniority ON room_members (room_id, role, joined_at
 CREATE INDEX room_members_left ON room_members (left_at) WHERE left_at IS NOT NULL;
 CREATE INDEX room_members_owners ON room_members (room_id) INCLUDE (user_id) WHERE role = 'owner'::text;
 CREATE INDEX room_members_user ON room_members (user_id, room_id) WHERE left_at IS NULL;
--- Trigger bot_member_left: feature.slack
--- Trigger bot_members_added: feature.slack
 -- Trigger bot_membership_changed: feature.slack
 -- Trigger group_message_claimed: core.room
--- Trigger log_members_added: core.room
 -- Trigger log_members_changed: core.room
--- Trigger log_room_access: core.room
 -- Trigger push_member_added: feature.notifications
 -- Trigger push_member_returned: feature.notifications
 -- Trigger room_admin_added: core.rules
@@ -148,29 +144,18 @@ CREATE INDEX rooms_names ON rooms USING gin (name_parts(COALESCE(search_key, ('
 '::text || name_key) || '
 '::text))) WITH (gin_pending_list_limit='64') WHERE room_type <> 'direct'::text;
 CREATE INDEX rooms_shared ON rooms (room_id) WHERE room_type <> 'direct'::text;
--- Trigger admins_only_changed: core.rules
--- Trigger admins_only_created: core.rules
--- Trigger admins_only_deleted: core.rules
--- Trigger agent_threads_expired: feature.slack
--- Trigger bot_channel_created: feature.slack
--- Trigger bot_room_archived: feature.slack
--- Trigger bot_room_deleted: feature.slack
--- Trigger bot_room_made_private: feature.slack
--- Trigger bot_room_renamed: feature.slack
+-- Trigger bot_room_changed: feature.slack
+-- Trigger bot_room_committed: feature.slack
 -- Trigger check_room: core.room
 -- Trigger imported_room_removed: feature.importexport
 -- Trigger link_images_expired: feature.linkpreviews
--- Trigger log_room_access: core.room
--- Trigger log_room_type: core.room
--- Trigger log_room_updates: core.room
+-- Trigger log_room_settings: core.room
 -- Trigger log_rooms_added: core.room
 -- Trigger log_rooms_changed: core.room
--- Trigger log_rooms_deleted: core.room
 -- Trigger reports_detached: feature.moderation
 -- Trigger reports_expired: feature.moderation
--- Trigger room_change_held: feature.compliance
--- Trigger room_deletion_held: feature.compliance
 -- Trigger room_epoch_started: core.store
+-- Trigger room_held: feature.compliance
 -- Trigger room_renamed: core.room
 -- Trigger room_rules_changed: core.rules
 -- Trigger room_rules_created: core.rules
@@ -208,7 +193,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Changes rooms.state_rev of the user's rooms, whose member lists report whether they have active guests.
+-- Changes rooms.state_rev of the user's rooms, whose member lists report whether they have active guests. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER state_rev_guest_changed AFTER UPDATE OF is_guest, deactivated ON users DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW WHEN ((old.is_guest AND NOT old.deactivated) <> (new.is_guest AND NOT new.deactivated))
   EXECUTE FUNCTION change_state_rev_of_linked_rooms();
@@ -218,9 +203,7 @@ CREATE FUNCTION change_state_rev_of_rows()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF TG_LEVEL = 'ROW' THEN
-    PERFORM change_state_rev(ARRAY[room_id]) FROM rooms WHERE room_id = NEW.room_id AND state_rev <> current_state_rev();
-  ELSIF TG_TABLE_NAME = 'room_members' THEN
+  IF TG_TABLE_NAME = 'room_members' THEN
     PERFORM change_state_rev(ARRAY(SELECT room_id FROM changed WHERE left_at IS NULL));
   ELSE
     PERFORM change_state_rev(ARRAY(SELECT room_id FROM changed));
@@ -228,22 +211,12 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Changes rooms.state_rev when events are added.
+-- Changes rooms.state_rev when events are added. Purpose: change signal.
 CREATE TRIGGER state_rev_events_added AFTER INSERT ON room_events REFERENCING NEW TABLE AS changed
   FOR EACH STATEMENT
   EXECUTE FUNCTION change_state_rev_of_rows();
 
--- Changes rooms.state_rev when a member leaves, returns, or gets another role or source.
-CREATE TRIGGER state_rev_member_changed AFTER UPDATE OF role, joined_at, left_at, via_group ON room_members
-  FOR EACH ROW WHEN ((old.left_at IS NULL OR new.left_at IS NULL) AND (old.role IS DISTINCT FROM new.role OR old.joined_at IS DISTINCT FROM new.joined_at OR old.left_at IS DISTINCT FROM new.left_at OR old.via_group IS DISTINCT FROM new.via_group))
-  EXECUTE FUNCTION change_state_rev_of_rows();
-
--- Changes rooms.state_rev when members are added.
-CREATE TRIGGER state_rev_members_added AFTER INSERT ON room_members REFERENCING NEW TABLE AS changed
-  FOR EACH STATEMENT
-  EXECUTE FUNCTION change_state_rev_of_rows();
-
--- Changes rooms.state_rev when the rows of members are deleted.
+-- Changes rooms.state_rev when the rows of members are deleted. Purpose: change signal.
 CREATE TRIGGER state_rev_members_deleted AFTER DELETE ON room_members REFERENCING OLD TABLE AS changed
   FOR EACH STATEMENT
   EXECUTE FUNCTION change_state_rev_of_rows();
@@ -261,7 +234,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Rejects an invalid room. Replaces CHECK constraints, which would slow every batch of messages.
+-- Rejects an invalid room. Replaces CHECK constraints, which would slow every batch of messages. Purpose: invariant.
 CREATE TRIGGER check_room AFTER INSERT OR UPDATE OF room_type, name, direct_low, direct_high, events_from ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION check_room();
@@ -302,7 +275,7 @@ BEGIN
 END
 $function$;
 
--- Keeps bots from becoming room admins or owners.
+-- Keeps bots from becoming room admins or owners. Purpose: invariant.
 CREATE TRIGGER room_members_bots_kept BEFORE INSERT OR UPDATE OF role ON room_members
   FOR EACH ROW WHEN (new.role <> 'member'::text)
   EXECUTE FUNCTION keep_bots_members();
@@ -336,20 +309,45 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Stores the old name in former_room_names for each former member.
+-- Stores the old name in former_room_names for each former member. Purpose: history.
 CREATE TRIGGER room_renamed AFTER UPDATE OF name ON rooms
   FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name)
   EXECUTE FUNCTION keep_former_room_name();
 
--- Logs the topic room_access.
-CREATE TRIGGER log_room_access AFTER UPDATE OF left_at ON room_members
-  FOR EACH ROW WHEN (new.left_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('room_access');
+CREATE FUNCTION log_added_members()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO change_log (topic, ids)
+  SELECT 'memberships', array_agg(ARRAY[user_id, room_id, read_seq]) FROM added WHERE left_at IS NULL HAVING count(*) > 0;
+  PERFORM change_state_rev(ARRAY(SELECT room_id FROM added WHERE left_at IS NULL));
+  RETURN NULL;
+END $function$;
 
--- Logs the topic room_updates. Purpose: change signal.
-CREATE TRIGGER log_room_updates AFTER UPDATE OF room_type, name, archived_at, slow_mode_s, topic, admins_only ON rooms
-  FOR EACH ROW WHEN (new.room_type IS DISTINCT FROM old.room_type OR new.name IS DISTINCT FROM old.name OR new.archived_at IS DISTINCT FROM old.archived_at OR new.slow_mode_s IS DISTINCT FROM old.slow_mode_s OR new.topic IS DISTINCT FROM old.topic OR new.admins_only IS DISTINCT FROM old.admins_only)
-  EXECUTE FUNCTION log_entry('room_updates', 'room_id');
+-- Logs the topic memberships, and changes rooms.state_rev. Purpose: change signal.
+CREATE TRIGGER state_rev_members_added AFTER INSERT ON room_members REFERENCING NEW TABLE AS added
+  FOR EACH STATEMENT
+  EXECUTE FUNCTION log_added_members();
+
+CREATE FUNCTION log_changed_member()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NEW.left_at IS NOT NULL THEN
+    PERFORM log_topic('room_access');
+  END IF;
+  IF OLD.left_at IS NULL OR NEW.left_at IS NULL THEN
+    PERFORM change_state_rev(ARRAY[room_id]) FROM rooms WHERE room_id = NEW.room_id AND state_rev <> current_state_rev();
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Changes rooms.state_rev when a member leaves, returns, or gets another role or source. Logs the topic room_access for a former member. Purpose: change signal.
+CREATE TRIGGER state_rev_member_changed AFTER UPDATE OF role, joined_at, left_at, via_group ON room_members
+  FOR EACH ROW WHEN (old.role IS DISTINCT FROM new.role OR old.joined_at IS DISTINCT FROM new.joined_at OR old.left_at IS DISTINCT FROM new.left_at OR old.via_group IS DISTINCT FROM new.via_group)
+  EXECUTE FUNCTION log_changed_member();
 
 -- Logs one row per statement and topic.
 CREATE FUNCTION log_member_changes()
@@ -357,36 +355,26 @@ CREATE FUNCTION log_member_changes()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF TG_OP = 'INSERT' THEN
-    INSERT INTO change_log (topic, ids)
-    SELECT 'memberships', array_agg(ARRAY[user_id, room_id, read_seq]) FROM new_rows WHERE left_at IS NULL HAVING count(*) > 0;
-  ELSE
-    -- A full join is never a nested loop, so a plan that was cached for one row also suits 20,000.
-    INSERT INTO change_log (topic, ids)
-    SELECT topic, array_agg(ARRAY[user_id, room_id, CASE
-      WHEN topic IN ('read', 'unread') THEN read_seq
-      WHEN topic = 'memberships' AND left_at IS NULL THEN coalesce((SELECT last_seq FROM rooms WHERE room_id = c.room_id), 0)
-      ELSE 0 END])
-    FROM (
-      SELECT user_id, room_id, n.read_seq, n.left_at, unnest(CASE
-        WHEN (n.left_at IS NULL) <> (o.left_at IS NULL) THEN ARRAY['memberships']
-        WHEN n.left_at IS NULL THEN ARRAY[
-          CASE WHEN n.role <> o.role THEN 'roles' END,
-          CASE WHEN n.read_seq > o.read_seq THEN 'read' WHEN n.read_seq < o.read_seq THEN 'unread' END,
-          CASE WHEN (n.notify, n.muted_until) IS DISTINCT FROM (o.notify, o.muted_until) THEN 'state_room_settings' END,
-          CASE WHEN coalesce(n.mention_floor, o.read_seq) <> coalesce(o.mention_floor, o.read_seq)
-            OR n.seen_mentions IS DISTINCT FROM o.seen_mentions THEN 'state_mentions' END] END) AS topic
-      FROM new_rows n FULL JOIN old_rows o USING (user_id, room_id)) c
-    WHERE topic IN ('memberships', 'roles') OR topic IS NOT NULL AND logs_private_state()
-    GROUP BY topic;
-  END IF;
+  -- A full join is never a nested loop, so a plan that was cached for one row also suits 20,000.
+  INSERT INTO change_log (topic, ids)
+  SELECT topic, array_agg(ARRAY[user_id, room_id, CASE
+    WHEN topic IN ('read', 'unread') THEN read_seq
+    WHEN topic = 'memberships' AND left_at IS NULL THEN coalesce((SELECT last_seq FROM rooms WHERE room_id = c.room_id), 0)
+    ELSE 0 END])
+  FROM (
+    SELECT user_id, room_id, n.read_seq, n.left_at, unnest(CASE
+      WHEN (n.left_at IS NULL) <> (o.left_at IS NULL) THEN ARRAY['memberships']
+      WHEN n.left_at IS NULL THEN ARRAY[
+        CASE WHEN n.role <> o.role THEN 'roles' END,
+        CASE WHEN n.read_seq > o.read_seq THEN 'read' WHEN n.read_seq < o.read_seq THEN 'unread' END,
+        CASE WHEN (n.notify, n.muted_until) IS DISTINCT FROM (o.notify, o.muted_until) THEN 'state_room_settings' END,
+        CASE WHEN coalesce(n.mention_floor, o.read_seq) <> coalesce(o.mention_floor, o.read_seq)
+          OR n.seen_mentions IS DISTINCT FROM o.seen_mentions THEN 'state_mentions' END] END) AS topic
+    FROM new_rows n FULL JOIN old_rows o USING (user_id, room_id)) c
+  WHERE topic IN ('memberships', 'roles') OR topic IS NOT NULL AND logs_private_state()
+  GROUP BY topic;
   RETURN NULL;
 END $function$;
-
--- Logs the topic memberships. Purpose: change signal.
-CREATE TRIGGER log_members_added AFTER INSERT ON room_members REFERENCING NEW TABLE AS new_rows
-  FOR EACH STATEMENT
-  EXECUTE FUNCTION log_member_changes();
 
 -- Logs memberships, roles and private state. Purpose: change signal.
 CREATE TRIGGER log_members_changed AFTER UPDATE ON room_members REFERENCING OLD TABLE AS old_rows NEW TABLE AS new_rows
@@ -398,38 +386,41 @@ CREATE FUNCTION log_room_change()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF TG_LEVEL = 'ROW' THEN
-    INSERT INTO change_log (topic, ids) VALUES (TG_ARGV[0], ARRAY[OLD.room_id]);
-  ELSE
-    INSERT INTO change_log (topic, ids) SELECT TG_ARGV[0], array_agg(room_id) FROM changed HAVING count(*) > 0;
-  END IF;
+  INSERT INTO change_log (topic, ids) SELECT TG_ARGV[0], array_agg(room_id) FROM changed HAVING count(*) > 0;
   RETURN NULL;
 END $function$;
 
--- Logs the topic room_access.
-CREATE TRIGGER log_room_access AFTER DELETE OR UPDATE OF archived_at ON rooms
-  FOR EACH ROW
-  EXECUTE FUNCTION log_room_change('room_access');
-
--- Logs the topic room_access.
-CREATE TRIGGER log_room_type AFTER UPDATE OF room_type ON rooms
-  FOR EACH ROW
-  EXECUTE FUNCTION log_room_change('room_access');
-
--- Logs the topic rooms.
+-- Logs the topic rooms. Purpose: change signal.
 CREATE TRIGGER log_rooms_added AFTER INSERT ON rooms REFERENCING NEW TABLE AS changed
   FOR EACH STATEMENT
   EXECUTE FUNCTION log_room_change('rooms');
 
--- Logs the topic rooms, with one row for a whole batch of messages.
+-- Logs the topic rooms, with one row for a whole batch of messages. Purpose: change signal.
 CREATE TRIGGER log_rooms_changed AFTER UPDATE ON rooms REFERENCING NEW TABLE AS changed
   FOR EACH STATEMENT
   EXECUTE FUNCTION log_room_change('rooms');
 
--- Logs the topic rooms.
-CREATE TRIGGER log_rooms_deleted AFTER DELETE ON rooms
+CREATE FUNCTION log_room_settings()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF (NEW.room_type, NEW.archived_at) IS DISTINCT FROM (OLD.room_type, OLD.archived_at) THEN
+    INSERT INTO change_log (topic, ids) VALUES ('room_access', ARRAY[OLD.room_id]);
+  END IF;
+  IF TG_OP = 'DELETE' THEN
+    INSERT INTO change_log (topic, ids) VALUES ('rooms', ARRAY[OLD.room_id]);
+  ELSIF (NEW.room_type, NEW.name, NEW.archived_at, NEW.slow_mode_s, NEW.topic, NEW.admins_only)
+    IS DISTINCT FROM (OLD.room_type, OLD.name, OLD.archived_at, OLD.slow_mode_s, OLD.topic, OLD.admins_only) THEN
+    PERFORM log_topic_entry('room_updates', 0, NEW.room_id);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics room_access and room_updates, and rooms for a deletion. Purpose: change signal.
+CREATE TRIGGER log_room_settings AFTER DELETE OR UPDATE OF room_type, name, archived_at, slow_mode_s, topic, admins_only ON rooms
   FOR EACH ROW
-  EXECUTE FUNCTION log_room_change('rooms');
+  EXECUTE FUNCTION log_room_settings();
 
 -- Gives the members of a group equal rights, unless an application or a user group manages it. Drop it in 0.7.0.
 CREATE FUNCTION make_group_message(id_of_room bigint)

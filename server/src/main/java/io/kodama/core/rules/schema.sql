@@ -21,23 +21,26 @@ CREATE TABLE slow_mode_posts (
   CONSTRAINT slow_mode_posts_room_id_fkey FOREIGN KEY (room_id) REFERENCES rooms(room_id) ON DELETE CASCADE
 );
 CREATE INDEX slow_mode_posts_by_time ON slow_mode_posts (stored_at);
--- Trigger log_sending_rules: core.rules
 -- Trigger log_slow_mode_posts: core.rules
 
--- Logs the topic sending_rules.
+-- Logs the topic sending_rules. Purpose: change signal.
 CREATE TRIGGER log_sending_rules AFTER INSERT OR DELETE OR UPDATE ON sending_rule_changes
   FOR EACH ROW
   EXECUTE FUNCTION log_change('sending_rules');
 
--- Logs the topic sending_rules.
-CREATE TRIGGER log_sending_rules AFTER INSERT OR UPDATE ON slow_mode_posts
-  FOR EACH ROW
-  EXECUTE FUNCTION log_change('sending_rules');
+CREATE FUNCTION log_slow_mode_post()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('sending_rules'), log_topic_entry('slow_mode_posts', NEW.user_id, NEW.room_id);
+  RETURN NULL;
+END $function$;
 
--- Logs the topic slow_mode_posts. Purpose: change signal.
+-- Logs the topics sending_rules and slow_mode_posts. Purpose: change signal.
 CREATE TRIGGER log_slow_mode_posts AFTER INSERT OR UPDATE ON slow_mode_posts
   FOR EACH ROW
-  EXECUTE FUNCTION log_entry('slow_mode_posts', 'user_id', 'room_id');
+  EXECUTE FUNCTION log_slow_mode_post();
 
 CREATE FUNCTION note_sending_rule_change()
  RETURNS trigger
@@ -73,49 +76,34 @@ BEGIN
 END
 $function$;
 
--- Invalidates the cached sending rules when admins_only changes.
-CREATE CONSTRAINT TRIGGER admins_only_changed AFTER UPDATE OF admins_only ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (old.admins_only <> new.admins_only)
-  EXECUTE FUNCTION note_sending_rule_change();
-
--- Invalidates the cached sending rules for a new announcement room.
-CREATE CONSTRAINT TRIGGER admins_only_created AFTER INSERT ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (new.admins_only)
-  EXECUTE FUNCTION note_sending_rule_change();
-
--- Invalidates the cached sending rules of a deleted announcement room.
-CREATE CONSTRAINT TRIGGER admins_only_deleted AFTER DELETE ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (old.admins_only)
-  EXECUTE FUNCTION note_sending_rule_change();
-
--- Invalidates the cached sending rules when the blocked words change.
+-- Invalidates the cached sending rules when the blocked words change. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER blocked_words_changed AFTER INSERT OR UPDATE OF blocked_words ON team_settings DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW
   EXECUTE FUNCTION note_sending_rule_change();
 
--- Invalidates the cached sending rules when a room admin is added.
+-- Invalidates the cached sending rules when a room admin is added. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER room_admin_added AFTER INSERT ON room_members DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW WHEN (new.role <> 'member'::text)
   EXECUTE FUNCTION note_sending_rule_change();
 
--- Invalidates the cached sending rules when a role changes.
+-- Invalidates the cached sending rules when a role changes. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER room_admin_changed AFTER UPDATE OF role ON room_members DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW WHEN (old.role <> new.role)
   EXECUTE FUNCTION note_sending_rule_change();
 
--- Invalidates the cached sending rules when slow mode changes.
-CREATE CONSTRAINT TRIGGER room_rules_changed AFTER UPDATE OF slow_mode_s ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (old.slow_mode_s <> new.slow_mode_s)
+-- Invalidates the cached sending rules when slow mode or admins_only changes. Purpose: change signal.
+CREATE CONSTRAINT TRIGGER room_rules_changed AFTER UPDATE OF slow_mode_s, admins_only ON rooms DEFERRABLE INITIALLY DEFERRED
+  FOR EACH ROW WHEN (old.slow_mode_s <> new.slow_mode_s OR old.admins_only <> new.admins_only)
   EXECUTE FUNCTION note_sending_rule_change();
 
--- Invalidates the cached sending rules for a new room with slow mode or a block.
+-- Invalidates the cached sending rules for a new room with slow mode, admins_only or a block. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER room_rules_created AFTER INSERT ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (new.room_type = 'direct'::text OR new.slow_mode_s > 0)
+  FOR EACH ROW WHEN (new.room_type = 'direct'::text OR new.slow_mode_s > 0 OR new.admins_only)
   EXECUTE FUNCTION note_sending_rule_change();
 
--- Invalidates the cached sending rules of a deleted room with slow mode.
+-- Invalidates the cached sending rules of a deleted room with slow mode or admins_only. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER room_rules_deleted AFTER DELETE ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (old.slow_mode_s > 0)
+  FOR EACH ROW WHEN (old.slow_mode_s > 0 OR old.admins_only)
   EXECUTE FUNCTION note_sending_rule_change();
 
 CREATE FUNCTION record_slow_mode_post(room bigint, author bigint, client uuid, accepted timestamp with time zone)

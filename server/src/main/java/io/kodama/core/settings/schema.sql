@@ -11,7 +11,7 @@ CREATE TABLE runtime_settings (
 );
 -- Trigger log_runtime_settings: core.settings
 
--- Logs the topic runtime_settings.
+-- Logs the topic runtime_settings. Purpose: change signal.
 CREATE TRIGGER log_runtime_settings AFTER INSERT OR DELETE OR UPDATE ON runtime_settings
   FOR EACH ROW
   EXECUTE FUNCTION log_change('runtime_settings');

@@ -45,10 +45,9 @@ CREATE INDEX mentions_by_edit ON mentions (room_id, rev) WHERE rev IS NOT NULL;
 CREATE INDEX mentions_by_position ON mentions (room_id, user_id, COALESCE("position", seq)) WHERE is_on;
 CREATE INDEX mentions_of_all_by_time ON mentions (room_id, sent_at, message_id) WHERE is_on AND user_id = 0;
 CREATE INDEX mentions_of_user_by_time ON mentions (user_id, sent_at, message_id) WHERE is_on AND user_id > 0;
--- Trigger all_members_mentioned: core.store
 -- Trigger log_state_mentions: core.store
 -- Trigger log_state_mentions_removed: core.store
--- Trigger user_mentioned: core.store
+-- Trigger mention_timed: core.store
 
 -- The current state of a message other than its text. A plain, unchanged message has no row.
 CREATE TABLE message_changes (
@@ -91,27 +90,18 @@ CREATE INDEX message_changes_reply_runs ON message_changes (room_id, shown_seq, 
 CREATE INDEX message_changes_skipped ON message_changes (room_id, seq) WHERE skipped IS NOT NULL;
 CREATE INDEX message_changes_streaming ON message_changes (room_id, seq) WHERE (extras -> 'streaming'::text) IS NOT NULL;
 CREATE INDEX message_changes_thread ON message_changes (room_id, thread_seq, seq) WHERE thread_seq IS NOT NULL;
--- Trigger agent_threads_deleted: feature.slack
 -- Trigger bot_message_changed: feature.slack
--- Trigger bot_message_first_changed: feature.slack
 -- Trigger link_images_deleted: feature.linkpreviews
--- Trigger message_buttons_left: core.store
--- Trigger message_changes_first: core.store
--- Trigger message_changes_next: core.store
--- Trigger message_extras_deleted: core.store
+-- Trigger message_change_timed: core.store
+-- Trigger message_details_cleared: core.store
 -- Trigger message_files_deleted: feature.attachments
--- Trigger message_files_left: core.store
 -- Trigger message_files_removed: feature.attachments
--- Trigger message_group_mentions_added: core.store
--- Trigger message_group_mentions_changed: core.store
--- Trigger message_names: core.store
--- Trigger message_names_others: core.store
+-- Trigger message_mentions_added: core.store
+-- Trigger message_mentions_changed: core.store
 -- Trigger message_reply_deleted: core.store
 -- Trigger message_sent_extras_deleted: core.store
--- Trigger message_sent_extras_kept: core.store
 -- Trigger message_sent_extras_removed: core.store
 -- Trigger message_version_held: feature.compliance
--- Trigger plain_message_deleted: core.store
 -- Trigger thread_replies_changed: core.store
 -- Trigger thread_started: core.store
 
@@ -185,7 +175,6 @@ CREATE TABLE reactions (
 );
 CREATE INDEX reactions_newest ON reactions (room_id, seq, reaction, rev) WHERE is_on;
 CREATE INDEX reactions_rev ON reactions (room_id, rev);
--- Trigger bot_reaction_added: feature.slack
 -- Trigger bot_reaction_changed: feature.slack
 -- Trigger reaction_held: feature.compliance
 
@@ -290,20 +279,21 @@ CREATE VIEW movable_messages AS
                            FROM followers f
                           WHERE f.name = 'push'::text AND f.room_id = n.room_id))))))));
 
-CREATE FUNCTION clear_extras()
+CREATE FUNCTION clear_deleted_details()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  NEW.buttons := NULL;
   NEW.extras := NULL;
+  NEW.files := NULL;
   RETURN NEW;
-END
-$function$;
+END $function$;
 
--- Clears the extras of a deleted message.
-CREATE TRIGGER message_extras_deleted BEFORE UPDATE ON message_changes
-  FOR EACH ROW WHEN (new.deleted AND new.extras IS NOT NULL)
-  EXECUTE FUNCTION clear_extras();
+-- Clears the buttons, extras and file list of a deleted message. Purpose: invariant.
+CREATE TRIGGER message_details_cleared BEFORE UPDATE ON message_changes
+  FOR EACH ROW WHEN (new.deleted)
+  EXECUTE FUNCTION clear_deleted_details();
 
 CREATE FUNCTION count_unread_replies(room bigint, thread bigint, member bigint, after_seq bigint)
  RETURNS integer
@@ -359,21 +349,6 @@ BEGIN
     rtrim(pg_relation_filepath('pg_catalog.pg_class'), '0123456789'), 'rooms'::regclass::oid), 0);
 END $function$;
 
-CREATE FUNCTION default_mention_time()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.sent_at := coalesce((SELECT accepted_at FROM messages WHERE room_id = NEW.room_id AND seq = NEW.seq), date_trunc('milliseconds', now()));
-  RETURN NEW;
-END
-$function$;
-
--- Copies the time of the message, unless the insert has set it.
-CREATE TRIGGER user_mentioned BEFORE INSERT ON mentions
-  FOR EACH ROW WHEN (new.user_id > 0 AND new.sent_at IS NULL)
-  EXECUTE FUNCTION default_mention_time();
-
 CREATE FUNCTION delete_sent_extras()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -385,12 +360,12 @@ BEGIN
 END
 $function$;
 
--- Deletes the votes, confirmations and forwarded files of a deleted message.
+-- Deletes the votes, confirmations and forwarded files of a deleted message. Purpose: cascade.
 CREATE TRIGGER message_sent_extras_deleted AFTER UPDATE ON message_changes
   FOR EACH ROW WHEN (new.deleted AND has_sent_extras(old.extras))
   EXECUTE FUNCTION delete_sent_extras();
 
--- Deletes the votes, confirmations and forwarded files of a removed message.
+-- Deletes the votes, confirmations and forwarded files of a removed message. Purpose: cascade.
 CREATE TRIGGER message_sent_extras_removed AFTER DELETE ON message_changes
   FOR EACH ROW WHEN (has_sent_extras(old.extras) AND current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION delete_sent_extras();
@@ -422,7 +397,7 @@ BEGIN
 END
 $function$;
 
--- Deletes the votes and confirmations of a deleted user.
+-- Deletes the votes and confirmations of a deleted user. Purpose: cascade.
 CREATE TRIGGER user_responses_erased AFTER UPDATE OF former ON users
   FOR EACH ROW WHEN (new.former AND NOT old.former)
   EXECUTE FUNCTION erase_responses();
@@ -446,7 +421,7 @@ BEGIN
 END
 $function$;
 
--- Deletes the state, reactions, followers and mentions of removed messages.
+-- Deletes the state, reactions, followers and mentions of removed messages. Purpose: cascade.
 CREATE TRIGGER messages_removed AFTER DELETE ON messages REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT WHEN (current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION forget_message_changes();
@@ -470,51 +445,6 @@ CREATE FUNCTION is_named_response(kind text, extras jsonb)
  IMMUTABLE
 RETURN ((kind <> '/vote'::text) OR ((((extras -> 'poll'::text) ->> 'anonymous'::text) = 'false'::text) IS TRUE));
 
-CREATE FUNCTION keep_sent_extras()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.extras := (OLD.extras - 'groups') || coalesce(NEW.extras, '{}');
-  RETURN NEW;
-END
-$function$;
-
--- Restores the extras that a server that does not know them omits in a change.
-CREATE TRIGGER message_sent_extras_kept BEFORE UPDATE ON message_changes
-  FOR EACH ROW WHEN (NOT new.deleted AND has_sent_extras(old.extras) AND NOT has_sent_extras(new.extras))
-  EXECUTE FUNCTION keep_sent_extras();
-
-CREATE FUNCTION leave_buttons()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.buttons := NULL;
-  RETURN NEW;
-END
-$function$;
-
--- Clears the buttons of a deleted message.
-CREATE TRIGGER message_buttons_left BEFORE UPDATE ON message_changes
-  FOR EACH ROW WHEN (new.deleted AND new.buttons IS NOT NULL)
-  EXECUTE FUNCTION leave_buttons();
-
-CREATE FUNCTION leave_files()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.files := NULL;
-  RETURN NEW;
-END
-$function$;
-
--- Clears the file list of a deleted message.
-CREATE TRIGGER message_files_left BEFORE UPDATE ON message_changes
-  FOR EACH ROW WHEN (new.deleted AND new.files IS NOT NULL)
-  EXECUTE FUNCTION leave_files();
-
 CREATE FUNCTION list_follower()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -533,12 +463,12 @@ BEGIN
 END
 $function$;
 
--- Keeps large_threads equal to the followers. Purpose: invariant.
+-- Keeps large_threads equal to the followers. Purpose: derived data.
 CREATE TRIGGER large_thread_follower_added AFTER INSERT ON thread_followers
   FOR EACH ROW WHEN (new.follows)
   EXECUTE FUNCTION list_follower();
 
--- Keeps large_threads equal to the followers. Purpose: invariant.
+-- Keeps large_threads equal to the followers. Purpose: derived data.
 CREATE TRIGGER large_thread_follower_changed AFTER UPDATE OF follows ON thread_followers
   FOR EACH ROW WHEN (old.follows <> new.follows)
   EXECUTE FUNCTION list_follower();
@@ -548,14 +478,17 @@ CREATE FUNCTION load_mention_time()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  SELECT accepted_at, user_id INTO NEW.sent_at, NEW.author_id FROM messages WHERE room_id = NEW.room_id AND seq = NEW.seq;
+  IF NEW.user_id = 0 THEN
+    SELECT accepted_at, user_id INTO NEW.sent_at, NEW.author_id FROM messages WHERE room_id = NEW.room_id AND seq = NEW.seq;
+  ELSIF NEW.user_id > 0 AND TG_OP = 'INSERT' THEN
+    NEW.sent_at := coalesce((SELECT accepted_at FROM messages WHERE room_id = NEW.room_id AND seq = NEW.seq), date_trunc('milliseconds', now()));
+  END IF;
   RETURN NEW;
-END
-$function$;
+END $function$;
 
--- Copies the time and the author of the message.
-CREATE TRIGGER all_members_mentioned BEFORE INSERT OR UPDATE OF is_on ON mentions
-  FOR EACH ROW WHEN (new.user_id = 0 AND new.sent_at IS NULL)
+-- Copies the time of the message, and its author for @all, unless the statement has set them. Purpose: derived data.
+CREATE TRIGGER mention_timed BEFORE INSERT OR UPDATE OF is_on ON mentions
+  FOR EACH ROW WHEN (new.sent_at IS NULL)
   EXECUTE FUNCTION load_mention_time();
 
 CREATE FUNCTION load_thread_state()
@@ -576,12 +509,12 @@ BEGIN
 END
 $function$;
 
--- Locks the room, and sets last_reply_ms and unread_replies.
+-- Locks the room, and sets last_reply_ms and unread_replies. Purpose: derived data.
 CREATE TRIGGER thread_follower_added BEFORE INSERT ON thread_followers
   FOR EACH ROW WHEN (new.follows AND new.last_reply_ms IS NULL)
   EXECUTE FUNCTION load_thread_state();
 
--- Recomputes last_reply_ms and unread_replies.
+-- Recomputes last_reply_ms and unread_replies. Purpose: derived data.
 CREATE TRIGGER thread_follower_changed BEFORE UPDATE OF follows, read_seq ON thread_followers
   FOR EACH ROW WHEN ((old.follows <> new.follows OR new.follows AND old.read_seq <> new.read_seq) AND NOT old.last_reply_ms IS DISTINCT FROM new.last_reply_ms)
   EXECUTE FUNCTION load_thread_state();
@@ -680,19 +613,15 @@ CREATE FUNCTION note_change_time()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  NEW.changed_at := coalesce(nullif(NEW.edited_at, OLD.edited_at), nullif(NEW.pinned_at, OLD.pinned_at), clock_timestamp());
+  IF NEW.rev IS DISTINCT FROM OLD.rev THEN
+    NEW.changed_at := coalesce(nullif(NEW.edited_at, OLD.edited_at), nullif(NEW.pinned_at, OLD.pinned_at), clock_timestamp());
+  END IF;
   RETURN NEW;
-END
-$function$;
+END $function$;
 
--- Sets changed_at at the first change.
-CREATE TRIGGER message_changes_first BEFORE INSERT ON message_changes
+-- Sets changed_at for each new rev. Purpose: derived data.
+CREATE TRIGGER message_change_timed BEFORE INSERT OR UPDATE OF rev ON message_changes
   FOR EACH ROW WHEN (new.rev IS NOT NULL)
-  EXECUTE FUNCTION note_change_time();
-
--- Sets changed_at at later changes.
-CREATE TRIGGER message_changes_next BEFORE UPDATE OF rev ON message_changes
-  FOR EACH ROW WHEN (new.rev IS DISTINCT FROM old.rev)
   EXECUTE FUNCTION note_change_time();
 
 CREATE FUNCTION note_mentions()
@@ -726,29 +655,14 @@ BEGIN
 END
 $function$;
 
--- Updates mentions when a message's first change mentions a group.
-CREATE TRIGGER message_group_mentions_added AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.rev IS NOT NULL AND (new.extras -> 'groups'::text) IS NOT NULL)
+-- Updates mentions for a new message, and at the first change of a plain one. Purpose: derived data.
+CREATE TRIGGER message_mentions_added AFTER INSERT ON message_changes
+  FOR EACH ROW WHEN (new.mentions IS NOT NULL OR new.deleted OR new.rev IS NOT NULL AND (new.extras -> 'groups'::text) IS NOT NULL)
   EXECUTE FUNCTION note_mentions();
 
--- Updates mentions when the mentioned groups change.
-CREATE TRIGGER message_group_mentions_changed AFTER UPDATE ON message_changes
-  FOR EACH ROW WHEN ((old.extras -> 'groups'::text) IS DISTINCT FROM (new.extras -> 'groups'::text))
-  EXECUTE FUNCTION note_mentions();
-
--- Adds the rows in mentions for a new message.
-CREATE TRIGGER message_names AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.mentions IS NOT NULL)
-  EXECUTE FUNCTION note_mentions();
-
--- Updates mentions after an edit or deletion.
-CREATE TRIGGER message_names_others AFTER UPDATE ON message_changes
-  FOR EACH ROW WHEN (old.mentions IS DISTINCT FROM new.mentions OR old.deleted < new.deleted)
-  EXECUTE FUNCTION note_mentions();
-
--- Deletes the keyword mentions of a message whose first change is its deletion.
-CREATE TRIGGER plain_message_deleted AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.deleted)
+-- Updates mentions after an edit or deletion. Purpose: derived data.
+CREATE TRIGGER message_mentions_changed AFTER UPDATE ON message_changes
+  FOR EACH ROW WHEN (old.mentions IS DISTINCT FROM new.mentions OR old.deleted < new.deleted OR (old.extras -> 'groups'::text) IS DISTINCT FROM (new.extras -> 'groups'::text))
   EXECUTE FUNCTION note_mentions();
 
 CREATE FUNCTION own_messages(room bigint, member bigint, after_seq bigint, up_to bigint)
@@ -897,7 +811,7 @@ BEGIN
   RETURN NEW;
 END $function$;
 
--- No writer advances a room in a new epoch before its position is in room_epochs. Purpose: invariant.
+-- Stores the position of a room in room_epochs before its first write in a new epoch. Purpose: history.
 CREATE TRIGGER room_epoch_started BEFORE UPDATE OF last_seq, last_rev ON rooms
   FOR EACH ROW WHEN (old.written_instance IS DISTINCT FROM database_instance())
   EXECUTE FUNCTION start_room_epoch();
@@ -918,7 +832,7 @@ BEGIN
 END
 $function$;
 
--- Keeps large_threads equal to the followers. Purpose: invariant.
+-- Keeps large_threads equal to the followers. Purpose: derived data.
 CREATE TRIGGER large_thread_followers_removed AFTER DELETE ON thread_followers REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT
   EXECUTE FUNCTION unlist_followers();
@@ -939,7 +853,7 @@ BEGIN
 END
 $function$;
 
--- No writer leaves a deleted reply in reply_blocks. Purpose: invariant.
+-- Removes a deleted reply from reply_blocks. Purpose: derived data.
 CREATE TRIGGER message_reply_deleted BEFORE UPDATE OF deleted ON message_changes
   FOR EACH ROW WHEN (new.deleted AND NOT old.deleted AND old.thread_seq IS NOT NULL)
   EXECUTE FUNCTION unpack_reply();
@@ -1021,12 +935,12 @@ BEGIN
 END
 $function$;
 
--- Updates the followers of a thread after replies are added or deleted.
+-- Updates the followers of a thread after replies are added or deleted. Purpose: derived data.
 CREATE TRIGGER thread_replies_changed AFTER UPDATE OF replies ON message_changes
   FOR EACH ROW WHEN (old.replies IS DISTINCT FROM new.replies)
   EXECUTE FUNCTION update_thread_followers();
 
--- Updates the followers of a thread after its first reply.
+-- Updates the followers of a thread after its first reply. Purpose: derived data.
 CREATE TRIGGER thread_started AFTER INSERT ON message_changes
   FOR EACH ROW WHEN (new.replies IS NOT NULL)
   EXECUTE FUNCTION update_thread_followers();

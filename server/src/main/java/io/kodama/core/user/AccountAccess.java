@@ -1,6 +1,8 @@
 package io.kodama.core.user;
 
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -28,12 +30,15 @@ public record AccountAccess(boolean guest, @Nullable Instant expiresAt) {
     var restricted =
         accounts.entrySet().stream().filter(one -> !one.getValue().equals(UNRESTRICTED)).toList();
     if (!restricted.isEmpty()) {
-      SET.on(connection)
-          .setLongs("user_ids", restricted, one -> one.getKey().value())
-          .setFlags("guests", restricted, one -> one.getValue().guest())
-          .setTexts(
-              "expiries", restricted, one -> Objects.toString(one.getValue().expiresAt(), null))
-          .update();
+      Query update =
+          SET.on(connection)
+              .setLongs("user_ids", restricted, one -> one.getKey().value())
+              .setFlags("guests", restricted, one -> one.getValue().guest())
+              .setTexts(
+                  "expiries",
+                  restricted,
+                  one -> Objects.toString(one.getValue().expiresAt(), null));
+      new StoreEvent.AccessChanged(StoreEvent.changedUsers(update)).publish(connection);
     }
   }
 

@@ -3,6 +3,7 @@ package io.kodama.core.user;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
@@ -53,6 +54,7 @@ public final class AccountDeactivation {
       selected.remove(admins.getFirst());
     }
     List<UserId> deactivated = update(DEACTIVATE_USERS, connection, selected, source);
+    new StoreEvent.AccessChanged(deactivated).publish(connection);
     CredentialRevocation.revokeAll(connection, deactivated, now);
     AuditLogWriter audit = new AuditLogWriter(connection, by, now);
     audit.addAll(Action.USER_DEACTIVATED, deactivated, reason);
@@ -74,6 +76,7 @@ public final class AccountDeactivation {
       throws SQLException {
     lockAdmins(connection); // serializes all changes of status
     List<UserId> reactivated = update(REACTIVATE_USERS, connection, users, source);
+    new StoreEvent.AccessChanged(reactivated).publish(connection);
     CredentialRevocation.revokeAll(connection, reactivated, now);
     AuditLogWriter audit = new AuditLogWriter(connection, by, now);
     audit.addAll(Action.USER_REACTIVATED, reactivated, reason);

@@ -3,6 +3,7 @@ package io.kodama.core.user;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.ApplicationFields;
@@ -74,6 +75,7 @@ public record ApplicationUserStore(ChatDatabase database) {
                   .setLongs("user_ids", changes, one -> one.user().value())
                   .setTexts("data", changes, DataChange::data)
                   .all(row -> new UserId(row.getLong(1)));
+          new StoreEvent.UsersChanged(changed).publish(connection);
           if (!changed.isEmpty()) {
             new AuditLogWriter(connection, by, now)
                 .addAll(

@@ -5,6 +5,7 @@ import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileDetails.Source;
 import io.kodama.core.store.ProfileDetails.Value;
 import io.kodama.core.store.ProfileField;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
 import io.kodama.platform.db.Sql;
@@ -140,5 +141,6 @@ public record ProfileDetailsStore(Connection connection) {
         .setTexts("phone_sources", rows, row -> row.source(ProfileField.PHONE))
         .setTexts("job_keys", rows, Row::searchKey)
         .update();
+    new StoreEvent.UsersChanged(rows.stream().map(Row::user).toList()).publish(connection);
   }
 }

@@ -4,6 +4,7 @@ import io.kodama.core.store.Profile;
 import io.kodama.core.store.Profile.Status;
 import io.kodama.core.store.Profile.WorkingHours;
 import io.kodama.core.store.ProfileField;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore.User;
@@ -215,6 +216,7 @@ public record ProfileStore(ChatDatabase database) {
         .set("status_text", status == null ? null : status.text())
         .set("status_until", status == null ? null : status.until())
         .update();
+    new StoreEvent.UsersChanged(List.of(user)).publish(connection);
   }
 
   /** Returns the bytes of an avatar that is currently in use. */

@@ -5,11 +5,13 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -53,18 +55,21 @@ public record UserStore(ChatDatabase database) {
 
   public static Optional<User> insert(Connection connection, NewUser user, boolean mayBeFirstAdmin)
       throws SQLException {
-    return INSERT
-        .on(connection)
-        .set("user_id", user.userId())
-        .set("username", user.username())
-        .set("username_key", SqlValues.nameKey(user.username()))
-        .set("display_name", user.displayName())
-        .set("display_key", SqlValues.nameKey(user.displayName()))
-        .set("search_key", NameSearchKey.of(user.displayName(), user.username()))
-        .set("password_hash", user.passwordHash())
-        .set("may_be_admin", mayBeFirstAdmin)
-        .set("now", user.now())
-        .one(UserStore::readUser);
+    Optional<User> created =
+        INSERT
+            .on(connection)
+            .set("user_id", user.userId())
+            .set("username", user.username())
+            .set("username_key", SqlValues.nameKey(user.username()))
+            .set("display_name", user.displayName())
+            .set("display_key", SqlValues.nameKey(user.displayName()))
+            .set("search_key", NameSearchKey.of(user.displayName(), user.username()))
+            .set("password_hash", user.passwordHash())
+            .set("may_be_admin", mayBeFirstAdmin)
+            .set("now", user.now())
+            .one(UserStore::readUser);
+    new StoreEvent.UsersAdded(created.map(User::userId).stream().toList()).publish(connection);
+    return created;
   }
 
   /**
@@ -141,16 +146,18 @@ public record UserStore(ChatDatabase database) {
   static Map<String, User> insertAll(Connection connection, Map<String, NewUser> byKey)
       throws SQLException {
     Collection<NewUser> users = byKey.values();
-    INSERT_ALL
-        .on(connection)
-        .set("now", users.iterator().next().now())
-        .setLongs("user_ids", users, u -> u.userId().value())
-        .setTexts("usernames", users, NewUser::username)
-        .setTexts("username_keys", users, u -> SqlValues.nameKey(u.username()))
-        .setTexts("display_names", users, NewUser::displayName)
-        .setTexts("display_keys", users, u -> SqlValues.nameKey(u.displayName()))
-        .setTexts("search_keys", users, u -> NameSearchKey.of(u.displayName(), u.username()))
-        .update();
+    List<UserId> added =
+        INSERT_ALL
+            .on(connection)
+            .set("now", users.iterator().next().now())
+            .setLongs("user_ids", users, u -> u.userId().value())
+            .setTexts("usernames", users, NewUser::username)
+            .setTexts("username_keys", users, u -> SqlValues.nameKey(u.username()))
+            .setTexts("display_names", users, NewUser::displayName)
+            .setTexts("display_keys", users, u -> SqlValues.nameKey(u.displayName()))
+            .setTexts("search_keys", users, u -> NameSearchKey.of(u.displayName(), u.username()))
+            .all(row -> new UserId(row.getLong(1)));
+    new StoreEvent.UsersAdded(added).publish(connection);
     return FIND_USERS_BY_NAMES
         .on(connection)
         .setTexts("username_keys", byKey.keySet(), name -> name)
@@ -244,13 +251,17 @@ public record UserStore(ChatDatabase database) {
     }
     Optional<String> reading =
         FIND_NAME_READING.on(connection).set("user_id", id).one(row -> row.getString(1));
-    return RENAME
-        .on(connection)
-        .set("display_name", displayName)
-        .set("display_key", SqlValues.nameKey(displayName))
-        .set("search_key", NameSearchKey.of(displayName, user.get().username(), reading.orElse("")))
-        .set("user_id", id)
-        .one(UserStore::readUser);
+    Query update =
+        RENAME
+            .on(connection)
+            .set("display_name", displayName)
+            .set("display_key", SqlValues.nameKey(displayName))
+            .set(
+                "search_key",
+                NameSearchKey.of(displayName, user.get().username(), reading.orElse("")))
+            .set("user_id", id);
+    new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
+    return user.map(old -> new User(id, old.username(), displayName, old.admin(), old.createdAt()));
   }
 
   /**
@@ -324,7 +335,8 @@ public record UserStore(ChatDatabase database) {
         "deactivate user",
         connection -> {
           CredentialRevocation.revokeAll(connection, id, Credential.NONE, now);
-          DISABLE_USER.on(connection).set("user_id", id).run();
+          Query update = DISABLE_USER.on(connection).set("user_id", id);
+          new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
           return true;
         });
   }
@@ -364,6 +376,7 @@ public record UserStore(ChatDatabase database) {
     AuditLogWriter log = new AuditLogWriter(connection, by, now);
     for (PromotedUser one : found) {
       if (!one.wasAdmin()) {
+        new StoreEvent.UsersChanged(List.of(one.id())).publish(connection);
         log.add(Action.ADMIN_NAMED, one.id().toString());
       }
     }

@@ -26,7 +26,7 @@ RETURNING user_id, username, display_name, is_admin, created_at
 INSERT INTO users (user_id, username, username_key, display_name, display_key, search_key, created_at)
 SELECT d.*, :now::timestamptz FROM unnest(:user_ids::bigint[], :usernames::text[], :username_keys::text[],
   :display_names::text[], :display_keys::text[], :search_keys::text[]) AS d
-ON CONFLICT (username_key) DO NOTHING
+ON CONFLICT (username_key) DO NOTHING RETURNING user_id
 
 -- name: find_users_by_names
 SELECT user_id, username, display_name, is_admin, created_at, username_key FROM users WHERE username_key = ANY (:username_keys)
@@ -71,8 +71,8 @@ SELECT user_id, username, display_name, is_admin, created_at FROM (
 ORDER BY strpos(search_key, ' ' || :part) = 0, username_key USING ~<~ LIMIT :limit
 
 -- name: rename_user
-UPDATE users SET display_name = :display_name, display_key = :display_key, search_key = :search_key WHERE user_id = :user_id
-RETURNING user_id, username, display_name, is_admin, created_at
+UPDATE users u SET display_name = :display_name, display_key = :display_key, search_key = :search_key WHERE user_id = :user_id
+RETURNING {changed_user}
 
 -- name: set_password
 UPDATE users SET password_hash = :password_hash WHERE user_id = :user_id
@@ -91,7 +91,8 @@ WHERE u.user_id = o.user_id RETURNING u.username_key, u.username, o.is_admin, u.
 -- Records the change separately, because an account that was created without a password also has no hash.
 WITH noted AS (INSERT INTO installation (key, value) VALUES ('switched-off.' || :user_id::bigint,
   'demo') ON CONFLICT (key) DO NOTHING)
-UPDATE users SET password_hash = NULL, is_admin = false WHERE user_id = :user_id
+UPDATE users u SET password_hash = NULL, is_admin = false WHERE user_id = :user_id
+RETURNING {changed_user}
 
 -- name: find_disabled_users
 SELECT u.user_id, u.username, u.display_name, u.is_admin, u.created_at

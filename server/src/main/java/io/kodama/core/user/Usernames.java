@@ -1,5 +1,6 @@
 package io.kodama.core.user;
 
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.CodePoints;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
@@ -169,7 +170,8 @@ public final class Usernames {
    */
   public static void rename(Connection connection, UserId user, String username, boolean bySelf)
       throws SQLException {
-    Optional<String> displayName =
+    record Renamed(String displayName, boolean changed) {}
+    Optional<Renamed> renamed =
         SET_USERNAME
             .on(connection)
             .set("user_id", user)
@@ -177,9 +179,12 @@ public final class Usernames {
             .set("self_renamed", bySelf)
             .setTexts("reserved", RESERVED, name -> name)
             .set("username_key", SqlValues.nameKey(username))
-            .one(row -> row.getString(1));
-    if (displayName.isPresent()) {
-      UserStore.rename(connection, user, displayName.get()); // rebuilds the search key
+            .one(row -> new Renamed(row.getString(1), row.getLong("changed_id") != 0));
+    if (renamed.isPresent()) {
+      if (renamed.get().changed()) {
+        new StoreEvent.UsersChanged(List.of(user)).publish(connection);
+      }
+      UserStore.rename(connection, user, renamed.get().displayName()); // rebuilds the search key
     }
   }
 }

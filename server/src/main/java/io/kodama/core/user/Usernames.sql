@@ -17,8 +17,8 @@ kept AS (
   INSERT INTO former_usernames (username_key, user_id)
   SELECT * FROM account WHERE username_key NOT IN (:username_key, ' ' || user_id) AND username_key <> ALL (:reserved::text[])
   ON CONFLICT DO NOTHING)
-UPDATE users SET username = :username, username_key = :username_key, self_renamed = :self_renamed
-WHERE user_id = (SELECT user_id FROM account) RETURNING display_name
+UPDATE users u SET username = :username, username_key = :username_key, self_renamed = :self_renamed
+WHERE user_id = (SELECT user_id FROM account) RETURNING display_name, {changed_user}
 
 -- name: vacate_usernames
 -- The placeholder, which is not a valid name, lasts until set_username in the same transaction.

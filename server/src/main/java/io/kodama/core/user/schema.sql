@@ -84,7 +84,6 @@ CREATE TABLE issued_tokens (
 CREATE INDEX issued_tokens_expiry ON issued_tokens (expires_at);
 CREATE INDEX issued_tokens_revoked ON issued_tokens (expires_at) WHERE revoked;
 CREATE INDEX issued_tokens_user ON issued_tokens (user_id);
--- Trigger log_credentials: core.user
 -- Trigger log_revocations: core.user
 
 -- Profile pictures in two sizes.
@@ -129,10 +128,8 @@ CREATE TABLE profiles (
 );
 CREATE INDEX profiles_jobs ON profiles USING gin (name_parts(job_key)) WITH (gin_pending_list_limit='64') WHERE job_key IS NOT NULL;
 CREATE INDEX profiles_status ON profiles (status_until) WHERE status_until IS NOT NULL;
--- Trigger profile_change_held: feature.compliance
--- Trigger profile_deletion_held: feature.compliance
+-- Trigger profile_held: feature.compliance
 -- Trigger profiles_changed: core.user
--- Trigger profiles_updated: core.user
 
 -- Sessions.
 CREATE TABLE refresh_families (
@@ -159,9 +156,7 @@ CREATE INDEX refresh_families_by_provider_session ON refresh_families USING hash
 CREATE INDEX refresh_families_revoked ON refresh_families (revoked_at) WHERE revoked_at IS NOT NULL;
 CREATE INDEX refresh_families_starts ON refresh_families (family_id) INCLUDE (user_id, created_at);
 CREATE INDEX refresh_families_user ON refresh_families (user_id, device_id);
--- Trigger log_credentials: core.user
 -- Trigger log_revocations: core.user
--- Trigger push_sign_in_expired: feature.notifications
 -- Trigger push_signed_out: feature.notifications
 
 -- Hashes of refresh tokens, including used ones to detect theft.
@@ -291,15 +286,9 @@ CREATE INDEX users_shown ON users (shown_at) WHERE shown_at IS NOT NULL;
 CREATE INDEX users_standing ON users (standing_at) WHERE standing_at IS NOT NULL;
 CREATE INDEX users_that_are_bots ON users (user_id) WHERE is_bot;
 CREATE UNIQUE INDEX users_username_key ON users (username_key text_pattern_ops);
--- Trigger bot_status_changed: feature.slack
 -- Trigger bot_user_changed: feature.slack
--- Trigger bot_users_added: feature.slack
--- Trigger log_account_expiry: core.user
--- Trigger log_account_statuses: core.user
--- Trigger log_credentials: core.user
--- Trigger log_permission_holders: core.user
+-- Trigger log_account: core.user
 -- Trigger log_profiles: core.user
--- Trigger log_user_profiles: core.user
 -- Trigger state_rev_guest_changed: core.room
 -- Trigger user_erasure_queued: feature.users
 -- Trigger user_responses_erased: core.store
@@ -308,11 +297,8 @@ CREATE UNIQUE INDEX users_username_key ON users (username_key text_pattern_ops);
 -- Trigger users_former_usernames: core.user
 -- Trigger users_group_handles: feature.groups
 -- Trigger users_listeners_paused: feature.integrations
--- Trigger users_manager_changed: core.user
--- Trigger users_name_changed: core.user
--- Trigger users_profile_changed: core.user
 -- Trigger users_removed_under_hold: feature.compliance
--- Trigger users_standing_changed: core.user
+-- Trigger users_stamped: core.user
 
 -- The users that each viewer sees as a guest.
 CREATE VIEW room_peers AS
@@ -338,141 +324,97 @@ BEGIN
 END
 $function$;
 
--- Deletes the external ID of a deleted room.
+-- Deletes the external ID of a deleted room. Purpose: cascade.
 CREATE TRIGGER rooms_external_id AFTER DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION forget_external_id();
 
--- Deletes the external ID of a deleted user.
+-- Deletes the external ID of a deleted user. Purpose: cascade.
 CREATE TRIGGER users_external_id AFTER UPDATE OF former ON users
   FOR EACH ROW WHEN (new.former)
   EXECUTE FUNCTION forget_external_id();
 
--- Logs the topic account_expiry.
-CREATE TRIGGER log_account_expiry AFTER INSERT OR UPDATE OF expires_at, deactivated ON users
-  FOR EACH ROW WHEN (new.expires_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('account_expiry');
+CREATE FUNCTION log_account()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NEW.expires_at IS NOT NULL AND (NEW.expires_at, NEW.deactivated) IS DISTINCT FROM (OLD.expires_at, OLD.deactivated) THEN
+    PERFORM log_topic('account_expiry');
+  END IF;
+  IF NEW.standing_at IS NOT NULL THEN
+    PERFORM log_topic('credentials'), log_topic_entry('account_statuses', NEW.user_id);
+  END IF;
+  IF NEW.is_admin <> coalesce(OLD.is_admin, false) THEN
+    PERFORM log_topic('permission_holders');
+  END IF;
+  RETURN NULL;
+END $function$;
 
--- Logs the topic credentials.
+-- Logs the topics account_expiry, account_statuses, credentials and permission_holders. Purpose: change signal.
+CREATE TRIGGER log_account AFTER INSERT OR UPDATE ON users
+  FOR EACH ROW WHEN (new.standing_at IS NOT NULL OR new.is_admin OR new.expires_at IS NOT NULL)
+  EXECUTE FUNCTION log_account();
+
+-- Logs the topic credentials. Purpose: change signal.
 CREATE TRIGGER log_credentials AFTER INSERT OR DELETE OR UPDATE ON api_keys
   FOR EACH ROW
   EXECUTE FUNCTION log_change('credentials');
 
--- Logs the topic credentials.
-CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON issued_tokens
-  FOR EACH ROW WHEN (new.revoked)
-  EXECUTE FUNCTION log_change('credentials');
-
--- Logs the topic credentials.
-CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON refresh_families
-  FOR EACH ROW WHEN (new.revoked_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('credentials');
-
--- Logs the topic credentials.
-CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON users
-  FOR EACH ROW WHEN (new.standing_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('credentials');
-
--- Logs the topic permission_holders.
-CREATE TRIGGER log_permission_holders AFTER INSERT OR UPDATE OF is_admin ON users
-  FOR EACH ROW WHEN (new.is_admin OR new.standing_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('permission_holders');
-
--- Logs the topic profiles.
-CREATE TRIGGER log_profiles AFTER UPDATE ON users
-  FOR EACH ROW WHEN (new.shown_at IS DISTINCT FROM old.shown_at)
-  EXECUTE FUNCTION log_change('profiles');
-
--- Logs the topic storage_usage.
+-- Logs the topic storage_usage. Purpose: change signal.
 CREATE TRIGGER log_storage_usage AFTER INSERT OR DELETE OR UPDATE ON team_settings
   FOR EACH ROW
   EXECUTE FUNCTION log_change('storage_usage');
 
--- Logs the topic account_statuses. Purpose: change signal.
-CREATE TRIGGER log_account_statuses AFTER INSERT OR UPDATE ON users
-  FOR EACH ROW WHEN (new.standing_at IS NOT NULL)
-  EXECUTE FUNCTION log_entry('account_statuses', 'user_id');
+CREATE FUNCTION log_profile()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('profiles'), log_topic_entry('user_profiles', NEW.user_id);
+  RETURN NULL;
+END $function$;
 
--- Logs the topic revocations. Purpose: change signal.
+-- Logs the topics profiles and user_profiles. Purpose: change signal.
+CREATE TRIGGER log_profiles AFTER UPDATE ON users
+  FOR EACH ROW WHEN (new.shown_at IS DISTINCT FROM old.shown_at)
+  EXECUTE FUNCTION log_profile();
+
+-- The argument is the column with the ID of the credential.
+CREATE FUNCTION log_revocation()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('credentials'), log_topic_entry('revocations', 0, 0, (to_jsonb(NEW) ->> TG_ARGV[0])::bigint);
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics credentials and revocations. Purpose: change signal.
 CREATE TRIGGER log_revocations AFTER INSERT OR UPDATE ON issued_tokens
   FOR EACH ROW WHEN (new.revoked)
-  EXECUTE FUNCTION log_entry('revocations', 'token_id');
+  EXECUTE FUNCTION log_revocation('token_id');
 
--- Logs the topic revocations. Purpose: change signal.
+-- Logs the topics credentials and revocations. Purpose: change signal.
 CREATE TRIGGER log_revocations AFTER INSERT OR UPDATE ON refresh_families
   FOR EACH ROW WHEN (new.revoked_at IS NOT NULL)
-  EXECUTE FUNCTION log_entry('revocations', 'family_id');
-
--- Logs the topic user_profiles. Purpose: change signal.
-CREATE TRIGGER log_user_profiles AFTER UPDATE ON users
-  FOR EACH ROW WHEN (new.shown_at IS DISTINCT FROM old.shown_at)
-  EXECUTE FUNCTION log_entry('user_profiles', 'user_id');
+  EXECUTE FUNCTION log_revocation('family_id');
 
 CREATE FUNCTION note_profile_shown()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  UPDATE users SET shown_at = clock_timestamp() WHERE user_id = coalesce(NEW.user_id, OLD.user_id);
+  IF OLD IS DISTINCT FROM NEW THEN
+    UPDATE users SET shown_at = clock_timestamp() WHERE user_id = coalesce(NEW.user_id, OLD.user_id);
+  END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Sets users.shown_at when a profile is added or deleted.
-CREATE TRIGGER profiles_changed AFTER INSERT OR DELETE ON profiles
+-- Sets users.shown_at. Purpose: change signal.
+CREATE TRIGGER profiles_changed AFTER INSERT OR DELETE OR UPDATE ON profiles
   FOR EACH ROW
   EXECUTE FUNCTION note_profile_shown();
-
--- Sets users.shown_at when a profile changes.
-CREATE TRIGGER profiles_updated AFTER UPDATE ON profiles
-  FOR EACH ROW WHEN (old.* IS DISTINCT FROM new.*)
-  EXECUTE FUNCTION note_profile_shown();
-
-CREATE FUNCTION note_shown()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.shown_at := clock_timestamp();
-  RETURN NEW;
-END
-$function$;
-
--- Sets shown_at when a name changes.
-CREATE TRIGGER users_name_changed BEFORE UPDATE OF username, display_name ON users
-  FOR EACH ROW WHEN (old.username <> new.username OR old.display_name <> new.display_name)
-  EXECUTE FUNCTION note_shown();
-
-CREATE FUNCTION note_standing()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.standing_at := clock_timestamp();
-  RETURN NEW;
-END
-$function$;
-
--- Sets standing_at when the role or the deactivation changes.
-CREATE TRIGGER users_standing_changed BEFORE UPDATE OF is_admin, deactivated ON users
-  FOR EACH ROW WHEN (old.is_admin <> new.is_admin OR old.deactivated <> new.deactivated)
-  EXECUTE FUNCTION note_standing();
-
-CREATE FUNCTION note_user_manager()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  NEW.is_user_manager := NEW.is_user_manager AND NOT NEW.is_guest AND NOT NEW.former;
-  NEW.standing_at := clock_timestamp();
-  RETURN NEW;
-END
-$function$;
-
--- Sets standing_at for a user manager, and removes the role from a guest or deleted user.
-CREATE TRIGGER users_manager_changed BEFORE UPDATE OF is_user_manager, is_guest, former ON users
-  FOR EACH ROW WHEN (old.is_user_manager OR new.is_user_manager)
-  EXECUTE FUNCTION note_user_manager();
 
 CREATE FUNCTION protect_former_usernames()
  RETURNS trigger
@@ -486,22 +428,34 @@ BEGIN
   RETURN NEW;
 END $function$;
 
--- Skips a new account that has a former username, as if the name were taken.
+-- Skips a new account that has a former username, as if the name were taken. Purpose: invariant.
 CREATE TRIGGER users_former_usernames BEFORE INSERT ON users
   FOR EACH ROW
   EXECUTE FUNCTION protect_former_usernames();
 
-CREATE FUNCTION set_profile_xid()
+CREATE FUNCTION stamp_user()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  NEW.profile_xid := pg_current_xact_id()::text::bigint;
+  IF (NEW.is_admin, NEW.deactivated) <> (OLD.is_admin, OLD.deactivated) THEN
+    NEW.standing_at := clock_timestamp();
+  END IF;
+  IF (OLD.is_user_manager OR NEW.is_user_manager)
+    AND (NEW.is_user_manager, NEW.is_guest, NEW.former) IS DISTINCT FROM (OLD.is_user_manager, OLD.is_guest, OLD.former) THEN
+    NEW.is_user_manager := NEW.is_user_manager AND NOT NEW.is_guest AND NOT NEW.former;
+    NEW.standing_at := clock_timestamp();
+  END IF;
+  IF (NEW.username, NEW.display_name) <> (OLD.username, OLD.display_name) THEN
+    NEW.shown_at := clock_timestamp();
+  END IF;
+  IF (NEW.shown_at, NEW.deactivated, NEW.former, NEW.is_guest, NEW.is_bot) IS DISTINCT FROM (OLD.shown_at, OLD.deactivated, OLD.former, OLD.is_guest, OLD.is_bot) THEN
+    NEW.profile_xid := pg_current_xact_id()::text::bigint;
+  END IF;
   RETURN NEW;
-END
-$function$;
+END $function$;
 
--- Sets profile_xid.
-CREATE TRIGGER users_profile_changed BEFORE UPDATE ON users
-  FOR EACH ROW WHEN (old.shown_at IS DISTINCT FROM new.shown_at OR old.username IS DISTINCT FROM new.username OR old.display_name IS DISTINCT FROM new.display_name OR old.deactivated IS DISTINCT FROM new.deactivated OR old.former IS DISTINCT FROM new.former OR old.is_guest IS DISTINCT FROM new.is_guest OR old.is_bot IS DISTINCT FROM new.is_bot)
-  EXECUTE FUNCTION set_profile_xid();
+-- Sets standing_at, shown_at and profile_xid, and removes the user manager role from a guest or deleted user. Purpose: derived data.
+CREATE TRIGGER users_stamped BEFORE UPDATE ON users
+  FOR EACH ROW
+  EXECUTE FUNCTION stamp_user();

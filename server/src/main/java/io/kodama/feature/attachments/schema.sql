@@ -91,7 +91,6 @@ CREATE INDEX files_text_retries ON files (text_retry_at) WHERE text_retry_at IS 
 CREATE INDEX files_waiting ON files (created_at) WHERE seq IS NULL;
 -- Trigger file_room_changed: feature.attachments
 -- Trigger files_come: feature.attachments
--- Trigger files_go: feature.attachments
 -- Trigger files_of_scheduled_held: feature.compliance
 -- Trigger files_removed: feature.attachments
 -- Trigger log_files_awaiting_text: feature.attachments
@@ -152,7 +151,7 @@ BEGIN
 END
 $function$;
 
--- Deletes the unsent files and ends the uploads of a deleted room.
+-- Deletes the unsent files and ends the uploads of a deleted room. Purpose: cascade.
 CREATE TRIGGER unsent_files_deleted AFTER DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION delete_unsent_files();
@@ -167,12 +166,12 @@ BEGIN
 END
 $function$;
 
--- Deletes the files of a deleted message.
+-- Deletes the files of a deleted message. Purpose: cascade.
 CREATE TRIGGER message_files_deleted AFTER UPDATE ON message_changes
   FOR EACH ROW WHEN (old.files IS NOT NULL AND new.files IS NULL)
   EXECUTE FUNCTION forget_files();
 
--- Deletes the files of a removed message.
+-- Deletes the files of a removed message. Purpose: cascade.
 CREATE TRIGGER message_files_removed AFTER DELETE ON message_changes
   FOR EACH ROW WHEN (old.files IS NOT NULL)
   EXECUTE FUNCTION forget_files();
@@ -215,7 +214,7 @@ CREATE TRIGGER log_files_awaiting_text AFTER INSERT OR UPDATE OF seq, is_clean, 
   FOR EACH ROW WHEN (new.seq IS NOT NULL AND (new.text_attempts = 0 OR new.text_attempts = '-1'::integer AND new.is_clean) AND new.content_type !~ '^(image|audio|video)/'::text)
   EXECUTE FUNCTION log_change('files_awaiting_text');
 
--- Logs the topic storage_usage.
+-- Logs the topic storage_usage. Purpose: change signal.
 CREATE TRIGGER log_storage_usage AFTER INSERT ON file_moves
   FOR EACH ROW
   EXECUTE FUNCTION log_change('storage_usage');
@@ -225,7 +224,7 @@ CREATE TRIGGER log_text_retries AFTER UPDATE OF text_retry_at ON files
   FOR EACH ROW WHEN (new.text_retry_at IS NOT NULL AND new.text_attempts = old.text_attempts)
   EXECUTE FUNCTION log_change('text_retries');
 
--- Logs the topic thumbnail_jobs.
+-- Logs the topic thumbnail_jobs. Purpose: change signal.
 CREATE TRIGGER log_thumbnail_jobs AFTER INSERT OR DELETE OR UPDATE ON thumbnail_jobs
   FOR EACH ROW
   EXECUTE FUNCTION log_change('thumbnail_jobs');
@@ -241,7 +240,7 @@ BEGIN
 END
 $function$;
 
--- Keeps the storage usage of each room equal to its files. Purpose: invariant.
+-- Keeps the storage usage of each room equal to its files. Purpose: derived data.
 CREATE TRIGGER file_room_changed AFTER UPDATE OF room_id ON files
   FOR EACH ROW WHEN (old.room_id <> new.room_id)
   EXECUTE FUNCTION move_file_usage();
@@ -262,22 +261,17 @@ BEGIN
 END
 $function$;
 
--- Adds to the storage usage in file_moves, and ends the quota reservation.
+-- Adds to the storage usage in file_moves, and ends the quota reservation. Purpose: derived data.
 CREATE TRIGGER files_come AFTER INSERT ON files REFERENCING NEW TABLE AS moved
   FOR EACH STATEMENT
   EXECUTE FUNCTION note_file_moves();
 
--- Subtracts from the storage usage in file_moves.
-CREATE TRIGGER files_go AFTER DELETE ON files REFERENCING OLD TABLE AS moved
-  FOR EACH STATEMENT
-  EXECUTE FUNCTION note_file_moves();
-
--- Adds to the storage usage in file_moves, and ends the quota reservation.
+-- Adds to the storage usage in file_moves, and ends the quota reservation. Purpose: derived data.
 CREATE TRIGGER held_files_come AFTER INSERT ON held_files REFERENCING NEW TABLE AS moved
   FOR EACH STATEMENT
   EXECUTE FUNCTION note_file_moves();
 
--- Subtracts from the storage usage in file_moves.
+-- Subtracts from the storage usage in file_moves. Purpose: derived data.
 CREATE TRIGGER held_files_go AFTER DELETE ON held_files REFERENCING OLD TABLE AS moved
   FOR EACH STATEMENT
   EXECUTE FUNCTION note_file_moves();
@@ -287,16 +281,18 @@ CREATE FUNCTION note_removed_files()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  INSERT INTO file_moves (room_id, user_id, files, bytes) SELECT room_id, user_id, -count(*), -sum(size) FROM gone GROUP BY room_id, user_id;
   INSERT INTO held_files (file_id, room_id, user_id, name, content_type, size, width, height, duration_ms, previews)
-  SELECT file_id, room_id, user_id, name, content_type, size, width, height, duration_ms, previews
-  FROM gone WHERE seq IS NOT NULL AND is_held(room_id, user_id) ON CONFLICT DO NOTHING;
+  SELECT file_id, room_id, user_id, name, content_type, size, width, height, duration_ms, previews FROM gone
+  WHERE seq IS NOT NULL AND is_held(room_id, user_id)
+  ON CONFLICT DO NOTHING;
   INSERT INTO removed_files (file_id)
-  SELECT file_id FROM gone g WHERE NOT EXISTS (SELECT FROM held_files h WHERE h.file_id = g.file_id) ON CONFLICT DO NOTHING;
+  SELECT file_id FROM gone g WHERE NOT EXISTS (SELECT FROM held_files h WHERE h.file_id = g.file_id)
+  ON CONFLICT DO NOTHING;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Queues the blobs in removed_files, or moves the files to held_files under a legal hold.
+-- Subtracts from the storage usage in file_moves. Queues the blobs in removed_files, or moves the files to held_files under a legal hold. Purpose: cascade.
 CREATE TRIGGER files_removed AFTER DELETE ON files REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT
   EXECUTE FUNCTION note_removed_files();
@@ -315,12 +311,12 @@ BEGIN
 END
 $function$;
 
--- Lets files expire that no draft or scheduled message has.
+-- Lets files expire that no draft or scheduled message has. Purpose: derived data.
 CREATE TRIGGER draft_files_released AFTER DELETE OR UPDATE OF file_ids ON drafts
   FOR EACH ROW WHEN (old.file_ids <> '{}'::bigint[])
   EXECUTE FUNCTION release_scheduled_files();
 
--- Lets the files expire when no scheduled message has them.
+-- Lets the files expire when no scheduled message has them. Purpose: derived data.
 CREATE TRIGGER scheduled_files_released AFTER DELETE OR UPDATE OF file_ids ON scheduled_messages
   FOR EACH ROW WHEN (old.file_ids <> '{}'::bigint[])
   EXECUTE FUNCTION release_scheduled_files();
@@ -336,12 +332,12 @@ BEGIN
 END
 $function$;
 
--- Keeps the files of a draft from expiring.
+-- Keeps the files of a draft from expiring. Purpose: derived data.
 CREATE TRIGGER draft_files_retained AFTER INSERT OR UPDATE OF file_ids ON drafts
   FOR EACH ROW WHEN (new.file_ids <> '{}'::bigint[])
   EXECUTE FUNCTION retain_scheduled_files();
 
--- Keeps the message's files from expiring.
+-- Keeps the message's files from expiring. Purpose: derived data.
 CREATE TRIGGER scheduled_files_retained AFTER INSERT ON scheduled_messages
   FOR EACH ROW WHEN (new.file_ids <> '{}'::bigint[])
   EXECUTE FUNCTION retain_scheduled_files();

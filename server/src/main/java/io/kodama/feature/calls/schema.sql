@@ -38,7 +38,7 @@ CREATE TABLE calls (
 CREATE UNIQUE INDEX calls_current ON calls (room_id) WHERE ended_at IS NULL;
 -- Trigger log_calls: feature.calls
 
--- Logs the topic calls.
+-- Logs the topic calls. Purpose: change signal.
 CREATE TRIGGER log_calls AFTER INSERT OR DELETE OR UPDATE ON calls
   FOR EACH ROW
   EXECUTE FUNCTION log_change('calls');

@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.Range;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
@@ -120,12 +121,16 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
                   .takeWhile(message -> expiry.get().isExpired(message, now))
                   .toList();
           int count = expired.size();
-          ADVANCE_EXPIRED_SEQ
-              .on(connection)
-              .set("room_id", room)
-              .set("seq", after + count)
-              .set("oldest_at", count < oldest.size() ? oldest.get(count).timestamp() : null)
-              .update();
+          boolean advanced =
+              ADVANCE_EXPIRED_SEQ
+                  .on(connection)
+                  .set("room_id", room)
+                  .set("seq", after + count)
+                  .set("oldest_at", count < oldest.size() ? oldest.get(count).timestamp() : null)
+                  .updateAny();
+          if (advanced) {
+            new StoreEvent.MessagesExpired(room, after + count).publish(connection);
+          }
           database.messages().delete(connection, expired, now);
           return count == size ? ExpiryResult.MORE : ExpiryResult.DONE;
         });

@@ -220,7 +220,7 @@ BEGIN
 END
 $function$;
 
--- Copies a version that a change would lose to held_messages under a legal hold.
+-- Copies a version that a change would lose to held_messages. Purpose: legal hold.
 CREATE TRIGGER message_version_held BEFORE UPDATE OF deleted, edited_at, pinned_at, buttons, extras ON message_changes
   FOR EACH ROW WHEN (NOT old.deleted)
   EXECUTE FUNCTION hold_changed_message();
@@ -252,7 +252,7 @@ BEGIN
 END
 $function$;
 
--- Copies the members of a deleted room to held_members under a legal hold.
+-- Copies the members of a deleted room to held_members. Purpose: legal hold.
 CREATE TRIGGER room_members_held AFTER DELETE ON room_members REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT
   EXECUTE FUNCTION hold_removed_members();
@@ -273,7 +273,7 @@ BEGIN
 END
 $function$;
 
--- Copies removed messages to held_messages under a legal hold.
+-- Copies removed messages to held_messages. Purpose: legal hold.
 CREATE TRIGGER messages_held AFTER DELETE ON messages REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT WHEN (current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION hold_removed_messages();
@@ -292,7 +292,7 @@ BEGIN
 END
 $function$;
 
--- Copies a deleted user's names to held_people under a legal hold.
+-- Copies a deleted user's names to held_people. Purpose: legal hold.
 CREATE TRIGGER users_removed_under_hold AFTER UPDATE OF former ON users
   FOR EACH ROW WHEN (new.former AND NOT old.former)
   EXECUTE FUNCTION hold_removed_person();
@@ -311,7 +311,7 @@ BEGIN
 END
 $function$;
 
--- Copies a cleared message to held_messages under a legal hold.
+-- Copies a cleared message to held_messages. Purpose: legal hold.
 CREATE CONSTRAINT TRIGGER reports_erased_under_hold AFTER UPDATE OF content ON reports DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW WHEN (old.content IS NOT NULL)
   EXECUTE FUNCTION hold_reported_message();
@@ -341,12 +341,12 @@ BEGIN
 END
 $function$;
 
--- Copies a removed reaction to held_responses under a legal hold.
+-- Copies a removed reaction to held_responses. Purpose: legal hold.
 CREATE TRIGGER reaction_held AFTER DELETE OR UPDATE OF is_on ON reactions
   FOR EACH ROW WHEN (old.is_on)
   EXECUTE FUNCTION hold_response();
 
--- Copies an ended confirmation or named vote to held_responses under a legal hold.
+-- Copies an ended confirmation or named vote to held_responses. Purpose: legal hold.
 CREATE TRIGGER response_held AFTER DELETE OR UPDATE OF choices ON message_responses
   FOR EACH ROW WHEN (old.choices <> 0)
   EXECUTE FUNCTION hold_response();
@@ -364,7 +364,7 @@ BEGIN
 END
 $function$;
 
--- Copies the previous version to held_messages under a legal hold.
+-- Copies the previous version to held_messages. Purpose: legal hold.
 CREATE TRIGGER messages_rewritten AFTER UPDATE OF content ON messages
   FOR EACH ROW WHEN ((old.content <> new.content OR new.message_type = 'deleted'::text) AND old.content <> ''::text AND old.message_type <> 'deleted'::text)
   EXECUTE FUNCTION hold_rewritten_message();
@@ -387,74 +387,61 @@ BEGIN
 END
 $function$;
 
--- Copies the files of scheduled messages to held_files under a legal hold. Purpose: invariant.
+-- Copies the files of scheduled messages to held_files. Purpose: legal hold.
 CREATE TRIGGER files_of_scheduled_held AFTER DELETE ON files REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT
   EXECUTE FUNCTION hold_scheduled_files();
 
--- Copies a row of holdable_texts before it changes. The arguments are its kind and its ID column.
+-- Copies a row of holdable_texts before it changes. The arguments are its kind, its ID column and the columns of the text.
 CREATE FUNCTION hold_text()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  old_row jsonb;
+  old_row CONSTANT jsonb := to_jsonb(OLD);
+  new_row CONSTANT jsonb := to_jsonb(NEW);
 BEGIN
+  IF TG_OP = 'UPDATE' AND NOT EXISTS (SELECT FROM unnest(TG_ARGV[2:]) AS field WHERE old_row -> field IS DISTINCT FROM new_row -> field) THEN
+    RETURN NEW;
+  END IF;
   IF has_holds() THEN
-    old_row := to_jsonb(OLD);
     INSERT INTO held_texts (kind, room_id, user_id, custodian_ids, file_ids, content)
     SELECT kind, room_id, user_id, custodian_ids, file_ids, content FROM holdable_texts
     WHERE kind = TG_ARGV[0] AND id = (old_row ->> TG_ARGV[1])::bigint AND room_id = coalesce((old_row ->> 'room_id')::bigint, 0)
       AND user_id = coalesce((old_row ->> 'user_id')::bigint, user_id) AND is_text_held(room_id, custodian_ids);
   END IF;
   RETURN coalesce(NEW, OLD);
-END
-$function$;
+END $function$;
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER profile_change_held BEFORE UPDATE OF reading, status_emoji, status_text, job_title, department, phone, data ON profiles
-  FOR EACH ROW WHEN (old.reading IS DISTINCT FROM new.reading OR old.status_emoji IS DISTINCT FROM new.status_emoji OR old.status_text IS DISTINCT FROM new.status_text OR old.job_title IS DISTINCT FROM new.job_title OR old.department IS DISTINCT FROM new.department OR old.phone IS DISTINCT FROM new.phone OR old.data IS DISTINCT FROM new.data)
-  EXECUTE FUNCTION hold_text('profiles', 'user_id');
+-- Copies the text to held_texts. Purpose: legal hold.
+CREATE TRIGGER profile_held BEFORE DELETE OR UPDATE ON profiles
+  FOR EACH ROW
+  EXECUTE FUNCTION hold_text('profiles', 'user_id', 'reading', 'status_emoji', 'status_text', 'job_title', 'department', 'phone', 'data');
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER profile_deletion_held BEFORE DELETE ON profiles
-  FOR EACH ROW WHEN (num_nonnulls(old.reading, old.status_emoji, old.status_text, old.job_title, old.department, old.phone, old.data) > 0)
-  EXECUTE FUNCTION hold_text('profiles', 'user_id');
-
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
+-- Copies the text to held_texts. Purpose: legal hold.
 CREATE TRIGGER report_change_held BEFORE UPDATE OF reason ON reports
-  FOR EACH ROW WHEN (old.reason IS DISTINCT FROM new.reason)
-  EXECUTE FUNCTION hold_text('reports', 'report_id');
+  FOR EACH ROW
+  EXECUTE FUNCTION hold_text('reports', 'report_id', 'reason');
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER room_change_held BEFORE UPDATE OF name, topic, data ON rooms
-  FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name OR old.topic IS DISTINCT FROM new.topic OR old.data IS DISTINCT FROM new.data)
-  EXECUTE FUNCTION hold_text('rooms', 'room_id');
+-- Copies the text to held_texts. Purpose: legal hold.
+CREATE TRIGGER room_held BEFORE DELETE OR UPDATE OF name, topic, data ON rooms
+  FOR EACH ROW
+  EXECUTE FUNCTION hold_text('rooms', 'room_id', 'name', 'topic', 'data');
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER room_deletion_held BEFORE DELETE ON rooms
-  FOR EACH ROW WHEN (old.room_type <> 'direct'::text)
-  EXECUTE FUNCTION hold_text('rooms', 'room_id');
-
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
+-- Copies the text to held_texts. Purpose: legal hold.
 CREATE TRIGGER scheduled_change_held BEFORE UPDATE OF body ON scheduled_messages
-  FOR EACH ROW WHEN (old.body IS DISTINCT FROM new.body AND new.state <> 'sent'::text)
-  EXECUTE FUNCTION hold_text('scheduled', 'scheduled_id');
+  FOR EACH ROW WHEN (new.state <> 'sent'::text)
+  EXECUTE FUNCTION hold_text('scheduled', 'scheduled_id', 'body');
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
+-- Copies the text to held_texts. Purpose: legal hold.
 CREATE TRIGGER scheduled_deletion_held BEFORE DELETE ON scheduled_messages
   FOR EACH ROW WHEN (old.body IS NOT NULL)
   EXECUTE FUNCTION hold_text('scheduled', 'scheduled_id');
 
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER thread_change_held BEFORE UPDATE OF title, prompts ON agent_threads
-  FOR EACH ROW WHEN (old.title IS DISTINCT FROM new.title OR old.prompts IS DISTINCT FROM new.prompts)
-  EXECUTE FUNCTION hold_text('threads', 'thread_seq');
-
--- Copies the text to held_texts under a legal hold. Purpose: invariant.
-CREATE TRIGGER thread_deletion_held BEFORE DELETE ON agent_threads
+-- Copies the text to held_texts. Purpose: legal hold.
+CREATE TRIGGER thread_held BEFORE DELETE OR UPDATE OF title, prompts ON agent_threads
   FOR EACH ROW WHEN (num_nonnulls(old.title, old.prompts) > 0)
-  EXECUTE FUNCTION hold_text('threads', 'thread_seq');
+  EXECUTE FUNCTION hold_text('threads', 'thread_seq', 'title', 'prompts');
 
 CREATE FUNCTION is_held(room bigint, writer bigint)
  RETURNS boolean

@@ -45,7 +45,7 @@ CREATE INDEX letters_due ON letters (due_at);
 CREATE INDEX letters_user ON letters (user_id);
 -- Trigger log_letters: feature.email
 
--- Logs the topic letters.
+-- Logs the topic letters. Purpose: change signal.
 CREATE TRIGGER log_letters AFTER INSERT OR DELETE OR UPDATE ON letters
   FOR EACH ROW
   EXECUTE FUNCTION log_change('letters');
@@ -60,7 +60,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Revokes the user's password reset and verification links.
+-- Revokes the user's password reset and verification links. Purpose: cascade.
 CREATE TRIGGER users_email_changed AFTER UPDATE OF email ON users
   FOR EACH ROW WHEN (lower(old.email) IS DISTINCT FROM lower(new.email))
   EXECUTE FUNCTION revoke_email_links();

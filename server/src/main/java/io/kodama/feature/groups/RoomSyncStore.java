@@ -2,6 +2,7 @@ package io.kodama.feature.groups;
 
 import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.RoomEvent;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -108,6 +109,7 @@ record RoomSyncStore(Database database) {
           .set("now", now)
           .set("kept", RoomEvent.MAX_RETAINED)
           .update();
+      new StoreEvent.RoomEventsAdded(room, kind, changed, null, null).publish(connection);
     }
     return changed;
   }

@@ -74,27 +74,27 @@ UNION ALL
  SELECT room_id.room_id, identities.user_id, NULL::bigint AS group_id
    FROM identities, LATERAL unnest(identities.room_ids) room_id(room_id);
 
--- Changes rooms.state_rev of the linked rooms, whose member lists show the handle.
+-- Changes rooms.state_rev of the linked rooms, whose member lists show the handle. Purpose: change signal.
 CREATE TRIGGER state_rev_group_renamed AFTER UPDATE OF handle ON user_groups
   FOR EACH ROW WHEN (old.handle <> new.handle)
   EXECUTE FUNCTION change_state_rev_of_linked_rooms();
 
--- Changes rooms.state_rev when a group change is applied, because member lists name the groups of each member.
+-- Changes rooms.state_rev when a group change is applied, because member lists name the groups of each member. Purpose: change signal.
 CREATE TRIGGER state_rev_groups_synced AFTER DELETE ON group_sync_queue REFERENCING OLD TABLE AS changed
   FOR EACH STATEMENT
   EXECUTE FUNCTION change_state_rev_of_rows();
 
--- Logs the topic group_sync_queue.
+-- Logs the topic group_sync_queue. Purpose: change signal.
 CREATE TRIGGER log_group_sync_queue AFTER INSERT OR DELETE OR UPDATE ON group_sync_queue
   FOR EACH ROW
   EXECUTE FUNCTION log_change('group_sync_queue');
 
--- Logs the topic permission_holders.
+-- Logs the topic permission_holders. Purpose: change signal.
 CREATE TRIGGER log_permission_holders AFTER INSERT OR DELETE OR UPDATE ON group_members
   FOR EACH ROW
   EXECUTE FUNCTION log_change('permission_holders');
 
--- Logs the topic sending_rules.
+-- Logs the topic sending_rules. Purpose: change signal.
 CREATE TRIGGER log_sending_rules AFTER INSERT OR DELETE OR UPDATE ON user_groups
   FOR EACH ROW
   EXECUTE FUNCTION log_change('sending_rules');
@@ -115,7 +115,7 @@ BEGIN
   RETURN NEW;
 END $function$;
 
--- Skips an insert or rename whose username is a group's handle.
+-- Skips an insert or rename whose username is a group's handle. Purpose: invariant.
 CREATE TRIGGER users_group_handles BEFORE INSERT OR UPDATE OF username_key ON users
   FOR EACH ROW WHEN (NOT new.former)
   EXECUTE FUNCTION protect_group_handles();
@@ -130,7 +130,7 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Queues the memberships that an unlinked identity granted, so that the group sync ends them.
+-- Queues the memberships that an unlinked identity granted, so that the group sync ends them. Purpose: cascade.
 CREATE TRIGGER identity_rooms_revoked AFTER DELETE ON identities
   FOR EACH ROW
   EXECUTE FUNCTION queue_rooms_of_identity();

@@ -35,7 +35,7 @@ CREATE TABLE health_notifications (
 );
 -- Trigger log_health_notifications: feature.health
 
--- Logs the topic health_notifications.
+-- Logs the topic health_notifications. Purpose: change signal.
 CREATE TRIGGER log_health_notifications AFTER INSERT OR DELETE OR UPDATE ON health_notifications
   FOR EACH ROW
   EXECUTE FUNCTION log_change('health_notifications');

@@ -67,7 +67,7 @@ BEGIN
 END
 $function$;
 
--- Deletes the source IDs of removed messages.
+-- Deletes the source IDs of removed messages. Purpose: cascade.
 CREATE TRIGGER imported_messages_removed AFTER DELETE ON messages REFERENCING OLD TABLE AS gone
   FOR EACH STATEMENT WHEN (current_setting('kodama.moving'::text, true) IS DISTINCT FROM 'on'::text)
   EXECUTE FUNCTION forget_imported_messages();
@@ -82,7 +82,7 @@ BEGIN
 END
 $function$;
 
--- Deletes the source ID of a deleted room.
+-- Deletes the source ID of a deleted room. Purpose: cascade.
 CREATE TRIGGER imported_room_removed AFTER DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION forget_imported_room();

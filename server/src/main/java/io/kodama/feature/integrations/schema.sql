@@ -13,7 +13,6 @@ CREATE TABLE bot_tokens (
 );
 CREATE INDEX bot_tokens_ended ON bot_tokens (ended_at) WHERE ended_at IS NOT NULL;
 CREATE INDEX bot_tokens_of_user ON bot_tokens (user_id);
--- Trigger log_credentials: feature.integrations
 -- Trigger log_revocations: feature.integrations
 
 -- Endpoints, rights and commands of bots.
@@ -34,9 +33,7 @@ CREATE TABLE bots (
   CONSTRAINT bots_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE,
   CONSTRAINT bots_protocol_check CHECK (protocol = ANY (ARRAY['kodama'::text, 'slack'::text]))
 );
--- Trigger bot_added: feature.slack
 -- Trigger bot_changed: feature.slack
--- Trigger bot_url_changed: feature.slack
 -- Trigger log_credentials: feature.integrations
 
 -- Outgoing webhooks and their checkpoints.
@@ -120,25 +117,20 @@ BEGIN
 END
 $function$;
 
--- Keeps a paused webhook from becoming due.
+-- Keeps a paused webhook from becoming due. Purpose: invariant.
 CREATE TRIGGER listeners_held BEFORE UPDATE ON listeners
   FOR EACH ROW WHEN (new.paused IS NOT NULL)
   EXECUTE FUNCTION hold_paused_listener();
 
--- Logs the topic credentials.
-CREATE TRIGGER log_credentials AFTER INSERT OR UPDATE ON bot_tokens
-  FOR EACH ROW WHEN (new.ended_at IS NOT NULL)
-  EXECUTE FUNCTION log_change('credentials');
-
--- Logs the topic credentials.
+-- Logs the topic credentials. Purpose: change signal.
 CREATE TRIGGER log_credentials AFTER INSERT OR DELETE OR UPDATE OF rights ON bots
   FOR EACH ROW
   EXECUTE FUNCTION log_change('credentials');
 
--- Logs the topic revocations. Purpose: change signal.
+-- Logs the topics credentials and revocations. Purpose: change signal.
 CREATE TRIGGER log_revocations AFTER INSERT OR UPDATE ON bot_tokens
   FOR EACH ROW WHEN (new.ended_at IS NOT NULL)
-  EXECUTE FUNCTION log_entry('revocations', 'token_id');
+  EXECUTE FUNCTION log_revocation('token_id');
 
 CREATE FUNCTION pause_listeners_of_member()
  RETURNS trigger
@@ -150,7 +142,7 @@ BEGIN
 END
 $function$;
 
--- Pauses the outgoing webhooks of a user who is no longer a room admin.
+-- Pauses the outgoing webhooks of a user who is no longer a room admin. Purpose: cascade.
 CREATE TRIGGER room_members_listeners_paused AFTER UPDATE OF role, left_at ON room_members
   FOR EACH ROW WHEN (old.role <> 'member'::text AND (new.role = 'member'::text OR new.left_at IS NOT NULL))
   EXECUTE FUNCTION pause_listeners_of_member();
@@ -165,7 +157,7 @@ BEGIN
 END
 $function$;
 
--- Pauses the outgoing webhooks of a user who is deactivated, deleted or made a guest.
+-- Pauses the outgoing webhooks of a user who is deactivated, deleted or made a guest. Purpose: cascade.
 CREATE TRIGGER users_listeners_paused AFTER UPDATE OF deactivated, former, is_guest ON users
   FOR EACH ROW WHEN (new.deactivated AND NOT old.deactivated OR new.former AND NOT old.former OR new.is_guest AND NOT old.is_guest)
   EXECUTE FUNCTION pause_listeners_of_user();
@@ -189,7 +181,7 @@ BEGIN
 END
 $function$;
 
--- Frees the username of the account.
+-- Frees the username of the account. Purpose: cascade.
 CREATE TRIGGER webhook_writers_released AFTER DELETE ON webhook_writers
   FOR EACH ROW
   EXECUTE FUNCTION release_writer();

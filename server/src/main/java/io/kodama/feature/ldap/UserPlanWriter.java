@@ -7,6 +7,7 @@ import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileField;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.core.user.AccountNames;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -124,13 +126,18 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
     for (Match match : matches) {
       DirectoryUser entry = match.entry();
       AccountNames before = AccountNames.lock(connection, match.id());
-      if (UPDATE_USER
-          .on(connection)
-          .set("user_id", match.id())
-          .set("email", entry.email())
-          .set("clear_email", clearEmail.contains(match.id()))
-          .set("login", entry.login())
-          .updateAny()) {
+      Optional<Boolean> hasNewEmail =
+          UPDATE_USER
+              .on(connection)
+              .set("user_id", match.id())
+              .set("email", entry.email())
+              .set("clear_email", clearEmail.contains(match.id()))
+              .set("login", entry.login())
+              .one(row -> row.getBoolean(1));
+      if (hasNewEmail.isPresent()) {
+        if (hasNewEmail.get()) {
+          new StoreEvent.UsersChanged(List.of(match.id())).publish(connection);
+        }
         if (match.needsNewUsername()) {
           newLogins.put(match.id(), entry.login());
         }
@@ -207,6 +214,7 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
 
   private static List<UserId> insertLinks(Connection connection, List<Match> matches)
       throws SQLException {
+    List<UserId> changed = new ArrayList<>();
     List<UserId> linked =
         LINK_USERS
             .on(connection)
@@ -214,7 +222,15 @@ record UserPlanWriter(Database database, LongSupplier ids, InstantSource clock, 
             .setTexts("external_ids", matches, match -> match.entry().id())
             .setTexts("logins", matches, match -> match.entry().login())
             .setTexts("emails", matches, match -> match.entry().email())
-            .all(row -> new UserId(row.getLong(1)));
+            .all(
+                row -> {
+                  UserId user = new UserId(row.getLong(1));
+                  if (row.getLong("changed_id") != 0) {
+                    changed.add(user);
+                  }
+                  return user;
+                });
+    new StoreEvent.UsersChanged(changed).publish(connection);
     syncProfiles(
         connection, matches.stream().filter(match -> linked.contains(match.id())).toList());
     return linked;

@@ -14,12 +14,14 @@ linked AS (
   INSERT INTO ldap_users (user_id, external_id, login, has_email) SELECT user_id, external_id, login, email IS NOT NULL FROM entries
   ON CONFLICT DO NOTHING RETURNING user_id)
 UPDATE users u SET password_hash = NULL, email = coalesce(e.email, u.email) FROM entries e JOIN linked USING (user_id)
-WHERE u.user_id = e.user_id RETURNING u.user_id
+WHERE u.user_id = e.user_id RETURNING u.user_id, {changed_user}
 
 -- name: update_user
 WITH updated AS (
-  UPDATE users SET email = CASE WHEN NOT :clear_email THEN coalesce(:email, email) END WHERE user_id = :user_id AND NOT former RETURNING user_id)
+  UPDATE users u SET email = CASE WHEN NOT :clear_email THEN coalesce(:email, email) END WHERE user_id = :user_id AND NOT former
+  RETURNING user_id, {changed_user})
 UPDATE ldap_users l SET login = :login, has_email = :email::text IS NOT NULL FROM updated u WHERE l.user_id = u.user_id
+RETURNING u.changed_id IS NOT NULL
 
 -- name: relink_users
 UPDATE ldap_users l SET external_id = e.external_id, fallback_hash = NULL

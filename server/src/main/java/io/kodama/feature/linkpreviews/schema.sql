@@ -51,17 +51,17 @@ BEGIN
 END
 $function$;
 
--- Deletes the link preview images of a deleted message.
+-- Deletes the link preview images of a deleted message. Purpose: cascade.
 CREATE TRIGGER link_images_deleted AFTER UPDATE OF deleted ON message_changes
   FOR EACH ROW WHEN (new.deleted AND NOT old.deleted)
   EXECUTE FUNCTION delete_link_images();
 
--- Deletes the link preview images of expired messages.
+-- Deletes the link preview images of expired messages. Purpose: cascade.
 CREATE TRIGGER link_images_expired AFTER UPDATE OF expired_seq ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION delete_link_images();
 
--- Logs the topic link_preview_jobs.
+-- Logs the topic link_preview_jobs. Purpose: change signal.
 CREATE TRIGGER log_link_preview_jobs AFTER INSERT OR DELETE OR UPDATE ON link_preview_jobs
   FOR EACH ROW
   EXECUTE FUNCTION log_change('link_preview_jobs');

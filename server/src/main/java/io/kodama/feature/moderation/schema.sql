@@ -43,8 +43,6 @@ CREATE TABLE room_bans (
 );
 CREATE INDEX room_bans_by_time ON room_bans (banned_at);
 CREATE INDEX room_bans_by_user ON room_bans (user_id);
--- Trigger log_memberships: feature.moderation
--- Trigger log_room_access: feature.moderation
 -- Trigger state_rev_user_banned: feature.moderation
 
 -- Blocks between users.
@@ -61,11 +59,6 @@ CREATE INDEX user_blocks_by_blocked ON user_blocks (blocked_id);
 -- Trigger log_state_blocks: feature.moderation
 -- Trigger user_block_removed: feature.notifications
 
--- Changes rooms.state_rev, so that gateways unsubscribe the banned user.
-CREATE TRIGGER state_rev_user_banned AFTER INSERT OR UPDATE ON room_bans
-  FOR EACH ROW
-  EXECUTE FUNCTION change_state_rev_of_rows();
-
 CREATE FUNCTION detach_reports()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -77,7 +70,7 @@ BEGIN
 END
 $function$;
 
--- Stores a deleted room's retention period in its reports.
+-- Stores a deleted room's retention period in its reports. Purpose: cascade.
 CREATE TRIGGER reports_detached BEFORE DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION detach_reports();
@@ -92,7 +85,7 @@ BEGIN
 END
 $function$;
 
--- Erases the snapshot with the content.
+-- Erases the snapshot with the content. Purpose: invariant.
 CREATE TRIGGER report_snapshot_erased BEFORE INSERT OR UPDATE OF content ON reports
   FOR EACH ROW WHEN (new.content IS NULL)
   EXECUTE FUNCTION erase_report_snapshot();
@@ -107,7 +100,7 @@ BEGIN
 END
 $function$;
 
--- Clears the copies of expired messages in reports.
+-- Clears the copies of expired messages in reports. Purpose: cascade.
 CREATE TRIGGER reports_expired AFTER UPDATE OF expired_seq ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION expire_reports();
@@ -124,22 +117,26 @@ CREATE FUNCTION is_blocked_pair(one bigint, other bigint)
  STABLE PARALLEL SAFE STRICT
 RETURN (EXISTS (SELECT FROM user_blocks WHERE (((user_blocks.user_id = is_blocked_pair.one) AND (user_blocks.blocked_id = is_blocked_pair.other)) OR ((user_blocks.user_id = is_blocked_pair.other) AND (user_blocks.blocked_id = is_blocked_pair.one)))));
 
--- Logs the topic room_access.
-CREATE TRIGGER log_room_access AFTER INSERT OR UPDATE ON room_bans
-  FOR EACH ROW
-  EXECUTE FUNCTION log_change('room_access');
-
--- Logs the topic memberships. Purpose: change signal.
-CREATE TRIGGER log_memberships AFTER INSERT OR UPDATE ON room_bans
-  FOR EACH ROW
-  EXECUTE FUNCTION log_entry('memberships', 'user_id', 'room_id');
-
 -- Logs the topic state_blocks. Purpose: change signal.
 CREATE TRIGGER log_state_blocks AFTER INSERT OR DELETE ON user_blocks
   FOR EACH ROW WHEN (logs_private_state())
   EXECUTE FUNCTION log_entry('state_blocks', 'user_id');
 
--- Invalidates the cached sending rules of the two users' direct conversation.
+CREATE FUNCTION log_room_ban()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('room_access'), log_topic_entry('memberships', NEW.user_id, NEW.room_id), change_state_rev(ARRAY[NEW.room_id]);
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics memberships and room_access, and changes rooms.state_rev, so that gateways unsubscribe the banned user. Purpose: change signal.
+CREATE TRIGGER state_rev_user_banned AFTER INSERT OR UPDATE ON room_bans
+  FOR EACH ROW
+  EXECUTE FUNCTION log_room_ban();
+
+-- Invalidates the cached sending rules of the two users' direct conversation. Purpose: change signal.
 CREATE CONSTRAINT TRIGGER blocks_changed AFTER INSERT OR DELETE ON user_blocks DEFERRABLE INITIALLY DEFERRED
   FOR EACH ROW
   EXECUTE FUNCTION note_sending_rule_change();

@@ -37,7 +37,6 @@ CREATE TABLE email_recipients (
   CONSTRAINT email_recipients_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );
 -- Trigger log_state_settings: feature.notifications
--- Trigger log_state_settings_added: feature.notifications
 
 -- The checkpoints of push notifications and keyword matching in each room.
 CREATE TABLE followers (
@@ -90,8 +89,7 @@ CREATE TABLE notification_options (
 );
 CREATE INDEX notification_options_keywords ON notification_options (user_id) WHERE keywords IS NOT NULL;
 CREATE INDEX notification_options_rev ON notification_options (keywords_rev);
--- Trigger log_keywords: feature.notifications
--- Trigger log_state_settings: feature.notifications
+-- Trigger log_notification_options: feature.notifications
 -- Trigger notification_options_changed: feature.notifications
 
 -- Replaced notification rules, for delivery reports.
@@ -197,7 +195,7 @@ BEGIN
 END
 $function$;
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER notification_options_changed AFTER UPDATE ON notification_options
   FOR EACH ROW WHEN (old.large_channel_level IS DISTINCT FROM new.large_channel_level OR old.paused_until IS DISTINCT FROM new.paused_until)
   EXECUTE FUNCTION keep_notification_options();
@@ -229,65 +227,80 @@ BEGIN
 END
 $function$;
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER notification_level_changed AFTER UPDATE OF notify ON notification_settings
   FOR EACH ROW WHEN (old.notify <> new.notify)
   EXECUTE FUNCTION keep_notification_rule();
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER push_device_removed AFTER DELETE ON push_devices
   FOR EACH ROW
   EXECUTE FUNCTION keep_notification_rule();
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER room_notifications_changed AFTER UPDATE OF notify, muted_until ON room_members
   FOR EACH ROW WHEN (old.notify IS DISTINCT FROM new.notify OR old.muted_until IS DISTINCT FROM new.muted_until)
   EXECUTE FUNCTION keep_notification_rule();
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER thread_follow_changed AFTER UPDATE OF follows ON thread_followers
   FOR EACH ROW WHEN (old.follows <> new.follows)
   EXECUTE FUNCTION keep_notification_rule();
 
--- Stores the replaced rule in notification_rule_history.
+-- Stores the replaced rule in notification_rule_history. Purpose: history.
 CREATE TRIGGER user_block_removed AFTER DELETE ON user_blocks
   FOR EACH ROW
   EXECUTE FUNCTION keep_notification_rule();
 
--- Logs the topic direct_pushes.
+-- Logs the topic direct_pushes. Purpose: change signal.
 CREATE TRIGGER log_direct_pushes AFTER INSERT OR DELETE OR UPDATE ON direct_pushes
   FOR EACH ROW
   EXECUTE FUNCTION log_change('direct_pushes');
 
--- Logs the topic keywords.
-CREATE TRIGGER log_keywords AFTER DELETE OR UPDATE OF keywords ON notification_options
-  FOR EACH ROW
-  EXECUTE FUNCTION log_change('keywords');
-
--- Logs the topic push_notices.
+-- Logs the topic push_notices. Purpose: change signal.
 CREATE TRIGGER log_push_notices AFTER INSERT OR DELETE OR UPDATE ON push_notices
   FOR EACH ROW
   EXECUTE FUNCTION log_change('push_notices');
 
--- Logs the topic state_settings. Purpose: change signal.
-CREATE TRIGGER log_state_settings AFTER UPDATE OF enabled ON email_recipients
-  FOR EACH ROW WHEN (logs_private_state())
-  EXECUTE FUNCTION log_entry('state_settings', 'user_id');
+CREATE FUNCTION log_email_recipient()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF TG_OP = 'UPDATE' OR NOT NEW.enabled THEN
+    PERFORM log_topic_entry('state_settings', NEW.user_id);
+  END IF;
+  RETURN NULL;
+END $function$;
 
 -- Logs the topic state_settings. Purpose: change signal.
-CREATE TRIGGER log_state_settings AFTER INSERT OR UPDATE ON notification_options
+CREATE TRIGGER log_state_settings AFTER INSERT OR UPDATE OF enabled ON email_recipients
   FOR EACH ROW WHEN (logs_private_state())
-  EXECUTE FUNCTION log_entry('state_settings', 'user_id');
+  EXECUTE FUNCTION log_email_recipient();
 
 -- Logs the topic state_settings. Purpose: change signal.
 CREATE TRIGGER log_state_settings AFTER INSERT OR UPDATE ON notification_settings
   FOR EACH ROW WHEN (logs_private_state())
   EXECUTE FUNCTION log_entry('state_settings', 'user_id');
 
--- Logs the topic state_settings. Purpose: change signal.
-CREATE TRIGGER log_state_settings_added AFTER INSERT ON email_recipients
-  FOR EACH ROW WHEN (NOT new.enabled AND logs_private_state())
-  EXECUTE FUNCTION log_entry('state_settings', 'user_id');
+CREATE FUNCTION log_notification_options()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF NEW.keywords IS DISTINCT FROM OLD.keywords THEN
+    PERFORM log_topic('keywords');
+  END IF;
+  IF TG_OP <> 'DELETE' AND logs_private_state() THEN
+    PERFORM log_topic_entry('state_settings', NEW.user_id);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics keywords and state_settings. Purpose: change signal.
+CREATE TRIGGER log_notification_options AFTER INSERT OR DELETE OR UPDATE ON notification_options
+  FOR EACH ROW
+  EXECUTE FUNCTION log_notification_options();
 
 CREATE FUNCTION notification_level(room_level text, user_level text, large_channel_level text, room_type text, members bigint)
  RETURNS text
@@ -300,21 +313,16 @@ CREATE FUNCTION push_forget_device()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  DELETE FROM push_devices WHERE user_id = OLD.user_id AND OLD.device_id IN (device_id, sign_in)
-    AND NOT EXISTS (SELECT FROM refresh_families f
-                    WHERE f.user_id = OLD.user_id AND f.device_id = OLD.device_id AND f.revoked_at IS NULL);
+  IF TG_OP = 'DELETE' OR OLD.revoked_at IS NULL AND NEW.revoked_at IS NOT NULL THEN
+    DELETE FROM push_devices WHERE user_id = OLD.user_id AND OLD.device_id IN (device_id, sign_in)
+      AND NOT EXISTS (SELECT FROM refresh_families f WHERE f.user_id = OLD.user_id AND f.device_id = OLD.device_id AND f.revoked_at IS NULL);
+  END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Deletes the push subscription of a deleted session.
-CREATE TRIGGER push_sign_in_expired AFTER DELETE ON refresh_families
+-- Deletes the push subscription of a revoked or deleted session. Purpose: cascade.
+CREATE TRIGGER push_signed_out AFTER DELETE OR UPDATE OF revoked_at ON refresh_families
   FOR EACH ROW
-  EXECUTE FUNCTION push_forget_device();
-
--- Deletes the push subscription of a revoked session.
-CREATE TRIGGER push_signed_out AFTER UPDATE OF revoked_at ON refresh_families
-  FOR EACH ROW WHEN (old.revoked_at IS NULL AND new.revoked_at IS NOT NULL)
   EXECUTE FUNCTION push_forget_device();
 
 CREATE FUNCTION push_watch_room()
@@ -332,7 +340,7 @@ BEGIN
 END
 $function$;
 
--- Starts the room's push checkpoint if a returning member has a subscription.
+-- Starts the room's push checkpoint if a returning member has a subscription. Purpose: derived data.
 CREATE TRIGGER push_member_returned AFTER UPDATE OF left_at ON room_members
   FOR EACH ROW WHEN (old.left_at IS NOT NULL AND new.left_at IS NULL)
   EXECUTE FUNCTION push_watch_room();
@@ -353,7 +361,7 @@ BEGIN
 END
 $function$;
 
--- Starts the room's push checkpoint if a new member has a subscription.
+-- Starts the room's push checkpoint if a new member has a subscription. Purpose: derived data.
 CREATE TRIGGER push_member_added AFTER INSERT ON room_members REFERENCING NEW TABLE AS added
   FOR EACH STATEMENT
   EXECUTE FUNCTION push_watch_rooms();

@@ -6,6 +6,7 @@ import io.kodama.core.room.MembershipChange;
 import io.kodama.core.room.RoomSettingsChange;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.RoomStore.PutMemberResult;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.UserStore;
@@ -237,6 +238,7 @@ public record RoomAdminStore(ChatDatabase database) {
           if (name.isEmpty()) {
             return false;
           }
+          new StoreEvent.RoomArchived(room, archived, by.userId()).publish(connection);
           Action action = archived ? Action.ROOM_ARCHIVED : Action.ROOM_RESTORED;
           new AuditLogWriter(connection, by, now).add(action, room.toString(), name.get());
           return true;

@@ -15,20 +15,23 @@ CREATE TABLE saved_messages (
 CREATE UNIQUE INDEX saved_messages_order ON saved_messages (user_id, number);
 CREATE INDEX saved_messages_reminders ON saved_messages (remind_at) WHERE remind_at IS NOT NULL;
 -- Trigger log_saved_messages: feature.saved
--- Trigger log_state_reminders: feature.saved
--- Trigger log_state_saved: feature.saved
 
--- Logs the topic saved_messages.
+CREATE FUNCTION log_saved_message()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('saved_messages');
+  IF logs_private_state() THEN
+    PERFORM log_topic_entry('state_saved', coalesce(NEW.user_id, OLD.user_id));
+    IF TG_OP = 'UPDATE' AND NEW.reminded_at IS NOT NULL AND NEW.reminded_at IS DISTINCT FROM OLD.reminded_at THEN
+      PERFORM log_topic_entry('state_reminders', NEW.user_id);
+    END IF;
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics saved_messages, state_saved and state_reminders. Purpose: change signal.
 CREATE TRIGGER log_saved_messages AFTER INSERT OR DELETE OR UPDATE ON saved_messages
   FOR EACH ROW
-  EXECUTE FUNCTION log_change('saved_messages');
-
--- Logs the topic state_reminders. Purpose: change signal.
-CREATE TRIGGER log_state_reminders AFTER UPDATE OF reminded_at ON saved_messages
-  FOR EACH ROW WHEN (new.reminded_at IS NOT NULL AND new.reminded_at IS DISTINCT FROM old.reminded_at AND logs_private_state())
-  EXECUTE FUNCTION log_entry('state_reminders', 'user_id');
-
--- Logs the topic state_saved. Purpose: change signal.
-CREATE TRIGGER log_state_saved AFTER INSERT OR DELETE OR UPDATE ON saved_messages
-  FOR EACH ROW WHEN (logs_private_state())
-  EXECUTE FUNCTION log_entry('state_saved', 'user_id');
+  EXECUTE FUNCTION log_saved_message();

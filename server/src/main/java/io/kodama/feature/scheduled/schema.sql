@@ -26,18 +26,24 @@ CREATE TABLE scheduled_messages (
 CREATE INDEX scheduled_messages_due ON scheduled_messages (due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX scheduled_messages_of_user ON scheduled_messages (user_id, send_at, scheduled_id) WHERE body IS NOT NULL;
 -- Trigger log_scheduled_messages: feature.scheduled
--- Trigger log_state_scheduled: feature.scheduled
 -- Trigger scheduled_change_held: feature.compliance
 -- Trigger scheduled_deletion_held: feature.compliance
 -- Trigger scheduled_files_released: feature.attachments
 -- Trigger scheduled_files_retained: feature.attachments
 
--- Logs the topic scheduled_messages.
+CREATE FUNCTION log_scheduled_message()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic('scheduled_messages');
+  IF TG_OP <> 'DELETE' AND logs_private_state() THEN
+    PERFORM log_topic_entry('state_scheduled', NEW.user_id);
+  END IF;
+  RETURN NULL;
+END $function$;
+
+-- Logs the topics scheduled_messages and state_scheduled. Purpose: change signal.
 CREATE TRIGGER log_scheduled_messages AFTER INSERT OR DELETE OR UPDATE ON scheduled_messages
   FOR EACH ROW
-  EXECUTE FUNCTION log_change('scheduled_messages');
-
--- Logs the topic state_scheduled. Purpose: change signal.
-CREATE TRIGGER log_state_scheduled AFTER INSERT OR UPDATE ON scheduled_messages
-  FOR EACH ROW WHEN (logs_private_state())
-  EXECUTE FUNCTION log_entry('state_scheduled', 'user_id');
+  EXECUTE FUNCTION log_scheduled_message();

@@ -4,6 +4,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.room.DefaultChannels;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.AccountAccess;
@@ -18,6 +19,7 @@ import io.kodama.feature.signin.oidc.ExternalIdentityStore.NewIdentity;
 import io.kodama.feature.signin.passkey.PasskeyStore;
 import io.kodama.feature.signin.passkey.PasskeyStore.NewPasskey;
 import io.kodama.model.RoomId;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -120,11 +122,9 @@ public record RegistrationStore(ChatDatabase database) {
       rooms.addAll(invite.join(user.userId(), user.now()));
       invite.recordUse(user.userId());
       if (invite.email() != null) {
-        SET_EMAIL
-            .on(connection)
-            .set("email", invite.email())
-            .set("user_id", user.userId())
-            .update();
+        Query update =
+            SET_EMAIL.on(connection).set("email", invite.email()).set("user_id", user.userId());
+        new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
       }
     }
     AuditLogWriter audit = new AuditLogWriter(connection, by, user.now());

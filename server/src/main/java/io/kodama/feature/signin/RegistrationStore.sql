@@ -3,7 +3,8 @@
 SELECT pg_advisory_xact_lock(7205759403792793601)
 
 -- name: set_email
-UPDATE users SET email = :email WHERE user_id = :user_id
+UPDATE users u SET email = :email WHERE user_id = :user_id
+RETURNING {changed_user}
 
 -- name: has_no_admin
 -- Whether the next user who registers becomes an administrator.

@@ -137,17 +137,17 @@ CREATE VIEW credential_sign_ins AS
            FROM issued_tokens t
              JOIN users u USING (user_id)) c(credential_id, owner_id, user_id, active, authenticated_at, provider, provider_session_id, method);
 
--- Changes rooms.state_rev of the rooms that gain or lose this membership source.
+-- Changes rooms.state_rev of the rooms that gain or lose this membership source. Purpose: change signal.
 CREATE TRIGGER state_rev_identity_mapped AFTER UPDATE OF room_ids ON identities
   FOR EACH ROW WHEN (old.room_ids IS DISTINCT FROM new.room_ids)
   EXECUTE FUNCTION change_state_rev_of_linked_rooms();
 
--- Logs the topic credentials.
+-- Logs the topic credentials. Purpose: change signal.
 CREATE TRIGGER log_credentials AFTER DELETE ON passkeys
   FOR EACH ROW
   EXECUTE FUNCTION log_change('credentials');
 
--- Logs the topic credentials.
+-- Logs the topic credentials. Purpose: change signal.
 CREATE TRIGGER log_credentials AFTER DELETE ON second_steps
   FOR EACH ROW
   EXECUTE FUNCTION log_change('credentials');

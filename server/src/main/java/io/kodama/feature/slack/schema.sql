@@ -16,8 +16,7 @@ CREATE TABLE agent_threads (
   CONSTRAINT agent_threads_user_id_fkey FOREIGN KEY (user_id) REFERENCES users(user_id) ON DELETE CASCADE
 );
 CREATE INDEX agent_threads_by_user ON agent_threads (user_id);
--- Trigger thread_change_held: feature.compliance
--- Trigger thread_deletion_held: feature.compliance
+-- Trigger thread_held: feature.compliance
 
 -- Slack events that a bot has not acknowledged, without message text.
 CREATE TABLE bot_events (
@@ -107,7 +106,6 @@ CREATE INDEX bot_views_expiry ON bot_views (expires_at) WHERE expires_at IS NOT 
 CREATE UNIQUE INDEX bot_views_external_id ON bot_views (bot_id, external_id);
 CREATE UNIQUE INDEX bot_views_home ON bot_views (bot_id, user_id) WHERE tab_id IS NULL;
 CREATE INDEX bot_views_user ON bot_views (user_id);
--- Trigger log_state_home: feature.slack
 -- Trigger log_state_views: feature.slack
 
 -- Room properties that only the Slack API has.
@@ -141,98 +139,36 @@ CREATE VIEW deliverable_bot_events AS
            FROM message_changes
           WHERE message_changes.room_id = s.room_id AND message_changes.seq = e.seq)) IS NULL;
 
-CREATE FUNCTION delete_agent_threads()
+-- True in the sessions of 0.5.0. Drop it in 0.7.0, with its triggers and their functions.
+CREATE FUNCTION lacks_store_events()
+ RETURNS boolean
+ LANGUAGE sql
+ STABLE
+RETURN (current_setting('kodama.store_events'::text, true) IS DISTINCT FROM 'on'::text);
+
+CREATE FUNCTION log_bot_view()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF TG_TABLE_NAME = 'rooms' THEN
-    DELETE FROM agent_threads WHERE room_id = NEW.room_id AND thread_seq <= NEW.expired_seq;
-  ELSE
-    DELETE FROM agent_threads WHERE room_id = NEW.room_id AND thread_seq = NEW.seq;
-  END IF;
-  RETURN NULL;
-END
-$function$;
-
--- Deletes the title and prompts of a thread with its first message, which a title often repeats.
-CREATE TRIGGER agent_threads_deleted AFTER INSERT OR UPDATE OF deleted ON message_changes
-  FOR EACH ROW WHEN (new.deleted)
-  EXECUTE FUNCTION delete_agent_threads();
-
--- Deletes the titles and prompts of expired threads.
-CREATE TRIGGER agent_threads_expired AFTER UPDATE OF expired_seq ON rooms
-  FOR EACH ROW
-  EXECUTE FUNCTION delete_agent_threads();
-
-CREATE FUNCTION end_bot_backoff()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  UPDATE bot_subscriptions SET due_at = '-infinity' WHERE user_id = NEW.user_id;
-  RETURN NULL;
-END
-$function$;
-
--- Ends the delivery backoff when the URL changes.
-CREATE TRIGGER bot_url_changed AFTER UPDATE OF url ON bots
-  FOR EACH ROW WHEN (old.url IS DISTINCT FROM new.url)
-  EXECUTE FUNCTION end_bot_backoff();
-
--- Logs the topic state_home. Purpose: change signal.
-CREATE TRIGGER log_state_home AFTER INSERT OR UPDATE OF content ON bot_views
-  FOR EACH ROW WHEN (new.tab_id IS NULL AND logs_private_state())
-  EXECUTE FUNCTION log_entry('state_home', 'user_id');
-
--- Logs the topic state_views. Purpose: change signal.
-CREATE TRIGGER log_state_views AFTER INSERT OR UPDATE OF content ON bot_views
-  FOR EACH ROW WHEN (new.tab_id IS NOT NULL AND logs_private_state())
-  EXECUTE FUNCTION log_entry('state_views', 'user_id');
-
-CREATE FUNCTION queue_bot_channel_creation()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  INSERT INTO bot_events (subscription_id, kind, user_id, detail)
-  SELECT s.subscription_id, 'channel_created',
-    (SELECT m.user_id FROM room_members m WHERE m.room_id = NEW.room_id AND m.role = 'owner' LIMIT 1), NEW.room_id::text
-  FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN users u USING (user_id)
-  WHERE s.room_id IS NULL AND b.features -> 'events' @> '"channel_created"' AND b.grants && '{rooms,list_channels}' AND NOT u.is_guest;
-  RETURN NULL;
-END
-$function$;
-
--- Queues the Slack event of a new channel, at the commit, when its owner is known.
-CREATE CONSTRAINT TRIGGER bot_channel_created AFTER INSERT ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN (new.room_type = 'channel'::text)
-  EXECUTE FUNCTION queue_bot_channel_creation();
-
--- Queues channel_left or group_left.
-CREATE FUNCTION queue_bot_departure()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  INSERT INTO bot_events (subscription_id, kind, detail)
-  SELECT s.subscription_id, 'renamed', r.room_type || '_left ' || r.room_id
-  FROM bot_subscriptions s JOIN bots b USING (user_id), rooms r
-  WHERE s.user_id = NEW.user_id AND s.room_id IS NULL AND r.room_id = NEW.room_id AND b.features -> 'events' @> to_jsonb(r.room_type || '_left');
+  PERFORM log_topic_entry(CASE WHEN NEW.tab_id IS NULL THEN 'state_home' ELSE 'state_views' END, NEW.user_id);
   RETURN NULL;
 END $function$;
 
--- Queues the Slack event of a bot's own departure. Purpose: change signal.
-CREATE TRIGGER bot_member_left AFTER UPDATE OF left_at ON room_members
-  FOR EACH ROW WHEN (old.left_at IS NULL AND new.left_at IS NOT NULL)
-  EXECUTE FUNCTION queue_bot_departure();
+-- Logs the topic state_home or state_views. Purpose: change signal.
+CREATE TRIGGER log_state_views AFTER INSERT OR UPDATE OF content ON bot_views
+  FOR EACH ROW WHEN (logs_private_state())
+  EXECUTE FUNCTION log_bot_view();
 
 CREATE FUNCTION queue_bot_message_change()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF EXISTS (SELECT FROM bot_subscriptions WHERE room_id = NEW.room_id) THEN
+  IF NEW.deleted THEN
+    DELETE FROM agent_threads WHERE room_id = NEW.room_id AND thread_seq = NEW.seq;
+  END IF;
+  IF (coalesce(OLD.deleted, false), OLD.edited_at, OLD.pinned_at) IS DISTINCT FROM (NEW.deleted, NEW.edited_at, NEW.pinned_at) THEN
     INSERT INTO bot_events (subscription_id, after_seq, kind, seq, user_id)
     SELECT s.subscription_id, r.last_seq, c.kind, NEW.seq, c.user_id
     FROM bot_subscriptions s JOIN rooms r USING (room_id), (VALUES
@@ -244,17 +180,11 @@ BEGIN
     WHERE room_id = NEW.room_id AND NEW.rev > r.remote_rev AND c.happened;
   END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Queues the Slack event of a later edit, deletion or pin.
-CREATE TRIGGER bot_message_changed AFTER UPDATE OF deleted, edited_at, pinned_at ON message_changes
-  FOR EACH ROW WHEN (old.deleted IS DISTINCT FROM new.deleted OR old.edited_at IS DISTINCT FROM new.edited_at OR old.pinned_at IS DISTINCT FROM new.pinned_at)
-  EXECUTE FUNCTION queue_bot_message_change();
-
--- Queues the Slack event of a message's first edit, deletion or pin.
-CREATE TRIGGER bot_message_first_changed AFTER INSERT ON message_changes
-  FOR EACH ROW WHEN (new.deleted OR new.edited_at IS NOT NULL OR new.pinned_at IS NOT NULL)
+-- Queues the Slack event of an edit, deletion or pin, and deletes the agent thread of a deleted message. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_message_changed AFTER INSERT OR UPDATE OF deleted, edited_at, pinned_at ON message_changes
+  FOR EACH ROW WHEN (lacks_store_events() AND (new.rev IS NOT NULL OR new.deleted))
   EXECUTE FUNCTION queue_bot_message_change();
 
 CREATE FUNCTION queue_bot_reaction()
@@ -262,24 +192,17 @@ CREATE FUNCTION queue_bot_reaction()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF EXISTS (SELECT FROM bot_subscriptions WHERE room_id = NEW.room_id) THEN
+  IF NEW.is_on <> coalesce(OLD.is_on, false) AND EXISTS (SELECT FROM bot_subscriptions WHERE room_id = NEW.room_id) THEN
     INSERT INTO bot_events (subscription_id, after_seq, kind, seq, user_id, detail)
-    SELECT s.subscription_id, r.last_seq, CASE WHEN NEW.is_on THEN 'reaction_added' ELSE 'reaction_removed' END,
-      NEW.seq, NEW.user_id, NEW.reaction
+    SELECT s.subscription_id, r.last_seq, CASE WHEN NEW.is_on THEN 'reaction_added' ELSE 'reaction_removed' END, NEW.seq, NEW.user_id, NEW.reaction
     FROM bot_subscriptions s JOIN rooms r USING (room_id) WHERE room_id = NEW.room_id AND NEW.rev > r.remote_rev;
   END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Queues the Slack event of a new reaction.
-CREATE TRIGGER bot_reaction_added AFTER INSERT ON reactions
-  FOR EACH ROW WHEN (new.is_on)
-  EXECUTE FUNCTION queue_bot_reaction();
-
--- Queues the Slack event of a removed or restored reaction.
-CREATE TRIGGER bot_reaction_changed AFTER UPDATE OF is_on ON reactions
-  FOR EACH ROW WHEN (old.is_on <> new.is_on)
+-- Queues the Slack event of a reaction. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_reaction_changed AFTER INSERT OR UPDATE OF is_on ON reactions
+  FOR EACH ROW WHEN (lacks_store_events())
   EXECUTE FUNCTION queue_bot_reaction();
 
 -- Queues a Slack event for each subscribed bot that can list the room.
@@ -288,8 +211,25 @@ CREATE FUNCTION queue_bot_room_change()
  LANGUAGE plpgsql
 AS $function$
 DECLARE
-  change text := TG_ARGV[0];
+  change text;
 BEGIN
+  IF TG_OP = 'INSERT' THEN
+    INSERT INTO bot_events (subscription_id, kind, user_id, detail)
+    SELECT s.subscription_id, 'channel_created',
+      (SELECT m.user_id FROM room_members m WHERE m.room_id = NEW.room_id AND m.role = 'owner' LIMIT 1), NEW.room_id::text
+    FROM bot_subscriptions s JOIN bots b USING (user_id) JOIN users u USING (user_id)
+    WHERE NEW.room_type = 'channel' AND s.room_id IS NULL AND b.features -> 'events' @> '"channel_created"'
+      AND b.grants && '{rooms,list_channels}' AND NOT u.is_guest;
+    RETURN NULL;
+  END IF;
+  IF TG_ARGV[0] = 'commit' THEN
+    change := CASE WHEN (OLD.archived_at IS NULL) <> (NEW.archived_at IS NULL) THEN 'archive' END;
+  ELSIF (OLD.expired_seq, OLD.oldest_at) IS DISTINCT FROM (NEW.expired_seq, NEW.oldest_at) AND TG_OP = 'UPDATE' THEN
+    DELETE FROM agent_threads WHERE room_id = NEW.room_id AND thread_seq <= NEW.expired_seq;
+  ELSE
+    change := CASE WHEN TG_OP = 'DELETE' THEN 'deleted' WHEN OLD.room_type <> NEW.room_type THEN 'private'
+      WHEN OLD.name IS DISTINCT FROM NEW.name THEN 'rename' END;
+  END IF;
   INSERT INTO bot_events (subscription_id, kind, user_id, detail)
   SELECT s.subscription_id, 'renamed',
     CASE WHEN change = 'archive' THEN (
@@ -300,33 +240,22 @@ BEGIN
     SELECT OLD.room_type || '_' || CASE
         WHEN change = 'private' THEN 'deleted' WHEN change = 'archive' AND NEW.archived_at IS NULL THEN 'unarchive' ELSE change END AS type,
       'read' = ANY (b.rights) AS reads, b.grants && '{rooms,list_channels}' AS lists) e
-  WHERE s.room_id IS NULL AND b.features -> 'events' @> to_jsonb(e.type)
+  WHERE change IS NOT NULL AND s.room_id IS NULL AND b.features -> 'events' @> to_jsonb(e.type)
     AND CASE WHEN EXISTS (SELECT FROM room_members m WHERE m.room_id = OLD.room_id AND m.user_id = s.user_id AND m.left_at IS NULL)
-      -- A member that reads the room receives a rename in order with its messages.
       THEN change <> 'private' AND CASE WHEN e.reads THEN change <> 'rename' ELSE e.lists END
       ELSE OLD.room_type = 'channel' AND e.lists AND NOT u.is_guest END;
-  RETURN OLD;
+  RETURN NULL;
 END $function$;
 
--- Queues the Slack event at the commit, when the audit log has the actor. Purpose: change signal.
-CREATE CONSTRAINT TRIGGER bot_room_archived AFTER UPDATE OF archived_at ON rooms DEFERRABLE INITIALLY DEFERRED
-  FOR EACH ROW WHEN ((old.archived_at IS NULL) <> (new.archived_at IS NULL))
-  EXECUTE FUNCTION queue_bot_room_change('archive');
+-- Queues the Slack event of a renamed, private or deleted room, and deletes expired agent threads. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_room_changed AFTER DELETE OR UPDATE OF room_type, name, expired_seq ON rooms
+  FOR EACH ROW WHEN (lacks_store_events())
+  EXECUTE FUNCTION queue_bot_room_change('statement');
 
--- Queues the Slack event while the room still has its members. Purpose: change signal.
-CREATE TRIGGER bot_room_deleted BEFORE DELETE ON rooms
-  FOR EACH ROW
-  EXECUTE FUNCTION queue_bot_room_change('deleted');
-
--- Queues channel_deleted for bots that can no longer list the room. Purpose: change signal.
-CREATE TRIGGER bot_room_made_private AFTER UPDATE OF room_type ON rooms
-  FOR EACH ROW WHEN (old.room_type <> new.room_type)
-  EXECUTE FUNCTION queue_bot_room_change('private');
-
--- Queues the Slack event for bots that do not read the room. Purpose: change signal.
-CREATE TRIGGER bot_room_renamed AFTER UPDATE OF name ON rooms
-  FOR EACH ROW WHEN (old.name IS DISTINCT FROM new.name)
-  EXECUTE FUNCTION queue_bot_room_change('rename');
+-- Queues the Slack event of a new, archived or restored room. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE CONSTRAINT TRIGGER bot_room_committed AFTER INSERT OR UPDATE OF archived_at ON rooms DEFERRABLE INITIALLY DEFERRED
+  FOR EACH ROW WHEN (lacks_store_events())
+  EXECUTE FUNCTION queue_bot_room_change('commit');
 
 CREATE FUNCTION queue_bot_room_event()
  RETURNS trigger
@@ -339,77 +268,60 @@ BEGIN
   RETURN NULL;
 END $function$;
 
--- Queues the Slack event of a join, departure or rename.
+-- Queues the Slack event of a join, departure or rename. Purpose: rolling upgrade, removed in 0.7.0.
 CREATE TRIGGER bot_room_event_added AFTER INSERT ON room_events REFERENCING NEW TABLE AS added
-  FOR EACH STATEMENT
+  FOR EACH STATEMENT WHEN (lacks_store_events())
   EXECUTE FUNCTION queue_bot_room_event();
-
-CREATE FUNCTION queue_bot_team_joins()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  INSERT INTO bot_events (subscription_id, kind, user_id, detail)
-  SELECT s.subscription_id, 'user_changed', a.user_id, 'joined' FROM added a, bot_subscriptions s
-  WHERE s.room_id IS NULL AND s.user_events AND NOT a.is_bot;
-  RETURN NULL;
-END
-$function$;
-
--- Queues the Slack event of each new user, except the accounts of webhooks.
-CREATE TRIGGER bot_users_added AFTER INSERT ON users REFERENCING NEW TABLE AS added
-  FOR EACH STATEMENT
-  EXECUTE FUNCTION queue_bot_team_joins();
 
 CREATE FUNCTION queue_bot_user_change()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  INSERT INTO bot_events (subscription_id, kind, user_id)
-  SELECT subscription_id, 'user_changed', NEW.user_id FROM bot_subscriptions WHERE room_id IS NULL AND user_events;
-  RETURN NULL;
-END
-$function$;
-
--- Queues the Slack event of a changed user.
-CREATE TRIGGER bot_user_changed AFTER UPDATE ON users
-  FOR EACH ROW WHEN (old.shown_at IS DISTINCT FROM new.shown_at OR old.email IS DISTINCT FROM new.email OR old.deactivated IS DISTINCT FROM new.deactivated OR old.is_admin IS DISTINCT FROM new.is_admin OR old.is_guest IS DISTINCT FROM new.is_guest)
-  EXECUTE FUNCTION queue_bot_user_change();
-
-CREATE FUNCTION subscribe_added_bots()
- RETURNS trigger
- LANGUAGE plpgsql
-AS $function$
-BEGIN
-  PERFORM sync_bot_subscriptions(user_id, room_id) FROM added JOIN bots USING (user_id);
-  IF FOUND THEN
-    INSERT INTO bot_events (subscription_id, kind, user_id)
-    SELECT s.subscription_id, 'joined', user_id FROM added a JOIN bot_subscriptions s USING (user_id, room_id) JOIN rooms r USING (room_id)
-    WHERE r.room_type <> 'direct' AND r.created_at = a.joined_at;
+  IF TG_OP = 'UPDATE' AND NEW.is_bot AND (OLD.deactivated, OLD.is_guest) <> (NEW.deactivated, NEW.is_guest) THEN
+    PERFORM sync_bot_subscriptions(NEW.user_id, NULL);
+  END IF;
+  IF (CASE WHEN TG_OP = 'INSERT' THEN NOT NEW.is_bot
+    ELSE (OLD.shown_at, OLD.email, OLD.deactivated, OLD.is_admin, OLD.is_guest) IS DISTINCT FROM (NEW.shown_at, NEW.email, NEW.deactivated, NEW.is_admin, NEW.is_guest) END)
+  THEN
+    INSERT INTO bot_events (subscription_id, kind, user_id, detail)
+    SELECT subscription_id, 'user_changed', NEW.user_id, CASE WHEN TG_OP = 'INSERT' THEN 'joined' END
+    FROM bot_subscriptions WHERE room_id IS NULL AND user_events;
   END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Subscribes added Slack bots, and queues their join event in a new room.
-CREATE TRIGGER bot_members_added AFTER INSERT ON room_members REFERENCING NEW TABLE AS added
-  FOR EACH STATEMENT
-  EXECUTE FUNCTION subscribe_added_bots();
+-- Queues the Slack event of a new or changed user. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_user_changed AFTER INSERT OR UPDATE ON users
+  FOR EACH ROW WHEN (lacks_store_events())
+  EXECUTE FUNCTION queue_bot_user_change();
 
 CREATE FUNCTION sync_bot_member()
  RETURNS trigger
  LANGUAGE plpgsql
 AS $function$
 BEGIN
+  IF TG_OP = 'UPDATE' AND OLD.left_at IS NOT DISTINCT FROM NEW.left_at OR NOT EXISTS (SELECT FROM bots WHERE user_id = NEW.user_id) THEN
+    RETURN NULL;
+  END IF;
+  IF TG_OP = 'UPDATE' AND OLD.left_at IS NULL THEN
+    INSERT INTO bot_events (subscription_id, kind, detail)
+    SELECT s.subscription_id, 'renamed', r.room_type || '_left ' || r.room_id
+    FROM bot_subscriptions s JOIN bots b USING (user_id), rooms r
+    WHERE s.user_id = NEW.user_id AND s.room_id IS NULL AND r.room_id = NEW.room_id AND b.features -> 'events' @> to_jsonb(r.room_type || '_left');
+  END IF;
   PERFORM sync_bot_subscriptions(NEW.user_id, NEW.room_id);
+  IF TG_OP = 'INSERT' THEN
+    INSERT INTO bot_events (subscription_id, kind, user_id)
+    SELECT s.subscription_id, 'joined', s.user_id FROM bot_subscriptions s JOIN rooms r USING (room_id)
+    WHERE s.user_id = NEW.user_id AND room_id = NEW.room_id AND r.room_type <> 'direct' AND r.created_at = NEW.joined_at;
+  END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Updates a Slack bot's subscription when it leaves or rejoins.
-CREATE TRIGGER bot_membership_changed AFTER UPDATE OF left_at ON room_members
-  FOR EACH ROW WHEN (old.left_at IS DISTINCT FROM new.left_at)
+-- Updates the subscription of a Slack bot, and queues its departure or its join of a new room. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_membership_changed AFTER INSERT OR UPDATE OF left_at ON room_members
+  FOR EACH ROW WHEN (lacks_store_events())
   EXECUTE FUNCTION sync_bot_member();
 
 CREATE FUNCTION sync_bot_subscriptions(bot bigint, room bigint)
@@ -446,22 +358,16 @@ CREATE FUNCTION sync_changed_bot()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  PERFORM sync_bot_subscriptions(NEW.user_id, NULL);
+  IF 'slack' IN (OLD.protocol, NEW.protocol) THEN
+    PERFORM sync_bot_subscriptions(NEW.user_id, NULL);
+  END IF;
+  IF TG_OP = 'UPDATE' AND OLD.url IS DISTINCT FROM NEW.url THEN
+    UPDATE bot_subscriptions SET due_at = '-infinity' WHERE user_id = NEW.user_id;
+  END IF;
   RETURN NULL;
-END
-$function$;
+END $function$;
 
--- Adds the subscriptions of a new Slack bot.
-CREATE TRIGGER bot_added AFTER INSERT ON bots
-  FOR EACH ROW WHEN (new.protocol = 'slack'::text)
-  EXECUTE FUNCTION sync_changed_bot();
-
--- Updates the subscriptions of a changed Slack bot.
-CREATE TRIGGER bot_changed AFTER UPDATE ON bots
-  FOR EACH ROW WHEN ('slack'::text = old.protocol OR 'slack'::text = new.protocol)
-  EXECUTE FUNCTION sync_changed_bot();
-
--- Updates a Slack bot's subscriptions when its deactivation or guest status changes.
-CREATE TRIGGER bot_status_changed AFTER UPDATE OF deactivated, is_guest ON users
-  FOR EACH ROW WHEN (new.is_bot)
+-- Updates the subscriptions of a Slack bot. Purpose: rolling upgrade, removed in 0.7.0.
+CREATE TRIGGER bot_changed AFTER INSERT OR UPDATE ON bots
+  FOR EACH ROW WHEN (lacks_store_events())
   EXECUTE FUNCTION sync_changed_bot();

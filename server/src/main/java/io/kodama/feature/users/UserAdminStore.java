@@ -8,6 +8,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileField;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.Rows;
@@ -21,6 +22,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.users.UserSummary.AccountRole;
 import io.kodama.model.ApplicationFields;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
@@ -195,17 +197,18 @@ public record UserAdminStore(ChatDatabase database) {
       Set<DeactivationSource> sources,
       AccountAccess access)
       throws SQLException {
-    UPDATE_USER
-        .on(connection)
-        .set("email", email)
-        .set("is_admin", admin)
-        .set("is_user_manager", userManager)
-        .set("deactivated", !sources.isEmpty())
-        .setTexts("sources", sources, SqlValues::toColumnValue)
-        .set("is_guest", access.guest())
-        .set("expires_at", access.expiresAt())
-        .set("user_id", user)
-        .update();
+    Query update =
+        UPDATE_USER
+            .on(connection)
+            .set("email", email)
+            .set("is_admin", admin)
+            .set("is_user_manager", userManager)
+            .set("deactivated", !sources.isEmpty())
+            .setTexts("sources", sources, SqlValues::toColumnValue)
+            .set("is_guest", access.guest())
+            .set("expires_at", access.expiresAt())
+            .set("user_id", user);
+    new StoreEvent.AccessChanged(StoreEvent.changedUsers(update)).publish(connection);
   }
 
   private static void auditChanges(AuditLogWriter log, UserDetails before, UserDetails after)

@@ -23,8 +23,9 @@ WHERE u.user_id = :user_id AND NOT u.former FOR NO KEY UPDATE OF u
 
 -- name: update_user
 -- A new shown_at makes the gateways publish the change in a `people` frame. A new standing_at makes every process load the status.
-UPDATE users SET email = :email, is_admin = :is_admin, deactivated = :deactivated, deactivated_by = CASE WHEN :deactivated THEN :sources::text[] END,
+UPDATE users u SET email = :email, is_admin = :is_admin, deactivated = :deactivated, deactivated_by = CASE WHEN :deactivated THEN :sources::text[] END,
   is_guest = :is_guest, is_managed = is_managed AND :is_guest, expires_at = :expires_at, is_user_manager = :is_user_manager,
   standing_at = CASE WHEN is_guest <> :is_guest THEN clock_timestamp() ELSE standing_at END,
   shown_at = CASE WHEN deactivated <> :deactivated OR is_guest <> :is_guest THEN clock_timestamp() ELSE shown_at END
 WHERE user_id = :user_id
+RETURNING {changed_user}

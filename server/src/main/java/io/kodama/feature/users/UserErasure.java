@@ -8,12 +8,14 @@ import io.kodama.core.store.AccountStatus;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.RoomStore;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.store.postgres.ParticipationErasure;
 import io.kodama.core.user.AccountDeactivation;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -108,8 +110,11 @@ public record UserErasure(ChatDatabase database) {
     for (Sql sql : featureStatements) {
       sql.on(connection).set("user_id", user).update();
     }
-    for (Sql sql : List.of(ANONYMIZE_USER, DELETE_PERSONAL_DATA)) {
-      sql.on(connection).set("user_id", user).update();
+    Query update = ANONYMIZE_USER.on(connection).set("user_id", user);
+    new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
+    boolean hadProfile = DELETE_PERSONAL_DATA.on(connection).set("user_id", user).updateAny();
+    if (hadProfile) {
+      new StoreEvent.UsersChanged(List.of(user)).publish(connection);
     }
   }
 

@@ -6,9 +6,10 @@ WHERE m.user_id = :user_id AND m.left_at IS NULL AND r.room_type <> 'direct' ORD
 -- name: anonymize_user
 -- Leaves only an ID that messages can reference. The keys sort after every searchable value, so no prefix range
 -- includes them and no input matches them.
-UPDATE users SET username = '', username_key = chr(1114111) || user_id, display_name = '—', display_key = chr(1114111),
+UPDATE users u SET username = '', username_key = chr(1114111) || user_id, display_name = '—', display_key = chr(1114111),
   search_key = NULL, password_hash = NULL, email = NULL, is_admin = false, deactivated = true, former = true
 WHERE user_id = :user_id
+RETURNING {changed_user}
 
 -- name: delete_personal_data
 -- Deletes the user's sessions, read state and profile. Each feature deletes the rest: see Feature.userErasureStatements.

@@ -53,7 +53,7 @@ BEGIN
 END
 $function$;
 
--- Adds a deleted user to user_erasures.
+-- Adds a deleted user to user_erasures. Purpose: cascade.
 CREATE TRIGGER user_erasure_queued AFTER UPDATE OF former ON users
   FOR EACH ROW WHEN (new.former AND NOT old.former)
   EXECUTE FUNCTION queue_user_erasure();

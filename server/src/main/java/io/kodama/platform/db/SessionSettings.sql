@@ -22,9 +22,10 @@ WHERE current_setting(name, true) IS NOT NULL
 
 -- name: configure_session
 -- Queries are small key lookups, so an index pays off even for small tables, while JIT compilation and per-key plans do
--- not.
+-- not. kodama.store_events turns off the triggers that do the work of StoreListener for 0.5.0.
 SELECT set_config('statement_timeout', :statement_timeout, false),
        set_config('idle_in_transaction_session_timeout', :idle_timeout, false),
        set_config('random_page_cost', '1.1', false),
        set_config('plan_cache_mode', 'force_generic_plan', false),
-       set_config('jit', 'off', false)
+       set_config('jit', 'off', false),
+       set_config('kodama.store_events', 'on', false)

@@ -275,3 +275,9 @@ r.credential, (SELECT v.vote_scope = r.vote_scope FROM users v WHERE v.user_id =
 -- name: changed_profiles
 -- The users whose profile changed in or after the transaction :xid. The upper bound skips the IDs that a restore brought from another cluster.
 SELECT user_id FROM users WHERE profile_xid >= :xid AND profile_xid < pg_snapshot_xmax(pg_current_snapshot())::text::bigint ORDER BY profile_xid
+
+-- name: changed_user
+-- For RETURNING in an update of the users "u": the user's ID if the update needs a StoreEvent, and otherwise null. The subquery sees the old row.
+(SELECT was.user_id FROM users was WHERE was.user_id = u.user_id
+  AND (was.shown_at, was.email, was.deactivated, was.is_admin, was.is_guest) IS DISTINCT FROM (u.shown_at, u.email, u.deactivated, u.is_admin, u.is_guest))
+  AS changed_id

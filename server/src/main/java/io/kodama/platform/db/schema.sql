@@ -86,10 +86,7 @@ CREATE FUNCTION log_change()
  LANGUAGE plpgsql
 AS $function$
 BEGIN
-  IF current_setting('kodama.logged_' || TG_ARGV[0], true) IS DISTINCT FROM 'on' THEN
-    INSERT INTO change_log (topic) VALUES (TG_ARGV[0]);
-    PERFORM set_config('kodama.logged_' || TG_ARGV[0], 'on', true);
-  END IF;
+  PERFORM log_topic(TG_ARGV[0]);
   RETURN NULL;
 END $function$;
 
@@ -113,6 +110,27 @@ BEGIN
   END LOOP;
   INSERT INTO change_log (topic, ids) VALUES (TG_ARGV[0], ARRAY[entry]);
   RETURN NULL;
+END $function$;
+
+-- Logs a topic, once per transaction.
+CREATE FUNCTION log_topic(changed text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  IF current_setting('kodama.logged_' || changed, true) IS DISTINCT FROM 'on' THEN
+    INSERT INTO change_log (topic) VALUES (changed);
+    PERFORM set_config('kodama.logged_' || changed, 'on', true);
+  END IF;
+END $function$;
+
+-- Logs an entry.
+CREATE FUNCTION log_topic_entry(changed text, user_id bigint, room_id bigint DEFAULT 0, value bigint DEFAULT 0)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  INSERT INTO change_log (topic, ids) VALUES (changed, ARRAY[[user_id, room_id, value]]);
 END $function$;
 
 -- False in the sessions of an embedded server, whose hints never leave the process.

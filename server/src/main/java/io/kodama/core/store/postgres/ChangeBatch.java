@@ -46,7 +46,6 @@ public final class ChangeBatch {
   private static final Sql READ_MESSAGES = Sql.combine(Sql.of("lock_rooms"), FIND_MESSAGES_AT);
   private static final Sql WRITE_MESSAGES =
       Sql.combine(Sql.of("update_room_revs"), Sql.of("upsert_changes"));
-  private static final Sql SET_PINNING_USERS = Sql.of("set_pinning_users");
   private static final Sql UPDATE_FILES = Sql.of("update_files");
   private static final Sql COMMIT = Sql.of("commit");
   private static final Sql READ =
@@ -56,7 +55,12 @@ public final class ChangeBatch {
           Sql.of("count_pins"),
           MentionResolver.RESOLVE_MENTIONS);
   private static final Sql WRITE =
-      Sql.combine(WRITE_MESSAGES, Sql.of("update_contents"), ReactionBatch.WRITE, COMMIT);
+      Sql.combine(
+          WRITE_MESSAGES,
+          Sql.of("update_contents"),
+          ReactionBatch.WRITE,
+          MessageEventBatch.WRITE,
+          COMMIT);
 
   // A batch runs the statements for votes and confirmations, those for other changes, or both.
   private static final Sql READ_RESPONSES =
@@ -79,6 +83,7 @@ public final class ChangeBatch {
 
   private final Set<RoomId> changedRooms = new HashSet<>();
   private final Map<MessageRowKey, Message> changed = new LinkedHashMap<>();
+  private final Map<MessageRowKey, Message> originals = new HashMap<>();
   private final Map<MessageRowKey, UserId> pinningUsers = new HashMap<>();
   private final Set<MessageRowKey> rewritten = new HashSet<>();
   private final Set<MessageRowKey> withUpdatedFiles = new HashSet<>();
@@ -227,6 +232,7 @@ public final class ChangeBatch {
     MessageRowKey position = new MessageRowKey(after.roomId(), after.seq());
     messages.put(position, after);
     changed.put(position, after);
+    originals.putIfAbsent(position, before);
     changedRooms.add(after.roomId());
     if (!before.content().equals(after.content())
         || !before.messageType().equals(after.messageType())) {
@@ -316,12 +322,6 @@ public final class ChangeBatch {
   }
 
   private void write() throws SQLException {
-    if (!pinningUsers.isEmpty()) {
-      MessageRowKey.bind(
-              SET_PINNING_USERS.on(connection), "room_ids", "seqs", pinningUsers.keySet())
-          .setLongs("user_ids", pinningUsers.values(), UserId::value)
-          .run();
-    }
     if (!withUpdatedFiles.isEmpty()) {
       MessageRowKey.bind(UPDATE_FILES.on(connection), "room_ids", "seqs", withUpdatedFiles)
           .setTexts(
@@ -361,8 +361,21 @@ public final class ChangeBatch {
       statement.setTexts("types", rewritten, text(Message::messageType));
       statement.setTexts("contents", rewritten, text(Message::content));
       reactions.bindWrite(statement, states);
+      netEvents().bind(statement);
     }
     statement.run();
+  }
+
+  private MessageEventBatch netEvents() {
+    MessageEventBatch events = new MessageEventBatch();
+    changed.forEach(
+        (position, after) ->
+            events.addChange(
+                Objects.requireNonNull(originals.get(position)),
+                after,
+                pinningUsers.get(position)));
+    reactions.addEvents(events);
+    return events;
   }
 
   private Function<MessageRowKey, String> text(Function<Message, String> part) {

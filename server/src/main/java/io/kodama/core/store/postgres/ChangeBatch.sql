@@ -10,11 +10,6 @@ UPDATE rooms SET last_rev = d.rev, has_details = true
 FROM unnest(:changed_rooms::bigint[], :last_revs::bigint[]) AS d (room_id, rev)
 WHERE rooms.room_id = d.room_id
 
--- name: set_pinning_users
--- The user who pins or unpins a message is not stored. The trigger that queues bot events (V71) reads this setting.
-SELECT set_config('kodama.pinned_by', jsonb_object_agg(room_id || '/' || seq, user_id)::text, true)
-FROM unnest(:room_ids::bigint[], :seqs::bigint[], :user_ids::bigint[]) AS d (room_id, seq, user_id)
-
 -- name: upsert_changes
 -- A message keeps its thread, and keeps its files unless :files has new ones or it is deleted (V25).
 INSERT INTO message_changes (room_id, seq, rev, edited_at, pinned_at, deleted, reactions, quote_seq, quiet, mentions, replies, buttons, extras, files)

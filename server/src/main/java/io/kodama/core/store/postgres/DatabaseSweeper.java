@@ -1,6 +1,8 @@
 package io.kodama.core.store.postgres;
 
+import io.kodama.core.store.StoreEvent;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.ChangeLogPruner;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
@@ -37,9 +39,9 @@ final class DatabaseSweeper {
           Sql.of("delete_finished_forwards"),
           Sql.of("delete_expired_tokens"),
           Sql.of("delete_orphaned_job_attempts"),
-          Sql.of("delete_old_rejected_sign_ins"),
-          Sql.of("clear_expired_statuses"));
+          Sql.of("delete_old_rejected_sign_ins"));
 
+  private static final Sql CLEAR_EXPIRED_STATUSES = Sql.of("clear_expired_statuses");
   private static final Sql DELETE_TICKETS = Sql.of("delete_spent_tickets");
 
   /** Small enough that each transaction takes only tens of milliseconds. */
@@ -146,6 +148,9 @@ final class DatabaseSweeper {
 
   private boolean sweepExpired(Connection connection) throws SQLException {
     DELETE_OLD.on(connection).set("time", clock.instant().minus(RETENTION)).run();
+    List<UserId> cleared =
+        CLEAR_EXPIRED_STATUSES.on(connection).all(row -> new UserId(row.getLong(1)));
+    new StoreEvent.UsersChanged(cleared).publish(connection);
     return DELETE_TICKETS.on(connection).set("now", clock.instant()).updateAny();
   }
 

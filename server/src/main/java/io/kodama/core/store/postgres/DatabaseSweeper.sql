@@ -31,7 +31,7 @@ DELETE FROM queued_forwards q WHERE queued_at < now() - interval '2 days'
 DELETE FROM job_attempts WHERE started_at < now() - interval '30 days'
 
 -- name: clear_expired_statuses
-UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now()
+UPDATE profiles SET status_emoji = NULL, status_text = NULL, status_until = NULL WHERE status_until <= now() RETURNING user_id
 
 -- name: delete_expired_sessions
 -- Deletes sessions whose tokens all expired before a time, together with those tokens.

@@ -23,15 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class ReactionBatch {
 
   static final Sql READ = Sql.of("find_active_reactions");
-  static final Sql WRITE =
-      Sql.combine(
-          Sql.of("upsert_reactions"), Sql.of("trim_removed_reactions"), Sql.of("delete_reactions"));
+  static final Sql WRITE = Sql.combine(Sql.of("upsert_reactions"), Sql.of("delete_reactions"));
   private static final Sql LIST_NEWEST_REACTORS = Sql.of("list_newest_reactors");
 
   private record Key(MessageRowKey position, UserId user, String reaction) {}
 
-  /** A reaction that was added or removed. */
-  private record Toggle(long rev, boolean on) {}
+  /** A reaction that was added or removed, and its state before the batch. */
+  private record Toggle(long rev, boolean on, boolean wasOn) {}
 
   private final Set<Key> activeReactions = new HashSet<>();
   private final Map<Key, Toggle> toggles = new LinkedHashMap<>();
@@ -71,7 +69,8 @@ final class ReactionBatch {
       if (!added) {
         activeReactions.remove(key);
       }
-      toggles.put(key, new Toggle(rev, added));
+      Toggle earlier = toggles.get(key);
+      toggles.put(key, new Toggle(rev, added, earlier == null ? !added : earlier.wasOn()));
     }
   }
 
@@ -115,6 +114,15 @@ final class ReactionBatch {
     statement.setLongs("reacted_revs", toggles.values(), Toggle::rev);
     statement.setFlags("are_on", toggles.values(), Toggle::on);
     MessageRowKey.bind(statement, "deleted_rooms", "deleted_seqs", deleted);
+  }
+
+  void addEvents(MessageEventBatch events) {
+    toggles.forEach(
+        (key, toggle) -> {
+          if (toggle.on() != toggle.wasOn()) {
+            events.addReaction(key.position(), key.user(), key.reaction(), toggle.on());
+          }
+        });
   }
 
   private static @Nullable Key reactionKey(ChangeRequest request) {

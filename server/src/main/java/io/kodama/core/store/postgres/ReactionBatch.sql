@@ -20,13 +20,11 @@ SELECT * FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reactin
 ON CONFLICT (room_id, seq, user_id, reaction) DO UPDATE SET rev = excluded.rev, is_on = excluded.is_on
 
 -- name: delete_reactions
--- Deletes the reactions to deleted messages.
-DELETE FROM reactions r USING unnest(:deleted_rooms::bigint[], :deleted_seqs::bigint[]) AS d (room_id, seq)
-WHERE r.room_id = d.room_id AND r.seq = d.seq
-
--- name: trim_removed_reactions
--- Any word is a reaction, so a user could otherwise add and remove an unlimited number. Adding zero keeps the planner
--- from scanning the room by rev.
+-- Deletes the reactions to deleted messages, and a user's oldest removed reactions. Any word is a reaction, so a user could otherwise
+-- add and remove an unlimited number. Adding zero keeps the planner from scanning the room by rev.
+WITH of_deleted AS (
+  DELETE FROM reactions r USING unnest(:deleted_rooms::bigint[], :deleted_seqs::bigint[]) AS d (room_id, seq)
+  WHERE r.room_id = d.room_id AND r.seq = d.seq)
 DELETE FROM reactions WHERE ctid = ANY (ARRAY(
   SELECT r.ctid FROM unnest(:reacted_rooms::bigint[], :reacted_seqs::bigint[], :reacting_users::bigint[], :are_on::boolean[])
     AS d (room_id, seq, user_id, is_on)

@@ -6,7 +6,9 @@ import io.kodama.core.room.MembershipChange;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.RoomStore.NewRoom;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.store.postgres.MessageEventBatch;
 import io.kodama.core.store.postgres.MessageRowKey;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.core.user.Usernames;
@@ -19,11 +21,13 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -182,17 +186,23 @@ public record ImportStore(ChatDatabase database) {
 
   /** Completes accounts that the import has just created, in one transaction. */
   public void updateAccountDetails(Collection<AccountDetails> accounts) {
-    database
-        .write(UPDATE_IMPORTED_ACCOUNTS)
-        .setLongs("ids", accounts, account -> account.userId().value())
-        .setTexts("emails", accounts, AccountDetails::email)
-        .setFlags("deactivated", accounts, AccountDetails::deactivated)
-        .setFlags("guests", accounts, account -> account.access().guest())
-        .setTimes("expiries", accounts, account -> account.access().expiresAt())
-        .setFlags("bots", accounts, AccountDetails::isBot)
-        .setFlags("managed", accounts, AccountDetails::isManagedBot)
-        .setTimes("created", accounts, AccountDetails::createdAt)
-        .update();
+    database.transact(
+        "update imported accounts",
+        connection -> {
+          Query update =
+              UPDATE_IMPORTED_ACCOUNTS
+                  .on(connection)
+                  .setLongs("ids", accounts, account -> account.userId().value())
+                  .setTexts("emails", accounts, AccountDetails::email)
+                  .setFlags("deactivated", accounts, AccountDetails::deactivated)
+                  .setFlags("guests", accounts, account -> account.access().guest())
+                  .setTimes("expiries", accounts, account -> account.access().expiresAt())
+                  .setFlags("bots", accounts, AccountDetails::isBot)
+                  .setFlags("managed", accounts, AccountDetails::isManagedBot)
+                  .setTimes("created", accounts, AccountDetails::createdAt);
+          new StoreEvent.AccessChanged(StoreEvent.changedUsers(update)).publish(connection);
+          return true;
+        });
   }
 
   /**
@@ -221,7 +231,9 @@ public record ImportStore(ChatDatabase database) {
                   .set("now", room.now())
                   .set("equal_rights", room.equalRights())
                   .updateAny();
-          if (!inserted) {
+          if (inserted) {
+            new StoreEvent.RoomsCreated(List.of(roomId)).publish(connection);
+          } else {
             roomId = findDirectRoom(connection, pair);
           }
           BEGIN_ROOM_IMPORT
@@ -283,11 +295,13 @@ public record ImportStore(ChatDatabase database) {
         "add members to an imported room",
         connection -> {
           LOCK_ROOM.on(connection).set("room_id", room).run();
-          INSERT_NEW_MEMBERS
-              .on(connection)
-              .set("room_id", room)
-              .setLongs("user_ids", members, UserId::value)
-              .update();
+          List<UserId> added =
+              INSERT_NEW_MEMBERS
+                  .on(connection)
+                  .set("room_id", room)
+                  .setLongs("user_ids", members, UserId::value)
+                  .all(row -> new UserId(row.getLong(1)));
+          new StoreEvent.MembersAdded(List.of(room), added).publish(connection);
           return UPDATE_MEMBER_COUNT.on(connection).set("room_id", room).update();
         });
   }
@@ -309,20 +323,28 @@ public record ImportStore(ChatDatabase database) {
         "complete an imported room",
         connection -> {
           LOCK_ROOM.on(connection).set("room_id", room).run();
-          UPSERT_IMPORTED_MEMBERS
-              .on(connection)
-              .set("room_id", room)
-              .setLongs("user_ids", members, member -> member.userId().value())
-              .setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()))
-              .setTimes("joined", members, ImportedMember::joinedAt)
-              .update();
+          List<UserId> added =
+              UPSERT_IMPORTED_MEMBERS
+                  .on(connection)
+                  .set("room_id", room)
+                  .setLongs("user_ids", members, member -> member.userId().value())
+                  .setTexts("roles", members, member -> SqlValues.toColumnValue(member.role()))
+                  .setTimes("joined", members, ImportedMember::joinedAt)
+                  .all(row -> new UserId(row.getLong(1)));
+          new StoreEvent.MembersAdded(List.of(room), added).publish(connection);
           UPDATE_MEMBER_COUNT.on(connection).set("room_id", room).update();
-          return FINISH_ROOM_IMPORT
-              .on(connection)
-              .set("room_id", room)
-              .set("archived", archived)
-              .set("now", now)
-              .update();
+          boolean isNewlyArchived =
+              FINISH_ROOM_IMPORT
+                  .on(connection)
+                  .set("room_id", room)
+                  .set("archived", archived)
+                  .set("now", now)
+                  .one(row -> row.getBoolean(1))
+                  .orElse(false);
+          if (isNewlyArchived) {
+            new StoreEvent.RoomArchived(room, true, null).publish(connection);
+          }
+          return true;
         });
   }
 
@@ -338,12 +360,15 @@ public record ImportStore(ChatDatabase database) {
         "mark imported messages as edited",
         connection -> {
           database.messages().makeLocal(connection, room, times.keySet());
-          return MARK_EDITED
+          List<MessageRowKey> edited = new ArrayList<>();
+          MARK_EDITED
               .on(connection)
               .set("room_id", room)
               .setLongs("seqs", pairs, Entry::getKey)
               .setTimes("times", pairs, Entry::getValue)
-              .update();
+              .all(row -> row.getBoolean(2) && edited.add(new MessageRowKey(room, row.getLong(1))));
+          MessageEventBatch.publishEdits(connection, edited);
+          return true;
         });
   }
 

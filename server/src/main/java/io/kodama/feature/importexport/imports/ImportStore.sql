@@ -34,6 +34,7 @@ WITH d AS (
 UPDATE users u SET email = d.email, deactivated = d.deactivated, is_bot = d.is_bot, created_at = d.created_at,
   is_guest = d.is_guest, expires_at = d.expires_at, deactivated_by = CASE WHEN d.deactivated THEN ARRAY['import'] END
 FROM d WHERE u.user_id = d.id
+RETURNING {changed_user}
 
 -- name: has_messages_outside
 SELECT EXISTS (SELECT FROM rooms WHERE last_seq > 0 AND room_id NOT IN (SELECT unnest(:room_ids::bigint[])))
@@ -79,6 +80,7 @@ FROM rooms r, unnest(:user_ids::bigint[], :roles::text[], :joined::timestamptz[]
 ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = NULL, role = excluded.role, read_seq = excluded.read_seq, joined_at = excluded.joined_at,
   mention_floor = NULL
 WHERE room_members.left_at IS NOT NULL
+RETURNING user_id
 
 -- name: insert_new_members
 -- Users who have left or are banned are not added.
@@ -86,17 +88,20 @@ INSERT INTO room_members (room_id, user_id, role, joined_at, read_seq)
 SELECT r.room_id, d.user_id, 'member', r.created_at, r.last_seq
 FROM rooms r, unnest(:user_ids::bigint[]) AS d (user_id) WHERE r.room_id = :room_id AND NOT is_banned(r.room_id, d.user_id)
 ON CONFLICT (room_id, user_id) DO NOTHING
+RETURNING user_id
 
 -- name: update_member_count
 UPDATE rooms SET members_count = (SELECT count(*) FROM room_members WHERE room_id = :room_id AND left_at IS NULL)
 WHERE room_id = :room_id
 
 -- name: finish_room_import
+-- Returns whether it has newly archived the room.
 WITH opened AS (UPDATE imported SET is_open = true WHERE kind = 'room' AND id = :room_id),
   threads_read AS (
     UPDATE thread_followers f SET read_seq = r.last_seq FROM rooms r WHERE r.room_id = :room_id AND f.room_id = r.room_id
       AND NOT EXISTS (SELECT FROM imported i WHERE i.kind = 'room' AND i.id = r.room_id AND i.is_open))
 UPDATE rooms SET archived_at = :now WHERE room_id = :room_id AND :archived
+RETURNING (SELECT archived_at IS NULL FROM rooms WHERE room_id = :room_id)
 
 -- name: advance_read_markers
 -- Members who had read everything have read the imported messages too. Imported mentions are never unread.
@@ -109,10 +114,11 @@ WHERE r.room_id = :room_id AND m.room_id = r.room_id AND m.left_at IS NULL AND m
 -- name: mark_edited
 WITH room AS (
   UPDATE rooms SET last_rev = last_rev + cardinality(:seqs::bigint[]), has_details = true WHERE room_id = :room_id RETURNING last_rev)
-INSERT INTO message_changes (room_id, seq, rev, edited_at)
+INSERT INTO message_changes AS c (room_id, seq, rev, edited_at)
 SELECT :room_id, d.seq, r.last_rev - cardinality(:seqs::bigint[]) + d.n, d.edited_at
 FROM room r, unnest(:seqs::bigint[], :times::timestamptz[]) WITH ORDINALITY AS d (seq, edited_at, n)
 ON CONFLICT (room_id, seq) DO UPDATE SET rev = excluded.rev, edited_at = excluded.edited_at
+RETURNING seq, NOT deleted AND edited_at IS DISTINCT FROM (SELECT edited_at FROM message_changes WHERE room_id = :room_id AND seq = c.seq)
 
 -- name: set_references
 WITH room AS (

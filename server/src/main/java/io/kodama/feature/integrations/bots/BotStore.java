@@ -5,6 +5,7 @@ import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.Viewer;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -64,6 +65,7 @@ public record BotStore(ChatDatabase database) {
           bind(statement, user, bot);
           statement.set("now", account.now());
           statement.update();
+          new StoreEvent.BotChanged(user, false).publish(connection);
           insertToken(connection, user, token);
           new AuditLogWriter(connection, by, account.now())
               .add(BotAudit.added(user, account.username(), bot));
@@ -154,7 +156,7 @@ public record BotStore(ChatDatabase database) {
           Bot before = FIND.on(connection).set("user_id", user).one(BotStore::readBot).orElse(null);
           Query statement = UPDATE_BOT.on(connection);
           bind(statement, user, change);
-          if (before == null || statement.update() == 0) {
+          if (before == null || !save(connection, statement, user)) {
             return false;
           }
           if (change.displayName() != null) {
@@ -165,6 +167,15 @@ public record BotStore(ChatDatabase database) {
         });
   }
 
+  /** Runs an update that returns whether the URL changed. Returns false for an unknown bot. */
+  private static boolean save(Connection connection, Query update, UserId bot) throws SQLException {
+    Optional<Boolean> hasNewUrl = update.one(row -> row.getBoolean(1));
+    if (hasNewUrl.isPresent()) {
+      new StoreEvent.BotChanged(bot, hasNewUrl.get()).publish(connection);
+    }
+    return hasNewUrl.isPresent();
+  }
+
   /** Switches a bot without a URL to the Slack protocol. Returns whether the bot changed. */
   boolean useSocketMode(UserId user, Actor by, Instant now) {
     return database.transact(
@@ -173,6 +184,7 @@ public record BotStore(ChatDatabase database) {
           if (!SWITCH_TO_SOCKET_MODE.on(connection).set("user_id", user).updateAny()) {
             return false;
           }
+          new StoreEvent.BotChanged(user, false).publish(connection);
           new AuditLogWriter(connection, by, now)
               .add(
                   Action.BOT_CHANGED
@@ -195,7 +207,7 @@ public record BotStore(ChatDatabase database) {
 
           Query statement = UPDATE_BOT_ENDPOINT.on(connection).set("user_id", user);
           bind(statement, endpoint);
-          if (statement.update() == 0) {
+          if (!save(connection, statement, user)) {
             return false;
           }
           revokeTokens(connection, user, now);
@@ -247,6 +259,7 @@ public record BotStore(ChatDatabase database) {
           }
           revokeTokens(connection, user, now);
           RELEASE_BOT_USERNAME.on(connection).set("user_id", user).update();
+          new StoreEvent.UsersChanged(List.of(user)).publish(connection);
           new AuditLogWriter(connection, by, now).add(Action.BOT_REMOVED, user.toString());
           return true;
         });

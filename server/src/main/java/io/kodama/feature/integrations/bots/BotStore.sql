@@ -39,9 +39,11 @@ WITH noted AS (UPDATE users SET standing_at = clock_timestamp() WHERE user_id = 
 UPDATE bots SET url = :url, secret = :secret, rights = :rights::text[], commands = :commands::jsonb, grants = :grants::text[],
   protocol = :protocol, features = :features::jsonb
 WHERE user_id = :user_id
+RETURNING url IS DISTINCT FROM (SELECT url FROM bots WHERE user_id = :user_id)
 
 -- name: update_bot_endpoint
 UPDATE bots SET url = :url, secret = :secret WHERE user_id = :user_id
+RETURNING url IS DISTINCT FROM (SELECT url FROM bots WHERE user_id = :user_id)
 
 -- name: switch_bot_to_socket_mode
 UPDATE bots SET protocol = 'slack' WHERE user_id = :user_id AND url IS NULL AND protocol <> 'slack'

@@ -3,6 +3,7 @@ package io.kodama.feature.integrations.incoming;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.TokenHash;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
@@ -121,6 +122,7 @@ public record IncomingWebhookStore(ChatDatabase database) {
                   .set("room_id", room)
                   .one(row -> row.getString(1));
           if (name.isPresent()) {
+            new StoreEvent.WebhookDeleted().publish(connection);
             new AuditLogWriter(connection, by, now)
                 .add(Action.WEBHOOK_ENDED.on(room).in(room).withDetail(name.get()));
           }

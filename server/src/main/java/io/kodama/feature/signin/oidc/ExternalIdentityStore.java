@@ -4,6 +4,7 @@ import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.Credential;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.CredentialRevocation;
 import io.kodama.core.user.UserStore;
@@ -84,7 +85,8 @@ public record ExternalIdentityStore(ChatDatabase database) {
       return false;
     }
     if (identity.email() != null) {
-      SET_EMAIL.on(connection).set("email", identity.email()).set("user_id", user).update();
+      Query update = SET_EMAIL.on(connection).set("email", identity.email()).set("user_id", user);
+      new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
     }
     return true;
   }

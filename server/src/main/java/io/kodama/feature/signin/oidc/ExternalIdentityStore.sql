@@ -51,7 +51,8 @@ UPDATE refresh_families SET revoked_at = :now
 WHERE user_id = :user_id AND provider = :provider AND family_id <> :kept AND revoked_at IS NULL
 
 -- name: set_email_if_none
-UPDATE users SET email = :email WHERE user_id = :user_id AND email IS NULL
+UPDATE users u SET email = :email WHERE user_id = :user_id AND email IS NULL
+RETURNING {changed_user}
 
 -- name: find_active_user
 SELECT FROM users WHERE user_id = :user_id AND NOT deactivated

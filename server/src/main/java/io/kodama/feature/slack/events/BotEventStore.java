@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The subscriptions of Slack bots and their queued events. Triggers add and remove subscriptions,
- * and queue changes in the transaction that makes them. Thread-safe; calls block.
+ * The subscriptions of Slack bots and their queued events. {@link BotEventQueue} adds and removes
+ * subscriptions, and queues changes. Thread-safe; calls block.
  */
 record BotEventStore(Database database) {
 
