@@ -9,6 +9,7 @@ import io.kodama.feature.importexport.imports.UserListSource;
 import io.kodama.feature.importexport.imports.line.LineSource;
 import io.kodama.feature.importexport.imports.mattermost.MattermostSource;
 import io.kodama.feature.importexport.imports.own.KodamaSource;
+import io.kodama.feature.importexport.imports.slack.SlackLayout;
 import io.kodama.feature.importexport.imports.slack.SlackSource;
 import io.kodama.feature.users.csv.CharsetDetector;
 import io.kodama.feature.users.csv.UserList;
@@ -63,7 +64,7 @@ final class ImportFormatDetector {
     try {
       archive =
           ImportArchive.open(
-              file, name -> SlackSource.isList(name) || ImportBundle.isManifest(name));
+              file, name -> SlackLayout.isList(name) || ImportArchive.isManifest(name));
     } catch (IOException e) {
       throw new IOException("%s is not a valid zip file: %s".formatted(file, e.getMessage()), e);
     }
@@ -79,7 +80,7 @@ final class ImportFormatDetector {
   private static ImportSource detectArchive(Path file, ImportArchive archive) throws IOException {
     List<String> manifests = new ArrayList<>();
     for (String name : archive.names()) {
-      if (ImportBundle.isManifest(name)
+      if (ImportArchive.isManifest(name)
           && name.indexOf('/') < 0
           && isManifest(firstLines(archive, name))) {
         manifests.add(name);
@@ -99,7 +100,7 @@ final class ImportFormatDetector {
           ? new KodamaSource(bundle)
           : new MattermostSource(bundle);
     }
-    if (archive.names().stream().anyMatch(SlackSource::isList)) {
+    if (archive.names().stream().anyMatch(SlackLayout::isList)) {
       return new SlackSource(archive);
     }
     throw unknownFormat(file);

@@ -14,6 +14,7 @@ import io.kodama.feature.attachments.StorageQuotas;
 import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.imports.ImportDependencies;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportLimitException;
 import io.kodama.feature.importexport.imports.ImportReport;
@@ -90,8 +91,8 @@ public final class ImportRunner {
         new TeamSettingsService(stores.settings(), config.team(), () -> config, clock);
     try (ImportSource source = openSource(file, zone);
         Lifecycle lifecycle = new Lifecycle()) {
-      Importer.Dependencies ports =
-          new Importer.Dependencies(
+      ImportDependencies ports =
+          new ImportDependencies(
               new ImportStore(stores.database()),
               stores.users(),
               new PostgresMessageStore(stores.database(), ids),

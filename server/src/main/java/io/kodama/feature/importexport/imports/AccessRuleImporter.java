@@ -8,7 +8,6 @@ import io.kodama.feature.importexport.access.AccessRule.UserGroup;
 import io.kodama.feature.importexport.access.AccessRuleStore;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.Instant;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Imports user groups, their rooms, blocks and bans. Never merges a group into an existing one. */
 record AccessRuleImporter(
-    Importer.Dependencies ports,
+    ImportDependencies ports,
     ImportAccountMatcher accounts,
     List<AccessRule> rules,
     ImportReport report) {

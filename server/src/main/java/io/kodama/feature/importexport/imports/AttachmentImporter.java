@@ -4,11 +4,8 @@ import io.kodama.core.uploads.FileRejectedException;
 import io.kodama.feature.attachments.FileReceiver;
 import io.kodama.feature.attachments.FileReceiver.IncomingFile;
 import io.kodama.feature.attachments.FileReceiver.Outcome;
-import io.kodama.feature.importexport.imports.ImportMessageWriter.Item;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
@@ -36,7 +33,10 @@ import java.util.stream.Stream;
  */
 final class AttachmentImporter {
 
-  private final Importer.Dependencies ports;
+  /** The text of a message whose only content was a file that is missing from the export. */
+  static final String MISSING_FILE_TEXT = "[file]";
+
+  private final ImportDependencies ports;
   private final ImportSource source;
   private final ImportReport report;
   private final String roomName;
@@ -50,7 +50,7 @@ final class AttachmentImporter {
    * @param maxFileSize in bytes
    */
   AttachmentImporter(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportSource source,
       ImportReport report,
       String roomName,
@@ -66,16 +66,17 @@ final class AttachmentImporter {
    * Returns the ids of the message parts over which the attachments of a source message are
    * distributed.
    */
-  static Stream<UUID> parts(Item item) {
+  static Stream<UUID> parts(ImportItem item) {
     int count = Math.ceilDiv(item.message().files().size(), Attachment.MAX_PER_MESSAGE);
     return IntStream.range(0, count).mapToObj(item::part);
   }
 
-  private static List<PendingFile> filesOf(Item item) {
+  private static List<PendingFile> filesOf(ImportItem item) {
     return filesOf(item, "/file/", item.message().files());
   }
 
-  private static List<PendingFile> filesOf(Item item, String idPrefix, List<SourceFile> files) {
+  private static List<PendingFile> filesOf(
+      ImportItem item, String idPrefix, List<SourceFile> files) {
     return IntStream.range(0, files.size())
         .mapToObj(
             number -> {
@@ -87,10 +88,10 @@ final class AttachmentImporter {
   }
 
   /** Counts the attachments of new messages. */
-  void count(List<Item> newItems) {
-    for (Item item : newItems) {
+  void count(List<ImportItem> newItems) {
+    for (ImportItem item : newItems) {
       item.message().files().forEach(this::count);
-      SourceExtras.of(item.message()).forwardedFiles().forEach(this::count);
+      item.message().extras().forwardedFiles().forEach(this::count);
     }
   }
 
@@ -109,15 +110,15 @@ final class AttachmentImporter {
   }
 
   /** Stores the available attachments of a new message. */
-  List<FileId> store(RoomId roomId, UserId author, Item item) {
+  List<FileId> store(RoomId roomId, UserId author, ImportItem item) {
     return storeAvailable(roomId, author, filesOf(item)).stream().map(Attachment::fileId).toList();
   }
 
   /**
    * Stores forwarded files as unattached uploads. The message gets copies, and the uploads expire.
    */
-  List<Attachment> storeForwarded(RoomId roomId, UserId author, Item item) {
-    List<SourceFile> files = SourceExtras.of(item.message()).forwardedFiles();
+  List<Attachment> storeForwarded(RoomId roomId, UserId author, ImportItem item) {
+    List<SourceFile> files = item.message().extras().forwardedFiles();
     return storeAvailable(roomId, author, filesOf(item, "/forwarded/", files));
   }
 
@@ -135,7 +136,7 @@ final class AttachmentImporter {
    */
   void addMissing(
       RoomId roomId,
-      List<Item> existing,
+      List<ImportItem> existing,
       Map<UUID, Long> seqs,
       Function<SourceMessage, UserId> authors) {
     List<UUID> fileIds =
@@ -145,8 +146,8 @@ final class AttachmentImporter {
     }
     Set<UUID> known = ports.imports().findImportedFiles(fileIds);
     report.add(Kind.FILES, Result.THERE_ALREADY, known.size());
-    Map<Item, List<PendingFile>> missing = new LinkedHashMap<>();
-    for (Item item : existing) {
+    Map<ImportItem, List<PendingFile>> missing = new LinkedHashMap<>();
+    for (ImportItem item : existing) {
       List<PendingFile> pendingFiles =
           filesOf(item).stream().filter(pendingFile -> !known.contains(pendingFile.id())).toList();
       if (!pendingFiles.isEmpty()) {
@@ -169,7 +170,7 @@ final class AttachmentImporter {
         });
   }
 
-  private static Stream<Long> seqsOf(Item item, Map<UUID, Long> seqs) {
+  private static Stream<Long> seqsOf(ImportItem item, Map<UUID, Long> seqs) {
     return parts(item).flatMap(part -> Stream.ofNullable(seqs.get(part)));
   }
 
@@ -211,8 +212,7 @@ final class AttachmentImporter {
                 files.add(file.fileId());
               });
     }
-    if (!files.isEmpty()
-        && !ports.imports().addFiles(roomId, seq, files, ImportMessageWriter.MISSING_FILE_TEXT)) {
+    if (!files.isEmpty() && !ports.imports().addFiles(roomId, seq, files, MISSING_FILE_TEXT)) {
       fail(stored, "its message was deleted on this server");
     }
   }

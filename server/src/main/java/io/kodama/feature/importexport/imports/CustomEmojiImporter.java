@@ -5,8 +5,6 @@ import io.kodama.feature.emoji.CustomEmojiService.Outcome;
 import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -19,7 +17,7 @@ import java.util.Optional;
  */
 final class CustomEmojiImporter {
 
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportSource source;
   private final ImportReport report;
   private final ImportAccountMatcher accounts;
@@ -29,7 +27,7 @@ final class CustomEmojiImporter {
   private final UserId unknownCreator;
 
   CustomEmojiImporter(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportSource source,
       ImportReport report,
       ImportAccountMatcher accounts) {

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * Links imported forwards to their original messages. Runs last, because an original can be in any
  * room.
  */
-record ForwardLinker(Importer.Dependencies ports, ImportSource source) {
+record ForwardLinker(ImportDependencies ports, ImportSource source) {
 
   private record Position(RoomId room, long seq) {}
 
   /** Does nothing unless the original has been imported into a channel. */
   void link(SourceMessage message) {
-    SourceForward forward = SourceExtras.of(message).forward();
+    SourceForward forward = message.extras().forward();
     Position original = forward == null ? null : find(forward.room(), forward.message());
     if (original == null || !isChannel(original.room())) {
       return;
@@ -42,7 +42,7 @@ record ForwardLinker(Importer.Dependencies ports, ImportSource source) {
       return null;
     }
     RoomId room = new RoomId(mapped);
-    UUID id = ImportMessageWriter.messageId(source, sourceRoom, message, 1);
+    UUID id = ImportItem.idOf(source, sourceRoom, message, 1);
     Long seq = ports.imports().findImportedMessages(room, List.of(id)).get(id);
     return seq == null ? null : new Position(room, seq);
   }

@@ -7,7 +7,6 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.UserStore.NewUser;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser.KodamaFields;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.feature.users.UserErasure;
@@ -32,12 +31,12 @@ final class ImportAccountCreator {
   /** In bytes. Kodama stores profile pictures as JPEG images of at most 384 pixels a side. */
   private static final int MAX_AVATAR_BYTES = 1 << 20;
 
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportSource source;
   private final ImportReport report;
   private final ImportUsernames usernames;
 
-  ImportAccountCreator(Importer.Dependencies ports, ImportSource source, ImportReport report) {
+  ImportAccountCreator(ImportDependencies ports, ImportSource source, ImportReport report) {
     this.ports = ports;
     this.source = source;
     this.report = report;

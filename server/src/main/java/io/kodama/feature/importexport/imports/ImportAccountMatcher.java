@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * Matches the users of an export to accounts: by an earlier import, then by the mapping file, then
  * by email address, and never by name alone. All other users get new accounts. Not thread-safe.
  */
-final class ImportAccountMatcher {
+final class ImportAccountMatcher implements SourceExtras.Accounts {
 
   private static final int BATCH_SIZE = 5_000;
 
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportStore imports;
   private final ImportReport report;
   private final ImportAccountCreator newAccounts;
@@ -37,7 +37,7 @@ final class ImportAccountMatcher {
   private final Map<String, User> found = new HashMap<>();
 
   ImportAccountMatcher(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportSource source,
       ImportReport report,
       Map<String, SourceUser> sourceUsers) {
@@ -50,12 +50,14 @@ final class ImportAccountMatcher {
   }
 
   /** Returns the user of the export with this id; null if the export has none. */
-  @Nullable SourceUser sourceUser(String id) {
+  @Override
+  public @Nullable SourceUser sourceUser(String id) {
     return sourceUsers.get(id);
   }
 
   /** Returns the account of a user; null for an unknown user, and for a new one in a dry run. */
-  @Nullable UserId userId(String id) {
+  @Override
+  public @Nullable UserId userId(String id) {
     User user = found.get(id);
     return user == null ? null : user.userId();
   }

@@ -98,8 +98,7 @@ public final class ImportArchive implements AutoCloseable {
             .filter(
                 file ->
                     !isOsMetadata(file)
-                        && !(ImportBundle.isManifest(file)
-                            && ATTACHMENT_DIRECTORY.matcher(file).find()))
+                        && !(isManifest(file) && ATTACHMENT_DIRECTORY.matcher(file).find()))
             .filter(file -> isRootMarker.test(file.substring(file.lastIndexOf('/') + 1)))
             .map(file -> file.substring(0, file.lastIndexOf('/') + 1))
             .min(Comparator.comparingLong(path -> path.chars().filter(c -> c == '/').count()))
@@ -138,5 +137,10 @@ public final class ImportArchive implements AutoCloseable {
   @Override
   public void close() throws IOException {
     zip.close();
+  }
+
+  /** Returns whether a file with this name can hold the records of an export. */
+  public static boolean isManifest(String file) {
+    return file.endsWith(".jsonl");
   }
 }

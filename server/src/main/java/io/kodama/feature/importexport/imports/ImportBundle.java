@@ -48,10 +48,6 @@ public interface ImportBundle extends AutoCloseable {
     return Stream.of(path, "data/" + path);
   }
 
-  static boolean isManifest(String file) {
-    return file.endsWith(".jsonl");
-  }
-
   /**
    * @param manifest the name of the manifest in the archive
    */

@@ -2,8 +2,6 @@ package io.kodama.feature.importexport.imports;
 
 import io.kodama.feature.importexport.access.AccessRule;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.platform.outbound.HttpClients;
 import io.kodama.platform.outbound.ResponseStream;
 import java.io.FileNotFoundException;

@@ -3,7 +3,6 @@ package io.kodama.feature.importexport.imports;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.ImportStore.References;
 import io.kodama.feature.importexport.imports.MessageChangeImporter.PlannedChange;
 import io.kodama.model.Attachment;
@@ -17,7 +16,6 @@ import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,10 +41,7 @@ final class ImportMessageWriter {
   /** A batch also ends at about this many bytes. */
   private static final int MAX_BATCH_BYTES = 8 << 20;
 
-  /** The text of a message whose only content was a file that is missing from the export. */
-  static final String MISSING_FILE_TEXT = "[file]";
-
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportSource source;
   private final ImportAccountMatcher accounts;
   private final ImportReport report;
@@ -61,7 +55,7 @@ final class ImportMessageWriter {
   private final boolean isInUse;
   private final long startedMillis;
   private final Set<UserId> writers = new HashSet<>();
-  private final Map<UUID, Item> pending = new LinkedHashMap<>();
+  private final Map<UUID, ImportItem> pending = new LinkedHashMap<>();
   private final Map<String, Integer> sameTime = new HashMap<>();
   private long time = Long.MIN_VALUE;
   private long pendingBytes;
@@ -69,28 +63,8 @@ final class ImportMessageWriter {
   /** The newest sequence number in a room that only this import writes to. */
   private long newest;
 
-  /**
-   * A message of the export.
-   *
-   * @param root the id of its thread's root message; null for none
-   * @param quoted the id of the message that it quotes; null for none
-   */
-  record Item(UUID id, @Nullable UUID root, @Nullable UUID quoted, SourceMessage message) {
-
-    /** Returns the id of a part, for a source message that is split into several messages. */
-    UUID part(int number) {
-      return number == 0
-          ? id
-          : UUID.nameUUIDFromBytes((id + "/" + number).getBytes(StandardCharsets.UTF_8));
-    }
-
-    Stream<UUID> references() {
-      return Stream.of(root, quoted).filter(Objects::nonNull).map(Objects::requireNonNull);
-    }
-  }
-
   ImportMessageWriter(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportSource source,
       ImportAccountMatcher accounts,
       ImportReport report,
@@ -130,24 +104,14 @@ final class ImportMessageWriter {
     UUID root = message.thread() == null ? null : id(message.thread(), 1);
     SourceMessage.KodamaFields own = message.own();
     UUID quoted = own == null || own.quote() == null ? null : id(own.quote(), 1);
-    Item item = new Item(id(message.id(), number), root, quoted, message);
+    ImportItem item = new ImportItem(id(message.id(), number), root, quoted, message);
     if (pending.putIfAbsent(item.id(), item) != null) {
       report.skipped(Kind.MESSAGES, SkipReason.DUPLICATE, details.nameOf(message));
     }
   }
 
   private UUID id(String message, int number) {
-    return messageId(source, sourceRoomId, message, number);
-  }
-
-  /**
-   * @param number distinguishes messages with the same source id, from 1
-   */
-  static UUID messageId(ImportSource source, String sourceRoomId, String message, int number) {
-    return UUID.nameUUIDFromBytes(
-        "%s\n%s\n%s\n%d"
-            .formatted(source.name(), sourceRoomId, message, number)
-            .getBytes(StandardCharsets.UTF_8));
+    return ImportItem.idOf(source, sourceRoomId, message, number);
   }
 
   void flush() throws IOException {
@@ -155,17 +119,17 @@ final class ImportMessageWriter {
       return;
     }
     Set<UUID> ids = new LinkedHashSet<>();
-    for (Item item : pending.values()) {
+    for (ImportItem item : pending.values()) {
       ids.add(item.id());
       item.references().forEach(ids::add);
       AttachmentImporter.parts(item).forEach(ids::add);
     }
     Map<UUID, Long> known =
         room == null ? Map.of() : ports.imports().findImportedMessages(room, ids);
-    List<Item> newItems = new ArrayList<>();
-    List<Item> existing = new ArrayList<>();
+    List<ImportItem> newItems = new ArrayList<>();
+    List<ImportItem> existing = new ArrayList<>();
     List<PlannedChange> changes = new ArrayList<>();
-    for (Item item : pending.values()) {
+    for (ImportItem item : pending.values()) {
       boolean exists = known.containsKey(item.id());
       Result result = exists ? Result.THERE_ALREADY : Result.IMPORTED;
       report.add(Kind.MESSAGES, result);
@@ -194,13 +158,13 @@ final class ImportMessageWriter {
    * that number is known in advance. Otherwise the reply waits until the root is stored.
    */
   private void store(
-      RoomId target, List<Item> newItems, Map<UUID, Long> seqs, List<PlannedChange> changes)
+      RoomId target, List<ImportItem> newItems, Map<UUID, Long> seqs, List<PlannedChange> changes)
       throws IOException {
     Set<UserId> adjustedAuthors = admitAuthors(target, newItems);
     Map<UUID, Long> stored = new LinkedHashMap<>();
     Map<Draft, SourceMessage> drafts = new LinkedHashMap<>();
     Set<UUID> drafted = new HashSet<>();
-    for (Item item : newItems) {
+    for (ImportItem item : newItems) {
       if (!isExclusive && item.references().anyMatch(drafted::contains)) {
         append(target, drafts, stored);
         seqs.putAll(stored);
@@ -262,7 +226,7 @@ final class ImportMessageWriter {
    *
    * @return the authors whose time was moved
    */
-  private Set<UserId> admitAuthors(RoomId target, List<Item> newItems) {
+  private Set<UserId> admitAuthors(RoomId target, List<ImportItem> newItems) {
     Set<UserId> batchAuthors = new HashSet<>();
     newItems.forEach(item -> batchAuthors.add(author(item.message())));
     long latest = newItems.stream().mapToLong(item -> item.message().atMillis()).max().orElse(0);
@@ -286,7 +250,8 @@ final class ImportMessageWriter {
    * Splits a source message that exceeds the limits of one message. The texts of the parts
    * concatenate to the original text.
    */
-  private List<Draft> toDrafts(RoomId target, Item item, Map<UUID, Long> seqs) throws IOException {
+  private List<Draft> toDrafts(RoomId target, ImportItem item, Map<UUID, Long> seqs)
+      throws IOException {
     SourceMessage message = item.message();
     Long thread = item.root() == null ? null : seqs.get(item.root());
     Long quoted = item.quoted() == null ? null : seqs.get(item.quoted());
@@ -303,10 +268,10 @@ final class ImportMessageWriter {
     String type = type(own, text);
     List<FileId> files = this.files.store(target, author(message), item);
     if (files.isEmpty() && MessageText.isBlank(type, text)) {
-      text = MISSING_FILE_TEXT;
+      text = AttachmentImporter.MISSING_FILE_TEXT;
     }
     List<Attachment> forwardedFiles = this.files.storeForwarded(target, author(message), item);
-    MessageExtras extras = SourceExtras.of(message).initialState(accounts, forwardedFiles);
+    MessageExtras extras = message.extras().initialState(accounts, forwardedFiles);
     boolean staysWhole = own != null && MessageText.checkLong(text) == MessageText.Check.OK;
     List<Draft> drafts = new ArrayList<>();
     int from = 0;

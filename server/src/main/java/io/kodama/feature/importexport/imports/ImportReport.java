@@ -3,7 +3,6 @@ package io.kodama.feature.importexport.imports;
 import static io.kodama.platform.runtime.Json.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.model.CodePoints;
 import java.util.ArrayList;
 import java.util.Arrays;

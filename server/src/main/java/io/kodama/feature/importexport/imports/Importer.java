@@ -1,32 +1,15 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.core.auth.TeamSettingsService;
-import io.kodama.core.rules.SendingRuleStore;
-import io.kodama.core.store.MessageChangeStore;
-import io.kodama.core.store.MessageStore;
-import io.kodama.core.store.RoomStore;
-import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.TeamSettingsStore;
-import io.kodama.core.user.UserStore;
-import io.kodama.feature.attachments.FileReceiver;
-import io.kodama.feature.compliance.RetentionStore;
-import io.kodama.feature.emoji.CustomEmojiStore;
-import io.kodama.feature.importexport.personal.PersonalStateStore;
-import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.sidebar.SidebarStore;
-import io.kodama.feature.users.UserAdminStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,37 +21,7 @@ public final class Importer {
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
-  /**
-   * The importer's dependencies.
-   *
-   * @param emoji the server's custom emoji
-   * @param teamSettings the team settings in effect
-   * @param receiver stores files; null if there is no file storage
-   * @param isDryRun whether this is a dry run, which changes nothing
-   */
-  public record Dependencies(
-      ImportStore imports,
-      UserStore users,
-      MessageStore messages,
-      MessageChangeStore changes,
-      CustomEmojiStore emoji,
-      UserAdminStore people,
-      ProfileStore profiles,
-      BotStore bots,
-      RoomStore rooms,
-      RetentionStore retention,
-      TeamSettingsStore settings,
-      SendingRuleStore sendingRules,
-      SidebarStore sidebars,
-      PersonalStateStore personal,
-      TeamSettingsService teamSettings,
-      LongSupplier ids,
-      InstantSource clock,
-      @Nullable FileReceiver receiver,
-      ImportFileFetcher files,
-      boolean isDryRun) {}
-
-  private final Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportSource source;
   private final Consumer<String> progress;
   private final ImportReport report;
@@ -78,7 +31,7 @@ public final class Importer {
    * @param skipped receives a line for every record that is skipped or fails
    */
   public Importer(
-      Dependencies ports,
+      ImportDependencies ports,
       ImportSource source,
       Consumer<String> progress,
       Consumer<String> skipped) {
@@ -172,7 +125,7 @@ public final class Importer {
           new ImportMessageWriter(ports, source, accounts, report, room, target, files);
       while (next != null && next.room().equals(id)) {
         writer.add(next);
-        if (!ports.isDryRun() && SourceExtras.of(next).forward() != null) {
+        if (!ports.isDryRun() && next.extras().forward() != null) {
           forwards.add(next);
         }
         tracker.step();

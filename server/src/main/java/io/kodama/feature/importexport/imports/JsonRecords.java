@@ -10,7 +10,6 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.platform.runtime.Json;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,10 +5,8 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
-import io.kodama.feature.importexport.imports.ImportMessageWriter.Item;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.SourceExtras.SourcePoll;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceVote;
 import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
@@ -34,17 +32,17 @@ final class MessageChangeImporter {
 
   private static final int BATCH_SIZE = 1_000;
 
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final ImportAccountMatcher accounts;
   private final ImportReport report;
   private final String roomName;
   private int pins;
 
   /** A change that waits for its message to be stored. */
-  record PlannedChange(Item item, String user, Change change, long atMillis) {}
+  record PlannedChange(ImportItem item, String user, Change change, long atMillis) {}
 
   MessageChangeImporter(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportAccountMatcher accounts,
       ImportReport report,
       String roomName) {
@@ -60,7 +58,7 @@ final class MessageChangeImporter {
   }
 
   /** Counts the details of a message, and returns the changes that Kodama's limits allow. */
-  List<PlannedChange> plan(Item item, Result result) {
+  List<PlannedChange> plan(ImportItem item, Result result) {
     SourceMessage message = item.message();
     KodamaFields own = message.own();
     if (own != null && own.isDeleted()) {
@@ -112,8 +110,8 @@ final class MessageChangeImporter {
   }
 
   /** Returns the votes, then the closing of the poll, then the confirmations. */
-  private static List<PlannedChange> responses(Item item) {
-    SourceExtras extras = SourceExtras.of(item.message());
+  private static List<PlannedChange> responses(ImportItem item) {
+    SourceExtras extras = item.message().extras();
     long at = item.message().atMillis();
     List<PlannedChange> changes = new ArrayList<>();
     SourcePoll poll = extras.poll();
@@ -143,9 +141,10 @@ final class MessageChangeImporter {
   /**
    * @param seqs the sequence numbers of the stored messages
    */
-  void apply(RoomId room, List<Item> stored, List<PlannedChange> changes, Map<UUID, Long> seqs) {
+  void apply(
+      RoomId room, List<ImportItem> stored, List<PlannedChange> changes, Map<UUID, Long> seqs) {
     Map<Long, Instant> edited = new LinkedHashMap<>();
-    for (Item item : stored) {
+    for (ImportItem item : stored) {
       if (ImportContents.isValidTime(item.message().editedMillis())) {
         edited.put(seqs.get(item.id()), Instant.ofEpochMilli(item.message().editedMillis()));
       }

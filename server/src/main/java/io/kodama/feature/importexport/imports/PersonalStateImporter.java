@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
 import io.kodama.feature.importexport.personal.PersonalState.Saved;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param rooms the local room IDs by source ID
  */
 record PersonalStateImporter(
-    Importer.Dependencies ports,
+    ImportDependencies ports,
     ImportSource source,
     ImportAccountMatcher accounts,
     Map<String, Long> rooms,
@@ -130,7 +129,7 @@ record PersonalStateImporter(
   }
 
   private UUID sourceId(String sourceRoom, String item) {
-    return ImportMessageWriter.messageId(source, sourceRoom, item, 1);
+    return ImportItem.idOf(source, sourceRoom, item, 1);
   }
 
   private void skip(SkipReason reason, String subject, PersonalState item) {

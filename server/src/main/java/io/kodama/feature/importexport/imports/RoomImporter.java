@@ -5,7 +5,6 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.ImportStore.ImportedMember;
 import io.kodama.model.CodePoints;
 import io.kodama.model.Role;
@@ -32,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Creates and finalizes the rooms of an export. A new room gets its members only after all its
  * messages are stored, so that members are not notified of each message. Not thread-safe.
  */
-record RoomImporter(
-    Importer.Dependencies ports, ImportAccountMatcher accounts, ImportReport report) {
+record RoomImporter(ImportDependencies ports, ImportAccountMatcher accounts, ImportReport report) {
 
   private static final int MAX_NAME_LENGTH = 100;
 

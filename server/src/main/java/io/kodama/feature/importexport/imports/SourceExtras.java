@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Confirmations;
@@ -61,8 +60,11 @@ public record SourceExtras(
       @Nullable String room,
       @Nullable String message) {}
 
-  static SourceExtras of(SourceMessage message) {
-    return message.own() == null ? NONE : message.own().extras();
+  /** Looks up users by their source id. */
+  interface Accounts {
+    @Nullable SourceUser sourceUser(String id);
+
+    @Nullable UserId userId(String id);
   }
 
   List<SourceFile> forwardedFiles() {
@@ -74,7 +76,7 @@ public record SourceExtras(
    * the responses of known users and closes the poll, and {@link ForwardLinker} links the original
    * message.
    */
-  MessageExtras initialState(ImportAccountMatcher accounts, List<Attachment> storedFiles) {
+  MessageExtras initialState(Accounts accounts, List<Attachment> storedFiles) {
     MessageExtras extras =
         linksRemoved ? MessageExtras.NONE.withLinksRemoved() : MessageExtras.NONE.withLinks(links);
     if (poll != null) {
@@ -107,7 +109,7 @@ public record SourceExtras(
         .withData(data);
   }
 
-  private static Poll withoutKnownVoters(SourcePoll source, ImportAccountMatcher accounts) {
+  private static Poll withoutKnownVoters(SourcePoll source, Accounts accounts) {
     List<Poll.Option> options = new ArrayList<>();
     for (SourceOption option : source.options()) {
       int index = options.size();

@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import java.util.List;
@@ -65,6 +64,10 @@ public record SourceMessage(
         null);
   }
 
+  SourceExtras extras() {
+    return own == null ? SourceExtras.NONE : own.extras();
+  }
+
   /** Returns a rough size in memory, in bytes. */
   long size() {
     long size = text.length();
@@ -110,21 +113,4 @@ public record SourceMessage(
    * @param name an emoji, or an emoji name with or without colons
    */
   public record SourceReaction(String name, String user) {}
-
-  /**
-   * @param path the path in the export; null if the file is not included
-   * @param url the original URL; null if unknown
-   */
-  public record SourceFile(String name, @Nullable String path, @Nullable String url) {
-
-    /** Returns the reason for skipping this file when it is unavailable. */
-    SkipReason skipReason() {
-      return url == null ? SkipReason.FILE_GONE : SkipReason.FILE_ELSEWHERE;
-    }
-
-    /** Returns the name with the URL, but without the query, which can hold a download token. */
-    String describe(String label) {
-      return url == null ? label : label + " (" + url.split("[?#]", 2)[0] + ")";
-    }
-  }
 }

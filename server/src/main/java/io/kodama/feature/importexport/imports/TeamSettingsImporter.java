@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class TeamSettingsImporter {
 
-  private final Importer.Dependencies ports;
+  private final ImportDependencies ports;
   private final TeamOverrides planned;
   private final List<String> plannedWords;
 
@@ -22,7 +22,7 @@ final class TeamSettingsImporter {
    * @param importedRooms the rooms that earlier runs of this import created
    */
   TeamSettingsImporter(
-      Importer.Dependencies ports,
+      ImportDependencies ports,
       ImportContents contents,
       Collection<Long> importedRooms,
       ImportReport report) {

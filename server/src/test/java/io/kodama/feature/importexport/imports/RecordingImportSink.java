@@ -1,7 +1,5 @@
 package io.kodama.feature.importexport.imports;
 
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

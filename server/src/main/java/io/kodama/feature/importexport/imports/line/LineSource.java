@@ -3,6 +3,7 @@ package io.kodama.feature.importexport.imports.line;
 import io.kodama.feature.importexport.imports.BoundedLineReader;
 import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceUser;

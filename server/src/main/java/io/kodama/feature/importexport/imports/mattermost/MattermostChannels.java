@@ -80,7 +80,7 @@ final class MattermostChannels {
   }
 
   void addMember(JsonNode user) {
-    String userId = MattermostSource.person(user.path("username").asText(""));
+    String userId = MattermostUsers.id(user.path("username").asText(""));
     for (JsonNode team : user.path("teams")) {
       noteTeam(team.path("name").asText(""));
       for (JsonNode channel : team.path("channels")) {
@@ -93,7 +93,7 @@ final class MattermostChannels {
         if (channel.path("favorite").asBoolean()) {
           addFavorite(userId, id);
         }
-        if (MattermostSource.hasRole(channel, "channel_admin")) {
+        if (MattermostUsers.hasRole(channel, "channel_admin")) {
           admins.computeIfAbsent(id, any -> new LinkedHashSet<>()).add(userId);
         }
       }
@@ -112,7 +112,7 @@ final class MattermostChannels {
     }
     String id = "mattermost:@" + String.join("+", usernames);
     for (JsonNode username : value.path("favorited_by")) {
-      addFavorite(MattermostSource.person(username.asText("")), id);
+      addFavorite(MattermostUsers.id(username.asText("")), id);
     }
     if (value.hasNonNull("header")) {
       budget.charge(id, value.path("header").asText());
@@ -159,7 +159,7 @@ final class MattermostChannels {
     directChannels.forEach(
         (id, usernames) -> {
           List<String> ids = new ArrayList<>();
-          usernames.forEach(username -> ids.add(MattermostSource.person(username)));
+          usernames.forEach(username -> ids.add(MattermostUsers.id(username)));
           SourceRoom.Kind kind =
               usernames.size() == 2 ? SourceRoom.Kind.DIRECT : SourceRoom.Kind.GROUP;
           sink.room(

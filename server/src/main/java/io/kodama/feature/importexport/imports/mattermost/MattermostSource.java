@@ -6,8 +6,9 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource;
+import io.kodama.feature.importexport.imports.SkipReason;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.feature.importexport.imports.SourceUser;
 import java.io.IOException;
@@ -40,10 +41,6 @@ public final class MattermostSource implements ImportSource {
   /** Returns true if a line is a record of a Mattermost export. */
   public static boolean isRecord(String line) {
     return line.stripLeading().startsWith("{") && RECORD.matcher(line).find();
-  }
-
-  static String person(String username) {
-    return "mattermost:" + username;
   }
 
   @Override
@@ -84,14 +81,9 @@ public final class MattermostSource implements ImportSource {
     }
   }
 
-  /** Mattermost lists roles in one string, separated by spaces. */
-  static boolean hasRole(JsonNode holder, String role) {
-    return (" " + holder.path("roles").asText("") + " ").contains(" " + role + " ");
-  }
-
   private static void reportSkipped(JsonNode user, Sink sink) {
     String username = user.path("username").asText("");
-    if (hasRole(user, "system_admin")) {
+    if (MattermostUsers.hasRole(user, "system_admin")) {
       sink.skipped(Kind.OTHER, SkipReason.NOT_IMPORTED, "the administrator role of " + username);
     }
     if (!user.path("profile_image").asText("").isEmpty()) {
@@ -111,13 +103,16 @@ public final class MattermostSource implements ImportSource {
         .withDetails(
             ProfileDetails.collect(
                 field -> field == ProfileField.JOB_TITLE ? user.path("position").asText("") : ""))
-        .withType(hasRole(user, "system_guest") ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
+        .withType(
+            MattermostUsers.hasRole(user, "system_guest")
+                ? SourceUser.Type.GUEST
+                : SourceUser.Type.MEMBER);
   }
 
   private static SourceUser person(JsonNode user, String name, @Nullable String email) {
     String username = user.path("username").asText("");
     return new SourceUser(
-        person(username),
+        MattermostUsers.id(username),
         username,
         name.isBlank() ? username : name,
         email,
@@ -175,10 +170,10 @@ public final class MattermostSource implements ImportSource {
     String displayName = props.path("override_username").asText("").strip();
     boolean isBotItself = displayName.isEmpty() && props.path("from_bot").asBoolean();
     if (!props.path("from_webhook").asBoolean() || isBotItself) {
-      return person(post.path("user").asText(""));
+      return MattermostUsers.id(post.path("user").asText(""));
     }
     String name = displayName.isEmpty() ? "webhook" : displayName;
-    String id = person("webhook/" + name);
+    String id = MattermostUsers.id("webhook/" + name);
     sink.user(new SourceUser(id, name, name, null).withType(SourceUser.Type.BOT));
     return id;
   }
@@ -188,7 +183,8 @@ public final class MattermostSource implements ImportSource {
     for (JsonNode reaction : post.path("reactions")) {
       reactions.add(
           new SourceReaction(
-              reaction.path("emoji_name").asText(""), person(reaction.path("user").asText(""))));
+              reaction.path("emoji_name").asText(""),
+              MattermostUsers.id(reaction.path("user").asText(""))));
     }
     return reactions;
   }

@@ -44,6 +44,6 @@ final class MattermostText {
             found ->
                 Matcher.quoteReplacement(
                     MentionPlaceholders.placeholder(
-                        MattermostSource.person(found.group(1)), found.group())));
+                        MattermostUsers.id(found.group(1)), found.group())));
   }
 }

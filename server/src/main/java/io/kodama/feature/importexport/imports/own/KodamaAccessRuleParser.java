@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.imports.own;
 
-import static io.kodama.feature.importexport.imports.own.KodamaSource.id;
+import static io.kodama.feature.importexport.imports.own.KodamaExportFields.id;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.groups.Group;
@@ -49,6 +49,6 @@ final class KodamaAccessRuleParser {
   }
 
   private static List<String> ids(JsonNode list) {
-    return list.valueStream().map(KodamaSource::id).toList();
+    return list.valueStream().map(KodamaExportFields::id).toList();
   }
 }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class KodamaExportFields {
 
+  static final String ID_PREFIX = "kodama:";
+
   private static final long MAX_MILLIS = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
   private KodamaExportFields() {}
@@ -109,5 +111,9 @@ final class KodamaExportFields {
   /** Returns a time in epoch milliseconds, or 0 if it is absent. */
   static long millis(JsonNode value) {
     return number(value, 0, MAX_MILLIS).orElse(0L);
+  }
+
+  static String id(JsonNode id) {
+    return ID_PREFIX + id.asText("");
   }
 }

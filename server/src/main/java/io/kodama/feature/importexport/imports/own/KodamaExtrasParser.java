@@ -12,7 +12,7 @@ import io.kodama.feature.importexport.imports.SourceExtras.SourceForward;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceOption;
 import io.kodama.feature.importexport.imports.SourceExtras.SourcePoll;
 import io.kodama.feature.importexport.imports.SourceExtras.SourceVote;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.model.Attachment;
 import io.kodama.model.CodePoints;
 import io.kodama.model.MessageExtras.Link;
@@ -114,20 +114,21 @@ final class KodamaExtrasParser {
               .collect(Collectors.toSet());
       require(multiple || chosen.size() == 1, "a vote must have one option");
       require(chosen.stream().allMatch(i -> i >= 0 && i < options.size()), "unknown poll option");
-      votes.add(new SourceVote(KodamaSource.id(vote.path("user")), chosen));
+      votes.add(new SourceVote(KodamaExportFields.id(vote.path("user")), chosen));
     }
     return new SourcePoll(options, multiple, anonymous, poll.path("closed").asBoolean(), votes);
   }
 
   private static SourceConfirmations confirmations(JsonNode value) {
     return new SourceConfirmations(
-        count(value), value.path("users").valueStream().map(KodamaSource::id).distinct().toList());
+        count(value),
+        value.path("users").valueStream().map(KodamaExportFields::id).distinct().toList());
   }
 
   private static SourceCall call(JsonNode call) {
     return new SourceCall(
         KodamaExportFields.number(call.path("duration_s"), 0, Integer.MAX_VALUE).orElse(0L),
-        call.path("users").valueStream().map(KodamaSource::id).toList(),
+        call.path("users").valueStream().map(KodamaExportFields::id).toList(),
         call.path("missed").asBoolean());
   }
 
@@ -153,7 +154,7 @@ final class KodamaExtrasParser {
   private static @Nullable String optionalId(JsonNode value) {
     return KodamaExportFields.text(value) == null
         ? null
-        : MentionPlaceholders.storable(KodamaSource.id(value));
+        : MentionPlaceholders.storable(KodamaExportFields.id(value));
   }
 
   private static Link link(JsonNode link) {

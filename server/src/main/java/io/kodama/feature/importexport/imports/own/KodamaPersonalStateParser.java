@@ -8,7 +8,7 @@ import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
 import io.kodama.feature.importexport.personal.PersonalState.Saved;
 import io.kodama.feature.importexport.personal.PersonalState.Scheduled;
@@ -31,7 +31,7 @@ final class KodamaPersonalStateParser {
 
   /** Reports a line of any other type as unknown. */
   static void read(String type, JsonNode value, String location, Sink sink) {
-    String user = KodamaSource.id(value.path("user"));
+    String user = KodamaExportFields.id(value.path("user"));
     try {
       switch (type) {
         case "sidebar" -> sink.personal(sidebar(user, value));
@@ -61,7 +61,7 @@ final class KodamaPersonalStateParser {
   }
 
   private static List<String> ids(List<RoomId> rooms) {
-    return rooms.stream().map(room -> KodamaSource.ID_PREFIX + room).toList();
+    return rooms.stream().map(room -> KodamaExportFields.ID_PREFIX + room).toList();
   }
 
   private static EmailPreference email(String user, JsonNode value) {
@@ -75,7 +75,7 @@ final class KodamaPersonalStateParser {
   private static Saved saved(String user, JsonNode value) {
     return new Saved(
         user,
-        KodamaSource.id(value.path("room")),
+        KodamaExportFields.id(value.path("room")),
         value.path("seq").asText(),
         time(value.path("remind_at")),
         time(value.path("reminded_at")));
@@ -84,7 +84,7 @@ final class KodamaPersonalStateParser {
   private static Scheduled scheduled(String user, JsonNode value) {
     return new Scheduled(
         user,
-        KodamaSource.id(value.path("room")),
+        KodamaExportFields.id(value.path("room")),
         value.path("client_id").asText(),
         RequestFields.required(time(value.path("send_at")), "send_at"),
         KodamaExportFields.text(value.path("thread_seq")),

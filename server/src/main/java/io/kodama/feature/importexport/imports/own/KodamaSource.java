@@ -1,15 +1,18 @@
 package io.kodama.feature.importexport.imports.own;
 
+import static io.kodama.feature.importexport.imports.own.KodamaExportFields.id;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportLimitException;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.MentionPlaceholders;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceExtras;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceMessage.KodamaFields;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceMention;
 import io.kodama.feature.importexport.imports.SourceMessage.SourceReaction;
 import io.kodama.feature.importexport.imports.SourceRoom;
@@ -30,8 +33,6 @@ import java.util.regex.Pattern;
 /** Reads the JSON lines that {@code ./kodama export} writes. */
 public final class KodamaSource implements ImportSource {
 
-  static final String ID_PREFIX = "kodama:";
-
   private static final int VERSION = 1;
   private static final Pattern HEADER = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
 
@@ -49,10 +50,6 @@ public final class KodamaSource implements ImportSource {
   @Override
   public String name() {
     return "kodama";
-  }
-
-  static String id(JsonNode id) {
-    return ID_PREFIX + id.asText("");
   }
 
   @Override

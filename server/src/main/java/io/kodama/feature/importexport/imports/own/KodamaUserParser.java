@@ -10,7 +10,7 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.imports.ImportBundle;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
 import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotFields;
@@ -75,7 +75,7 @@ final class KodamaUserParser {
           "the end date of the deactivated user " + username);
     }
     return new SourceUser(
-        KodamaSource.id(person.path("id")),
+        KodamaExportFields.id(person.path("id")),
         username,
         person.path("name").asText(username),
         email.isEmpty() ? null : email,

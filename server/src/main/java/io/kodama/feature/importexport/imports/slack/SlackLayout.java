@@ -18,7 +18,12 @@ import java.util.regex.Pattern;
  * folder for each conversation. An Enterprise Grid export has the shared conversations at the root
  * and a complete workspace export under each {@code teams/NAME/}.
  */
-final class SlackLayout {
+public final class SlackLayout {
+
+  static final String CHANNELS = "channels.json";
+  static final String DIRECT = "dms.json";
+  static final List<String> ROOMS = List.of(CHANNELS, "groups.json", "mpims.json", DIRECT);
+  static final List<String> USERS = List.of("users.json", "org_users.json");
 
   private static final Pattern WORKSPACE_FILE = Pattern.compile("(teams/[^/]++/)([^/]++)");
   private static final Pattern DAY_FILE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d\\.json");
@@ -44,7 +49,7 @@ final class SlackLayout {
       } else if (slash > 0 && DAY_FILE.matcher(file.substring(slash + 1)).matches()) {
         dayFiles.add(file);
         folders.add(folder(file));
-      } else if (inWorkspace.matches() && SlackSource.isList(inWorkspace.group(2))) {
+      } else if (inWorkspace.matches() && isList(inWorkspace.group(2))) {
         workspaces.add(inWorkspace.group(1));
       }
     }
@@ -84,5 +89,10 @@ final class SlackLayout {
   /** Returns the path of an uploaded file that is part of the export. */
   Optional<String> upload(String fileId) {
     return Optional.ofNullable(uploads.get(fileId));
+  }
+
+  /** Returns whether a file with this name identifies a Slack export. */
+  public static boolean isList(String file) {
+    return USERS.contains(file) || ROOMS.contains(file);
   }
 }

@@ -5,6 +5,8 @@ import io.kodama.feature.importexport.imports.ImportArchive;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.JsonRecords;
+import io.kodama.feature.importexport.imports.SkipReason;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceUser;
@@ -23,11 +25,6 @@ import java.util.function.Consumer;
  */
 public final class SlackSource implements ImportSource {
 
-  private static final String CHANNELS = "channels.json";
-  private static final String DIRECT = "dms.json";
-  private static final List<String> ROOMS = List.of(CHANNELS, "groups.json", "mpims.json", DIRECT);
-  private static final List<String> USERS = List.of("users.json", "org_users.json");
-
   /** Lists of objects that Kodama does not have. The report names each entry. */
   private static final List<String> DOCUMENTS =
       List.of("canvases.json", "lists.json", "huddle_transcripts.json");
@@ -42,11 +39,6 @@ public final class SlackSource implements ImportSource {
     this.unread = new LinkedHashSet<>(archive.names());
   }
 
-  /** Returns whether a file with this name identifies a Slack export. */
-  public static boolean isList(String file) {
-    return USERS.contains(file) || ROOMS.contains(file);
-  }
-
   @Override
   public String name() {
     return "slack";
@@ -56,8 +48,8 @@ public final class SlackSource implements ImportSource {
   public void read(Sink sink) throws IOException {
     SlackUsers users = new SlackUsers(sink);
     SlackRooms rooms = new SlackRooms(layout, sink);
-    prescan(USERS, users::noteGuest);
-    for (String file : layout.find(USERS)) {
+    prescan(SlackLayout.USERS, users::noteGuest);
+    for (String file : layout.find(SlackLayout.USERS)) {
       forEachRecord(file, Kind.PEOPLE, sink, users::add);
     }
     readRooms(rooms, new SlackExportMentionResolver(users, rooms, false), sink);
@@ -69,18 +61,19 @@ public final class SlackSource implements ImportSource {
 
   private void readRooms(SlackRooms rooms, SlackMentionResolver names, Sink sink)
       throws IOException {
-    prescan(ROOMS, rooms::noteName);
+    prescan(SlackLayout.ROOMS, rooms::noteName);
     // A public channel is open only to its workspace, and a shared one to those that share it.
     boolean isPartitioned = layout.hasSeveralWorkspaces();
     if (isPartitioned) {
       sink.note("The export has several workspaces, so new channels are imported as private.");
     }
-    for (String file : layout.find(ROOMS)) {
+    for (String file : layout.find(SlackLayout.ROOMS)) {
       String workspace = layout.workspaceOf(file);
       SourceRoom.Kind kind =
           switch (file.substring(workspace.length())) {
-            case CHANNELS -> isPartitioned ? SourceRoom.Kind.GROUP : SourceRoom.Kind.CHANNEL;
-            case DIRECT -> SourceRoom.Kind.DIRECT;
+            case SlackLayout.CHANNELS ->
+                isPartitioned ? SourceRoom.Kind.GROUP : SourceRoom.Kind.CHANNEL;
+            case SlackLayout.DIRECT -> SourceRoom.Kind.DIRECT;
             default -> SourceRoom.Kind.GROUP;
           };
       forEachRecord(
@@ -152,7 +145,7 @@ public final class SlackSource implements ImportSource {
     public void message(SourceMessage message) {}
 
     @Override
-    public void emoji(SourceMessage.SourceFile emoji) {}
+    public void emoji(SourceFile emoji) {}
 
     @Override
     public void skipped(Kind kind, SkipReason reason, String place) {}

@@ -5,7 +5,7 @@ import static io.kodama.feature.importexport.imports.slack.SlackFields.name;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.feature.importexport.imports.ImportSource.Sink;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceUser;
 import java.util.HashMap;
 import java.util.HashSet;

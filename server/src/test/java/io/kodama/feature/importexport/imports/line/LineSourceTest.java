@@ -3,8 +3,8 @@ package io.kodama.feature.importexport.imports.line;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.SeededProperty;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.RecordingImportSink;
+import io.kodama.feature.importexport.imports.SkipReason;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import java.io.IOException;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.SeededProperty;
 import io.kodama.feature.importexport.imports.ImportBundle;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.RecordingImportSink;
+import io.kodama.feature.importexport.imports.SkipReason;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import java.io.IOException;
@@ -126,7 +127,7 @@ class MattermostSourceTest {
 
     assertThat(read(List.of(post)).messages)
         .flatExtracting(SourceMessage::files)
-        .extracting(SourceMessage.SourceFile::path)
+        .extracting(SourceFile::path)
         .containsExactly("data/a/plan.txt");
   }
 }

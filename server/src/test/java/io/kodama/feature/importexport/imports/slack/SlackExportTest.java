@@ -10,8 +10,8 @@ import io.kodama.InputMutator;
 import io.kodama.feature.importexport.imports.ImportArchive;
 import io.kodama.feature.importexport.imports.ImportLimitException;
 import io.kodama.feature.importexport.imports.RecordingImportSink;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceUser;
 import io.kodama.platform.slack.EmojiNames;
@@ -57,7 +57,7 @@ class SlackExportTest {
         out.write(file.getValue());
       }
     }
-    return RecordingImportSink.from(new SlackSource(ImportArchive.open(zip, SlackSource::isList)));
+    return RecordingImportSink.from(new SlackSource(ImportArchive.open(zip, SlackLayout::isList)));
   }
 
   @Test

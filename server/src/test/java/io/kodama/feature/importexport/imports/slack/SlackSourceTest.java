@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.kodama.SeededProperty;
 import io.kodama.feature.importexport.imports.ImportArchive;
-import io.kodama.feature.importexport.imports.ImportSource.SkipReason;
 import io.kodama.feature.importexport.imports.RecordingImportSink;
+import io.kodama.feature.importexport.imports.SkipReason;
+import io.kodama.feature.importexport.imports.SourceFile;
 import io.kodama.feature.importexport.imports.SourceMessage;
-import io.kodama.feature.importexport.imports.SourceMessage.SourceFile;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceUser;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class SlackSourceTest {
   private RecordingImportSink read(Path zip) {
     try {
       return RecordingImportSink.from(
-          new SlackSource(ImportArchive.open(zip, SlackSource::isList)));
+          new SlackSource(ImportArchive.open(zip, SlackLayout::isList)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -144,7 +144,7 @@ class SlackSourceTest {
             });
     assertThat(sink.messages)
         .flatExtracting(SourceMessage::files)
-        .extracting(SourceMessage.SourceFile::path)
+        .extracting(SourceFile::path)
         .containsExactly("__uploads/F1/図.png");
     assertThat(sink.users.values())
         .extracting(SourceUser::username, SourceUser::isActive)

@@ -1,0 +1,22 @@
+package io.kodama.feature.importexport.imports;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of the source system.
+ *
+ * @param path the path in the export; null if the file is not included
+ * @param url the original URL; null if unknown
+ */
+public record SourceFile(String name, @Nullable String path, @Nullable String url) {
+
+  /** Returns the reason for skipping this file when it is unavailable. */
+  SkipReason skipReason() {
+    return url == null ? SkipReason.FILE_GONE : SkipReason.FILE_ELSEWHERE;
+  }
+
+  /** Returns the name with the URL, but without the query, which can hold a download token. */
+  String describe(String label) {
+    return url == null ? label : label + " (" + url.split("[?#]", 2)[0] + ")";
+  }
+}
