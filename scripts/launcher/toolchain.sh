@@ -1,5 +1,6 @@
-# shellcheck shell=bash disable=SC2154  # the variables belong to the launcher
+# shellcheck shell=bash disable=SC2154  # $home, the root of the checkout, belongs to the sourcing script
 # Sets JAVA_HOME and PATH for the tools jdk, maven and node. scripts/programs finds and installs them.
+# The launcher and every other command that needs one of them source this file.
 
 java='' selected_tools='' attempted_tools=''
 
@@ -40,7 +41,7 @@ explain_missing_tools() {
 require_tools() { # require_tools NAME…
   local name
   install_tools "$@"
-  for name in "$@"; do select_tool "$name" || fail "$(explain_missing_tools)"; done
+  for name in "$@"; do select_tool "$name" || { explain_missing_tools >&2; exit 1; }; done
 }
 
 # Installs all tools in one step. The server alone builds without Node.

@@ -25,7 +25,6 @@ class ContainersIT {
     ProcessBuilder builder =
         new ProcessBuilder(script, "small", "full", "cassandra", "relay", "integrations")
             .redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     List<String> output = new ArrayList<>();
     try (BufferedReader lines = process.inputReader()) {

@@ -3,9 +3,13 @@ package io.kodama.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,35 @@ class ToolchainTest {
 
     assertThat(run("unpack .jdks/25 bin; ./kodama run")).contains(".jdks/25/bin/java", STARTED);
     assertThat(calls()).isEmpty();
+  }
+
+  @Test
+  void shouldRunAnyCommandWithTheLaunchersJdk() throws Exception {
+    run("unpack .jdks/25 bin");
+
+    assertThat(run("unset JAVA_HOME; scripts/with-toolchain java -version"))
+        .isEqualTo(system.root() + "/.jdks/25/bin/java -version");
+    assertThat(run("JAVA_HOME=/none scripts/with-toolchain sh -c 'echo \"$JAVA_HOME\"'"))
+        .isEqualTo(system.root() + "/.jdks/25");
+  }
+
+  @Test
+  void shouldSelectTheToolchainInEveryScriptThatUsesIt() throws Exception {
+    Pattern usesJdk = Pattern.compile("(?m)^[^#\\n]*(\\$\\{?JAVA_HOME|\\bmvn -)");
+    Set<String> calledByOtherScripts =
+        Set.of("assemble", "build-image", "build-previous", "old-package", "start-s3");
+
+    try (Stream<Path> files = Files.walk(RepositoryFiles.DEPLOY)) {
+      for (Path file : files.filter(Files::isRegularFile).filter(Files::isExecutable).toList()) {
+        String script = Files.readString(file, StandardCharsets.ISO_8859_1);
+        if (!RepositoryFiles.DEPLOY.relativize(file).toString().contains("/target/")
+            && !calledByOtherScripts.contains(file.getFileName().toString())
+            && script.startsWith("#!")
+            && usesJdk.matcher(script).find()) {
+          assertThat(script).as(file.toString()).contains("require_tools jdk");
+        }
+      }
+    }
   }
 
   @Test
