@@ -203,7 +203,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -340,7 +340,7 @@
                   <rules>
                     <requireJavaVersion>
                       <version>[25,)</version>
-                      <message>Kodama needs JDK 25 or newer, but Maven runs on ${java.version}. Use ./kodama build or ./kodama test, which find or install one. For plain Maven, then run: export JAVA_HOME=$(scripts/programs path jdk)</message>
+                      <message>Kodama needs JDK 25 or newer, but Maven runs on ${java.version}. Use ./kodama build or ./kodama test, which find or install one. Run plain Maven as: scripts/with-toolchain mvn …</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>

@@ -1,6 +1,5 @@
 package io.kodama.platform.media;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,10 +11,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apache.tika.io.TikaInputStream;
 import org.apache.tika.metadata.Metadata;
 import org.apache.tika.metadata.TikaCoreProperties;
 import org.apache.tika.mime.MediaType;
 import org.apache.tika.mime.MimeTypes;
+import org.apache.tika.parser.ParseContext;
 import org.jspecify.annotations.Nullable;
 
 /** Detects media types from a file's content. Thread-safe. */
@@ -101,9 +102,9 @@ public final class ContentType {
       // Tika parses the name as a URI, in which these characters would hide the extension.
       metadata.set(TikaCoreProperties.RESOURCE_NAME_KEY, name.replaceAll("[:?#]", "_"));
     }
-    try {
+    try (TikaInputStream in = TikaInputStream.get(head)) {
       return MimeTypes.getDefaultMimeTypes()
-          .detect(new ByteArrayInputStream(head), metadata)
+          .detect(in, metadata, new ParseContext())
           .getBaseType()
           .toString()
           .toLowerCase(Locale.ROOT);
