@@ -15,6 +15,7 @@ import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.feature.scim.ScimClient;
 import io.kodama.local.ClusterComponent;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.telemetry.TraceCollector;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
 import java.io.IOException;

@@ -19,6 +19,7 @@ final class HttpClientRule {
               "io\\.vertx\\.core\\.Vertx\\.(create(Http|WebSocket)Client|httpClientBuilder)",
               "io\\.netty\\..*HttpClientCodec",
               "org\\.jsoup\\.Jsoup\\.(connect|newSession|parse\\(java\\.net\\.URL)",
+              "io\\.opentelemetry\\..*Exporter\\.(builder|getDefault)\\(",
               "org\\.shredzone\\.acme4j\\.Session\\.<init>",
               "software\\.amazon\\.awssdk\\..*Client\\.(builder|create)\\(",
               "com\\.nimbusds\\..*(HTTPRequest\\.(send\\(\\)|toHttpURLConnection)|Metadata\\.resolve\\()",
@@ -33,6 +34,7 @@ final class HttpClientRule {
           "AcmeClient$1", "a session that uses the factory",
           "S3ClientFactory", "uses the factory if there is a proxy",
           "S3Credentials", "uses the transport of S3ClientFactory",
+          "MessageSpans", "adds the credentials of the proxy",
           "LocalServerDiagnosis", "calls only this machine",
           "ClassPathFolder", "reads the jar");
 

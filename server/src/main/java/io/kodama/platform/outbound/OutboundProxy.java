@@ -83,6 +83,11 @@ public final class OutboundProxy extends ProxySelector {
     return authorization;
   }
 
+  /** Returns that header for a library's own client, or empty if the URL bypasses the proxy. */
+  public Optional<String> authorizationFor(URI url) {
+    return authorization.filter(_ -> appliesTo(url));
+  }
+
   @Override
   public List<Proxy> select(URI url) {
     return List.of(appliesTo(url) ? new Proxy(Proxy.Type.HTTP, address) : Proxy.NO_PROXY);

@@ -3,6 +3,7 @@ package io.kodama.platform.telemetry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Traces a sample of messages from sender to recipients, across all processes.
@@ -20,11 +21,13 @@ public final class MessageTracer implements AutoCloseable {
   private static final long RANDOM_MASK = (1L << 56) - 1;
 
   private final long threshold;
-  private final SpanExporter exporter;
 
-  private MessageTracer(long threshold, SpanExporter exporter) {
+  /** Null if tracing is off, so that the SDK is never loaded. */
+  private final @Nullable MessageSpans spans;
+
+  private MessageTracer(long threshold, @Nullable MessageSpans spans) {
     this.threshold = threshold;
-    this.exporter = exporter;
+    this.spans = spans;
   }
 
   /** Returns a message's trace ID, for use in log lines. */
@@ -34,16 +37,7 @@ public final class MessageTracer implements AutoCloseable {
 
   /** Returns a tracer that samples nothing. */
   public static MessageTracer disabled() {
-    return new MessageTracer(RANDOM_MASK + 1, SpanExporter.NONE);
-  }
-
-  /**
-   * Returns a tracer that samples one in the given number of messages.
-   *
-   * @param exporter receives the spans and is closed with the tracer
-   */
-  static MessageTracer sampling(int messages, SpanExporter exporter) {
-    return new MessageTracer(RANDOM_MASK + 1 - (RANDOM_MASK + 1) / messages, exporter);
+    return new MessageTracer(RANDOM_MASK + 1, null);
   }
 
   /**
@@ -54,13 +48,14 @@ public final class MessageTracer implements AutoCloseable {
    * @param server the name of this process
    */
   public static MessageTracer sampling(int messages, String endpoint, String server) {
-    return sampling(messages, new OtlpSpanExporter(endpoint, server));
+    return new MessageTracer(
+        RANDOM_MASK + 1 - (RANDOM_MASK + 1) / messages, new MessageSpans(endpoint, server));
   }
 
   /** Records that a message is durable and about to be acked. */
   public void recordAck(UUID clientId, Instant acceptedAt) {
-    if (isSampled(clientId)) {
-      exportChildSpan(clientId, "ack", acceptedAt, Instant.now());
+    if (spans != null && isSampled(clientId)) {
+      spans.recordChild(clientId, "ack", acceptedAt, Instant.now());
     }
   }
 
@@ -77,27 +72,18 @@ public final class MessageTracer implements AutoCloseable {
       long startNanos,
       Object room,
       long seq) {
-    if (isSampled(clientId)) {
+    if (spans != null && isSampled(clientId)) {
       Instant commitStart = committedAt.minus(Duration.ofNanos(System.nanoTime() - startNanos));
-      exporter.export(
-          new TraceSpan(
-              clientId,
-              rootSpanId(clientId),
-              0,
-              "message",
-              acceptedAt,
-              committedAt,
-              room.toString(),
-              seq));
-      exportChildSpan(clientId, "wait", acceptedAt, commitStart);
-      exportChildSpan(clientId, "commit", commitStart, committedAt);
+      spans.recordRoot(clientId, acceptedAt, committedAt, room.toString(), seq);
+      spans.recordChild(clientId, "wait", acceptedAt, commitStart);
+      spans.recordChild(clientId, "commit", commitStart, committedAt);
     }
   }
 
   /** Records that a gateway has ordered a message and is delivering it to its recipients. */
   public void recordDelivery(UUID clientId, Instant committedAt) {
-    if (isSampled(clientId)) {
-      exportChildSpan(clientId, "deliver", committedAt, Instant.now());
+    if (spans != null && isSampled(clientId)) {
+      spans.recordChild(clientId, "deliver", committedAt, Instant.now());
     }
   }
 
@@ -105,17 +91,10 @@ public final class MessageTracer implements AutoCloseable {
     return (clientId.getLeastSignificantBits() & RANDOM_MASK) >= threshold;
   }
 
-  private void exportChildSpan(UUID clientId, String name, Instant since, Instant until) {
-    exporter.export(TraceSpan.child(clientId, rootSpanId(clientId), name, since, until));
-  }
-
-  /** Derives the root span's ID from the message, because any child span may be exported first. */
-  private static long rootSpanId(UUID clientId) {
-    return clientId.getLeastSignificantBits();
-  }
-
   @Override
   public void close() {
-    exporter.close();
+    if (spans != null) {
+      spans.close();
+    }
   }
 }
