@@ -40,8 +40,9 @@ final class ParserRule {
           new Restriction("io.netty.*(QueryString|HttpPost\\w+)Decoder.<init>", "Forms"),
           new Restriction(
               "org.apache.commons.csv.CSV(Parser|Format).parse", "CsvTable UserMappingFile"),
-          // These run only in the worker process, and limit their input.
-          new Restriction("org.jsoup.parser.StreamParser.parse\\w*", "HtmlText"),
+          // HtmlText runs only in the worker process, and PageTags limits the nodes.
+          new Restriction("org.jsoup.parser.StreamParser.parse\\w*", "HtmlText PageTags"),
+          // This runs only in the worker process, and limits its input.
           new Restriction("javax.xml.stream.XMLInputFactory.create\\w+", "XmlArchive"),
           // These build trees of any size.
           new Restriction(

@@ -1,13 +1,22 @@
 package io.kodama.feature.linkpreviews;
 
+import io.kodama.model.CodePoints;
+import io.kodama.platform.document.DetectedText;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.jsoup.parser.Parser;
+import org.jsoup.parser.StreamParser;
+import org.jsoup.parser.Tag;
+import org.jsoup.parser.TagSet;
 
 /** The tags of an HTML page that describe it. Of a repeated tag, the first counts. */
 record PageTags(URI url, String title, Map<String, String> values) {
@@ -24,32 +33,56 @@ record PageTags(URI url, String title, Map<String, String> values) {
           "twitter:image:src",
           "description");
 
+  /** In code points. The rest of a value is ignored. */
+  private static final int MAX_VALUE_LENGTH = 16 * 1024;
+
+  /**
+   * The number of elements and attributes after which the rest of a page is ignored. The rules for
+   * misnested tags can make a tree thousands of times larger than its page.
+   */
+  private static final int MAX_NODES = 10_000;
+
+  /** Bounds the open elements, which do not count as nodes yet. */
+  private static final int MAX_DEPTH = 32;
+
   /** Parses a page, which may be truncated or malformed. */
   static PageTags parse(byte[] html, String contentType, URI url) {
+    Document page = parseStart(DetectedText.ofHtml(html, contentType));
     Map<String, String> values = new HashMap<>();
-    String title =
-        HtmlMetaScanner.scan(
-            new String(html, PageEncoding.detect(html, contentType)), tag -> add(tag, values));
-    return new PageTags(url, HtmlMetaScanner.decode(title, false), values);
+    for (Element link : page.select("link[href][type$=/json+oembed]")) {
+      values.putIfAbsent(OEMBED, limit(link.attr("href")));
+    }
+    for (Element meta : page.select("meta[content]")) {
+      for (String attribute : List.of("property", "name")) {
+        String name = meta.attr(attribute).strip().toLowerCase(Locale.ROOT);
+        if (PROPERTIES.contains(name)) {
+          values.putIfAbsent(name, limit(meta.attr("content")));
+        }
+      }
+    }
+    Element title = page.selectFirst("title:not(svg title)");
+    return new PageTags(url, title == null ? "" : limit(title.wholeText()), values);
   }
 
   static PageTags empty(URI url) {
     return new PageTags(url, "", Map.of());
   }
 
-  private static void add(Map<String, String> tag, Map<String, String> values) {
-    String href = tag.get("href");
-    if (href != null
-        && tag.getOrDefault("type", "").toLowerCase(Locale.ROOT).endsWith("/json+oembed")) {
-      values.computeIfAbsent(OEMBED, _ -> HtmlMetaScanner.decode(href, true));
-    }
-    String content = tag.get("content");
-    for (String attribute : List.of("property", "name")) {
-      String name = tag.getOrDefault(attribute, "").strip().toLowerCase(Locale.ROOT);
-      if (content != null && PROPERTIES.contains(name)) {
-        values.computeIfAbsent(name, _ -> HtmlMetaScanner.decode(content, true));
+  private static Document parseStart(String html) {
+    TagSet tags = TagSet.Html().onNewTag(tag -> tag.set(Tag.SelfClose)); // as in XHTML
+    Parser parser = Parser.htmlParser().tagSet(tags).setMaxDepth(MAX_DEPTH);
+    try (StreamParser stream = new StreamParser(parser).parse(html, "")) {
+      Iterator<Element> closed = stream.iterator();
+      int nodes = 0;
+      while (nodes < MAX_NODES && closed.hasNext()) {
+        nodes += 1 + closed.next().attributesSize();
       }
+      return stream.document();
     }
+  }
+
+  private static String limit(String value) {
+    return CodePoints.truncate(value.strip(), MAX_VALUE_LENGTH);
   }
 
   /** Returns the first of these properties that is not blank, or an empty string. */

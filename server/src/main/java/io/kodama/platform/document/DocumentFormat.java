@@ -74,8 +74,9 @@ public enum DocumentFormat {
       switch (this) {
         case PDF -> PdfText.extract(file, out);
         case OFFICE -> extractArchive(file, out);
-        case HTML -> HtmlText.extract(readStart(file), out);
-        case TEXT -> out.append(TextEncoding.decode(readStart(file), null));
+        case HTML ->
+            HtmlText.extract(unlessBinary(DetectedText.ofHtml(readStart(file), "text/html")), out);
+        case TEXT -> out.append(unlessBinary(DetectedText.ofPlainText(readStart(file))));
       }
     } catch (IOException | RuntimeException | StackOverflowError e) {
       // The file is unreadable from here on, or the writer is full.
@@ -91,6 +92,12 @@ public enum DocumentFormat {
         new OfficeOpenXmlText(archive, out).extract();
       }
     }
+  }
+
+  /** Returns an empty string for binary data, which has many control characters. */
+  private static String unlessBinary(String text) {
+    long controls = text.chars().filter(c -> c < ' ' && "\t\n\f\r\033".indexOf(c) < 0).count();
+    return controls > 2 + text.length() / 32 ? "" : text;
   }
 
   private static byte[] readStart(Path file) throws IOException {

@@ -1,13 +1,10 @@
 package io.kodama.platform.document;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
@@ -18,10 +15,6 @@ import org.jsoup.select.NodeFilter;
 /** Extracts the title and the text of an HTML page, and discards each block once it is written. */
 record HtmlText(PassageWriter out) implements NodeFilter {
 
-  private static final int META_WINDOW = 8 * 1024;
-  private static final Pattern META_CHARSET =
-      Pattern.compile("(?i)<meta[^<>]{1,200}?charset\\s*+=[\\s\"']*+([\\w-]{1,40})");
-
   private static final Set<String> SKIPPED = Set.of("script", "style", "template", "rt", "rp");
 
   /** The parser may add content to these after their end tags. */
@@ -31,10 +24,7 @@ record HtmlText(PassageWriter out) implements NodeFilter {
   private static final Set<String> BREAKS =
       Set.of("br", "title", "option", "button", "textarea", "summary", "legend", "text");
 
-  static void extract(byte[] bytes, PassageWriter out) {
-    Matcher meta =
-        META_CHARSET.matcher(new String(bytes, 0, Math.min(bytes.length, META_WINDOW), ISO_8859_1));
-    String html = TextEncoding.decode(bytes, meta.find() ? meta.group(1) : null);
+  static void extract(String html, PassageWriter out) {
     HtmlText text = new HtmlText(out);
     try (StreamParser parser = new StreamParser(Parser.htmlParser()).parse(html, "")) {
       for (Iterator<Element> closed = parser.iterator(); closed.hasNext(); ) {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ class PageMetadataTest {
         "windows-31j|text/html|<meta charset=x-sjis>",
         "x-eucJP-Open|text/html; charset=\"euc-jp\"|<head>",
         "x-eucJP-Open|text/html|<meta http-equiv=Content-Type content=\"text/html; charset=EUC-JP\">",
+        "windows-31j|text/html|<?xml version='1.0' encoding='Shift_JIS'?>",
         "UTF-16|text/html|<head>"
       })
   void shouldDecodeJapanese(Charset encoding, String contentType, String head) {
@@ -171,6 +173,32 @@ class PageMetadataTest {
   @Test
   void shouldNotCopyOpenElementsIntoEachParagraph() {
     Fuzz.runCapped("misnested", () -> assertThat(parse(TestSite.misnestedHtml()).title()).isNull());
+  }
+
+  @Test
+  void shouldBoundTheWorkOfTreeBuilding() {
+    String attributes =
+        IntStream.range(0, 500).mapToObj(i -> " a" + i).collect(Collectors.joining());
+    for (String start : List.of("", "<table>", "<template>", "<svg>", "<table><td>")) {
+      for (String tag : List.of("<b%s z=%d>", "<p><b%s z=%d>", "<body%s z%d>", "<a%s z=%d><div>")) {
+        String html =
+            IntStream.range(0, 420)
+                .mapToObj(i -> tag.formatted(attributes, i))
+                .collect(Collectors.joining("", "<title>a</title>" + start, ""));
+        Fuzz.runCapped(start + tag, () -> assertThat(parse(html).title()).isEqualTo("a"));
+      }
+    }
+    List<String> tokens =
+        List.of("x<!>", "<div>", "</x>", "</p>", "<table>x", "<template>", "<a><div>", "<svg>");
+    Fuzz.forEachRepetition(tokens, 1 << 20, PageMetadataTest::parse);
+    Fuzz.forEachPattern(tokens, 1 << 20, PageMetadataTest::parse);
+  }
+
+  @Test
+  void shouldFindTagsInTheBodyAfterLongScripts() {
+    String html = "<body><script>" + "a<b;".repeat(200_000) + "</script>" + "<div>x".repeat(500);
+
+    assertThat(parse(html + "<meta property=og:title content=森>").title()).isEqualTo("森");
   }
 
   @Test

@@ -226,14 +226,25 @@ class DocumentFormatTest {
   }
 
   @Test
-  void shouldUseTheDeclaredEncodingOfHtmlUnlessItIsWrong() throws IOException {
+  void shouldUseTheDeclaredEncodingOfHtml() throws IOException {
     String greek = "<meta http-equiv=content-type content='text/html; charset=iso-8859-7'>γάτα";
     Charset windows = Charset.forName("windows-31j");
 
     assertThat(text(HTML, greek.getBytes(Charset.forName("ISO-8859-7")))).isEqualTo("γάτα");
-    assertThat(text(HTML, greek.getBytes(UTF_8))).isEqualTo("γάτα");
     assertThat(text(HTML, "<meta charset=Shift_JIS>髙①".getBytes(windows))).isEqualTo("髙①");
-    assertThat(text(HTML, "<meta charset=utf-8>見積書".getBytes(windows))).isEqualTo("見積書");
+    assertThat(text(HTML, "<p>見積書".getBytes(windows))).isEqualTo("見積書");
+  }
+
+  @Test
+  void shouldFindNoTextInBinaryData() throws IOException {
+    assertThat(text(TEXT, new byte[1_000])).isEmpty();
+    Fuzz.forEachSeed(
+        random -> {
+          byte[] bytes = new byte[1_000];
+          random.nextBytes(bytes);
+
+          assertThat(text(TEXT, bytes)).isEmpty();
+        });
   }
 
   @Test

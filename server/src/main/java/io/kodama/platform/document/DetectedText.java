@@ -1,0 +1,57 @@
+package io.kodama.platform.document;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import org.apache.tika.detect.BOMDetector;
+import org.apache.tika.detect.CompositeEncodingDetector;
+import org.apache.tika.detect.EncodingDetector;
+import org.apache.tika.io.TikaInputStream;
+import org.apache.tika.metadata.HttpHeaders;
+import org.apache.tika.metadata.Metadata;
+import org.apache.tika.ml.chardetect.MojibusterEncodingDetector;
+import org.apache.tika.parser.ParseContext;
+import org.apache.tika.parser.html.charsetdetector.StandardHtmlEncodingDetector;
+
+/**
+ * Decodes text in the encoding that Tika detects. The result can be wrong, so it is only for search
+ * and previews; imports use {@code StrictText}. Thread-safe.
+ */
+public final class DetectedText {
+
+  private static final MojibusterEncodingDetector STATISTICAL = loadModel();
+
+  private DetectedText() {}
+
+  static String ofPlainText(byte[] bytes) {
+    return decode(bytes, new Metadata(), (_, _, _) -> List.of());
+  }
+
+  /** Decodes a page as a browser does: its Content-Type header and its meta tags take priority. */
+  public static String ofHtml(byte[] bytes, String contentType) {
+    Metadata header = new Metadata();
+    header.set(HttpHeaders.CONTENT_TYPE, contentType);
+    return decode(bytes, header, new StandardHtmlEncodingDetector());
+  }
+
+  private static String decode(byte[] bytes, Metadata header, EncodingDetector declared) {
+    // Given a stream, the model would miss UTF-8 that follows 16 KiB of ASCII.
+    EncodingDetector detector =
+        new CompositeEncodingDetector(
+            List.of(new BOMDetector(), declared, (_, _, _) -> STATISTICAL.detect(bytes)));
+    try (TikaInputStream in = TikaInputStream.get(bytes)) {
+      return new String(
+          bytes, detector.detect(in, header, new ParseContext()).getFirst().getDecodeAs());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static MojibusterEncodingDetector loadModel() {
+    try {
+      return new MojibusterEncodingDetector();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
