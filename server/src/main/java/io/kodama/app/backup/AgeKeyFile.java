@@ -2,9 +2,9 @@ package io.kodama.app.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kodama.platform.runtime.StrictText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +27,7 @@ final class AgeKeyFile {
   static List<String> words(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_BYTES);
-      boolean isUtf16 = bytes.length > 1 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-      String text = new String(bytes, isUtf16 ? StandardCharsets.UTF_16 : UTF_8).replace("\0", "");
+      String text = new String(bytes, StrictText.charsetOf(bytes, UTF_8)).replace("\0", "");
       return WORD.matcher(COMMENT_OR_LABEL.matcher(text).replaceAll(""))
           .results()
           .map(word -> word.group())

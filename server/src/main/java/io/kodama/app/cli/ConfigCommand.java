@@ -9,8 +9,8 @@ import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.PasswordRedactor;
 import io.kodama.platform.config.RuntimeConfig;
 import io.kodama.platform.config.SettingFile;
-import io.kodama.platform.config.TextDecoder;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.runtime.StrictText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -148,7 +148,7 @@ final class ConfigCommand implements Runnable {
 
     private static String read(String key, Path file) {
       try {
-        return TextDecoder.decode(
+        return StrictText.decode(
             file.toString().equals("-") ? System.in.readAllBytes() : SettingFile.read(key, file));
       } catch (IOException | IllegalArgumentException e) {
         throw new ConfigException(key + ": " + e.getMessage(), e);

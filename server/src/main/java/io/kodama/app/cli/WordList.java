@@ -1,10 +1,9 @@
 package io.kodama.app.cli;
 
-import io.kodama.feature.users.csv.CharsetDetector;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.runtime.StrictText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,15 +61,12 @@ final class WordList {
     if (bytes.length > MAX_FILE_BYTES) {
       throw new StartupException(file + " is too large for a word list. The limit is 1 MiB.");
     }
-    Charset charset =
-        CharsetDetector.of(bytes)
-            .orElseThrow(
-                () ->
-                    new StartupException(
-                        file
-                            + " is not plain text in a known encoding. Save it as text or CSV in UTF-8."))
-            .charset();
-    String text = new String(bytes, charset).replace("\uFEFF", "");
+    String text;
+    try {
+      text = StrictText.decode(bytes).replace("\uFEFF", "");
+    } catch (IllegalArgumentException e) {
+      throw new StartupException(file + ": " + e.getMessage(), e);
+    }
     String entries = IGNORED.matcher(text).replaceAll("");
     requireOneRowOrColumn(file, entries);
     List<String> words = parse(entries);

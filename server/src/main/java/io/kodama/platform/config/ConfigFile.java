@@ -1,5 +1,6 @@
 package io.kodama.platform.config;
 
+import io.kodama.platform.runtime.StrictText;
 import java.nio.file.Path;
 import java.util.List;
 import org.yaml.snakeyaml.error.Mark;
@@ -53,7 +54,7 @@ record ConfigFile(List<Line> lines, List<String> problems) {
   static ConfigFile read(Path file) {
     byte[] bytes = SettingFile.read("configuration file", file);
     try {
-      return new YamlConfigParser(file).read(TextDecoder.decode(bytes));
+      return new YamlConfigParser(file).read(StrictText.decode(bytes));
     } catch (IllegalArgumentException e) {
       throw new ConfigException(file + ": " + e.getMessage(), e);
     }

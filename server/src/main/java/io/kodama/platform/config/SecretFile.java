@@ -1,5 +1,6 @@
 package io.kodama.platform.config;
 
+import io.kodama.platform.runtime.StrictText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -38,7 +39,7 @@ final class SecretFile {
   }
 
   private String read() {
-    return TextDecoder.decode(SettingFile.read(variable, path)).strip();
+    return StrictText.decode(SettingFile.read(variable, path)).strip();
   }
 
   synchronized String text() {

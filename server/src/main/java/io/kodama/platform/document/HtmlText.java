@@ -1,6 +1,5 @@
 package io.kodama.platform.document;
 
-
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.multipart.HttpData;
 import io.netty.handler.codec.http.multipart.HttpPostMultipartRequestDecoder;
 import io.netty.handler.codec.http.multipart.InterfaceHttpData;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -41,6 +42,12 @@ public final class Forms {
    * @throws IllegalArgumentException if the form is malformed
    */
   public static Map<String, String> parseMultipart(String contentType, byte[] body) {
+    return parseMultipart(contentType, body, StandardCharsets.UTF_8);
+  }
+
+  /** Like {@link #parseMultipart(String, byte[])}, with values in another encoding. */
+  public static Map<String, String> parseMultipart(
+      String contentType, byte[] body, Charset charset) {
     var request =
         new DefaultFullHttpRequest(
             HttpVersion.HTTP_1_1, HttpMethod.POST, "/", Unpooled.wrappedBuffer(body));
@@ -56,7 +63,7 @@ public final class Forms {
       try {
         Map<String, String> fields = new HashMap<>();
         for (InterfaceHttpData field : decoder.getBodyHttpDatas()) {
-          fields.putIfAbsent(field.getName(), ((HttpData) field).getString(StandardCharsets.UTF_8));
+          fields.putIfAbsent(field.getName(), ((HttpData) field).getString(charset));
         }
         return fields;
       } finally {

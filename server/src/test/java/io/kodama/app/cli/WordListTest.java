@@ -26,8 +26,8 @@ class WordListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM", "windows-31j"})
-  void shouldDetectEncoding(String charset) throws Exception {
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
+  void shouldReadUnicode(String charset) throws Exception {
     assertThat(read("buy now\r\nバカ\r\n", charset)).containsExactly("buy now", "バカ");
   }
 
@@ -44,11 +44,18 @@ class WordListTest {
   }
 
   @Test
+  void shouldRejectOtherEncodings() {
+    assertThatThrownBy(() -> read("buy now\r\n髙①\r\n", "windows-31j"))
+        .hasMessageContainingAll("line 2", "save the file as UTF-8");
+  }
+
+  @Test
   void shouldRejectTablesAndEmptyOrBinaryFiles() {
     assertThatThrownBy(() -> read("spam,\nplonk,checked", "UTF-8"))
         .hasMessageContainingAll("Line 2", "2 columns");
     assertThatThrownBy(() -> read("\n", "UTF-8")).hasMessageContaining("no words");
-    assertThatThrownBy(() -> read("PK\3\4\0", "UTF-8")).hasMessageContaining("not plain text");
+    assertThatThrownBy(() -> read("PK\3\4\0", "UTF-8"))
+        .hasMessageContaining("not valid UTF-8 text");
   }
 
   @Test

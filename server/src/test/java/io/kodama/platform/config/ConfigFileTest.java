@@ -118,33 +118,29 @@ class ConfigFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void shouldDetectUnicodeEncodings(String charset) throws IOException {
-    for (String mark : List.of("", "\uFEFF")) {
-      String text = mark + "# こだま\r\nhttp:\r\n  port: 9000\r\n";
-      Path file = Files.write(folder.resolve("f.yaml"), text.getBytes(Charset.forName(charset)));
+  void shouldReadTheEncodingOfAByteOrderMark(String charset) throws IOException {
+    String text = "\uFEFF# こだま\r\nhttp:\r\n  port: 9000\r\n";
+    Path file = Files.write(folder.resolve("f.yaml"), text.getBytes(Charset.forName(charset)));
 
-      assertThat(SettingsCatalog.sources().file(file).load().http().port()).isEqualTo(9000);
-    }
+    assertThat(SettingsCatalog.sources().file(file).load().http().port()).isEqualTo(9000);
   }
 
   @ParameterizedTest
   @CsvSource({
-    "windows-31j, 設定, Shift_JIS (CP932)",
-    "windows-31j, パスワード, Shift_JIS (CP932)",
-    "windows-1252, Zürich, Windows-1252",
-    "windows-1252, détails, Windows-1252",
+    "windows-31j, 設定, 3",
+    "windows-31j, パスワード, 3",
+    "windows-1252, Zürich, 3",
+    "windows-1252, détails, 3",
+    "UTF-16LE, unmarked, 1",
   })
-  void shouldReportUnsupportedEncodingAndLine(String charset, String word, String named)
+  void shouldReportUnsupportedEncodingAndLine(String charset, String word, int line)
       throws IOException {
     byte[] bytes = ("http:\n  port: 9000\n# " + word + "\n").getBytes(Charset.forName(charset));
     Path file = Files.write(folder.resolve("old.yaml"), bytes);
 
     assertThat(problems(file))
         .containsExactly(
-            file
-                + ": line 3 is not valid UTF-8 and may be encoded in "
-                + named
-                + "; save the file as UTF-8");
+            "%s: line %d is not valid UTF-8 text; save the file as UTF-8".formatted(file, line));
   }
 
   @ParameterizedTest

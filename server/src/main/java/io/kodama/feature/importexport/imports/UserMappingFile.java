@@ -1,7 +1,7 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.platform.runtime.StrictText;
 import java.io.IOException;
-import java.io.Reader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +45,7 @@ final class UserMappingFile {
   static Map<String, String> read(Path file) throws IOException {
     Map<String, String> accounts = new HashMap<>();
     CSVFormat format = CSVFormat.DEFAULT.builder().setTrim(true).get();
-    try (Reader in = Files.newBufferedReader(file);
-        CSVParser rows = CSVParser.parse(in, format)) {
+    try (CSVParser rows = CSVParser.parse(readText(file), format)) {
       int id = -1;
       int account = -1;
       for (CSVRecord row : rows) {
@@ -67,9 +66,16 @@ final class UserMappingFile {
     return accounts;
   }
 
+  private static String readText(Path file) throws IOException {
+    try {
+      return StrictText.decode(Files.readAllBytes(file));
+    } catch (IllegalArgumentException e) {
+      throw new NothingToImportException("Nothing was imported. " + file + ": " + e.getMessage());
+    }
+  }
+
   private static String unescape(String cell) {
-    String text = !cell.isEmpty() && cell.charAt(0) == BYTE_ORDER_MARK ? cell.substring(1) : cell;
-    return text.startsWith("'") ? text.substring(1) : text;
+    return cell.startsWith("'") ? cell.substring(1) : cell;
   }
 
   static void write(Path file, Collection<Row> mappings) throws IOException {

@@ -1,7 +1,6 @@
 package io.kodama.feature.integrations.incoming;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -9,9 +8,12 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.kodama.core.rest.ApiException;
+import io.kodama.platform.http.Forms;
 import io.kodama.platform.runtime.Json;
+import io.kodama.platform.runtime.StrictText;
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.nio.charset.Charset;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,7 +37,6 @@ final class WebhookPayloadParser {
 
   private static final Pattern JSON_START = Pattern.compile("(?:\u00EF\u00BB\u00BF)?\\s*+\\{");
   private static final Pattern FORM_FIELD = Pattern.compile("(?:^|&)payload=");
-  private static final Pattern MULTIPART_FIELD = Pattern.compile("; ?name=\"?payload[\";\r]");
   private static final Pattern BARE_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
   private static final Pattern BACKSLASH =
       Pattern.compile("\\\\(?:([\"\\\\/bfnrt]|u\\p{XDigit}{4})|('))?");
@@ -49,10 +50,9 @@ final class WebhookPayloadParser {
    */
   static JsonNode parse(byte[] body) {
     // One character per byte, so that the JSON parser can still reject invalid UTF-8.
-    String bytes = new String(body, ISO_8859_1);
-    if (bytes.startsWith("\u00FF\u00FE") || bytes.startsWith("\u00FE\u00FF")) {
-      bytes = new String(new String(body, UTF_16).getBytes(UTF_8), ISO_8859_1);
-    }
+    Charset charset = StrictText.charsetOf(body, UTF_8);
+    byte[] utf8 = charset.equals(UTF_8) ? body : new String(body, charset).getBytes(UTF_8);
+    String bytes = new String(utf8, ISO_8859_1);
     String json = BACKSLASH.matcher(unwrap(bytes.trim())).replaceAll(WebhookPayloadParser::escape);
     try {
       return LENIENT.readValue(json.getBytes(ISO_8859_1), JsonNode.class);
@@ -82,11 +82,18 @@ final class WebhookPayloadParser {
     return body.regionMatches(true, 0, "%7B", 0, 3) ? formValue(body) : body;
   }
 
+  /** The first line of a multipart body is two hyphens and the boundary. */
   private static String multipartField(String body) {
-    Matcher field = MULTIPART_FIELD.matcher(body);
-    int from = field.find() ? body.indexOf("\r\n\r\n", field.start()) : -1;
-    int to = from < 0 ? -1 : body.indexOf("\r\n--", from);
-    return to < 0 ? body : body.substring(from, to).trim();
+    String boundary = body.lines().findFirst().orElseThrow().substring(2);
+    try {
+      return Forms.parseMultipart(
+              "multipart/form-data; boundary=\"" + boundary + '"',
+              (body + "\r\n").getBytes(ISO_8859_1),
+              ISO_8859_1)
+          .getOrDefault("payload", "");
+    } catch (IllegalArgumentException e) {
+      throw ApiException.invalid("The body is not a valid multipart form.");
+    }
   }
 
   /** Decodes the value at the start of a form, which {@code curl -d} sends without encoding. */

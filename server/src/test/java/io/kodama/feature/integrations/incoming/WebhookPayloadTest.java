@@ -62,6 +62,28 @@ class WebhookPayloadTest {
         .isInstanceOf(ApiException.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"x", "------------------------8a1f", "a=b:c/d", "a b,c"})
+  void shouldReadThePayloadAmongOtherParts(String boundary) {
+    String form =
+        """
+        --%1$s\r
+        Content-Disposition: form-data; name="file"; filename="payload"\r
+        \r
+        ; name=payload;\r
+        --%1$s\r
+        content-disposition: form-data; name=payload\r
+        Content-Type: application/json; charset=utf-8\r
+        \r
+        {"text": "é\r
+        -- Ann"}\r
+        --%1$s--"""
+            .formatted(boundary);
+
+    assertThat(text(form.getBytes(UTF_8))).isEqualTo("é\r\n-- Ann");
+    assertThatThrownBy(() -> text(form.getBytes(ISO_8859_1))).isInstanceOf(ApiException.class);
+  }
+
   @Test
   void shouldNeverChangeTheTextOfValidJson() {
     List<String> tokens =
