@@ -2492,14 +2492,16 @@ paths:
       tags: [administration]
       summary: Preview a user list
       description: |
-        Parses a CSV file of users to invite, without changing anything. The file can be encoded in UTF-8, UTF-16 or CP932, and
+        Parses a CSV file of users to invite, without changing anything. The file can be
         delimited by commas, semicolons or tabs. The header row must have an email column, a name column or both. Title rows and empty
         rows around the header are allowed. The limits are 1,000 users and 1 MiB.
+
+        A file that is invalid in its encoding is rejected with the `reason` `encoding`. The server never guesses an encoding.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: encoding
           in: query
-          description: The character encoding. Detected automatically by default.
+          description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
           schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
       requestBody:
         required: true
@@ -7587,6 +7589,10 @@ paths:
         - {name: name, in: query, description: The file name., schema: {type: string, maxLength: 256}}
         - {name: dry_run, in: query, description: Reports what would be imported without changing anything., schema: {type: boolean, default: false}}
         - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
+        - name: encoding
+          in: query
+          description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
+          schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
       requestBody:
         content:
           application/octet-stream:
@@ -10005,6 +10011,7 @@ components:
         | `network_refused` | The client is outside the allowed networks. |
         | `account_exists` | An account already has the verified or invited email address. |
         | `setup_code` | Creating the first administrator requires a valid setup code. |
+        | `encoding` | A user list is not valid text in its character encoding. Set `encoding`. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |

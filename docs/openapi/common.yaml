@@ -273,6 +273,7 @@ components:
         | `network_refused` | The client is outside the allowed networks. |
         | `account_exists` | An account already has the verified or invited email address. |
         | `setup_code` | Creating the first administrator requires a valid setup code. |
+        | `encoding` | A user list is not valid text in its character encoding. Set `encoding`. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |

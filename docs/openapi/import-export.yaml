@@ -24,6 +24,10 @@ paths:
         - {name: name, in: query, description: The file name., schema: {type: string, maxLength: 256}}
         - {name: dry_run, in: query, description: Reports what would be imported without changing anything., schema: {type: boolean, default: false}}
         - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
+        - name: encoding
+          in: query
+          description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
+          schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
       requestBody:
         content:
           application/octet-stream:

@@ -179,14 +179,16 @@ paths:
       tags: [administration]
       summary: Preview a user list
       description: |
-        Parses a CSV file of users to invite, without changing anything. The file can be encoded in UTF-8, UTF-16 or CP932, and
+        Parses a CSV file of users to invite, without changing anything. The file can be
         delimited by commas, semicolons or tabs. The header row must have an email column, a name column or both. Title rows and empty
         rows around the header are allowed. The limits are 1,000 users and 1 MiB.
+
+        A file that is invalid in its encoding is rejected with the `reason` `encoding`. The server never guesses an encoding.
       security: [{access_token: []}, {api_key: []}]
       parameters:
         - name: encoding
           in: query
-          description: The character encoding. Detected automatically by default.
+          description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
           schema: {enum: [utf_8, utf_16le, utf_16be, cp932, cp1252]}
       requestBody:
         required: true

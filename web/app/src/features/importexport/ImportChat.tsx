@@ -1,9 +1,10 @@
 import { useChat } from "@kodama/chat";
-import type { Import, ImportCounts } from "@kodama/client";
+import type { Import, ImportCounts, ListEncoding } from "@kodama/client";
 import { Button, ErrorNotice } from "@kodama/ui";
 import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { useAction } from "@kodama/ui/requests";
 import { useRef, useState } from "react";
+import { EncodingSelect } from "../invitations/EncodingSelect";
 
 const POLL_INTERVAL_MS = 1000;
 const KINDS = ["people", "guests", "rooms", "messages", "files", "emoji"] as const;
@@ -14,15 +15,18 @@ export default function ImportChat() {
   const t = useT();
   const { api } = useChat().client;
   const [file, setFile] = useState<File>();
+  const [chosenEncoding, setChosenEncoding] = useState<ListEncoding>();
   const [preview, setPreview] = useState(true);
   const [run, setRun] = useState<Import>();
   const field = useRef<HTMLInputElement>(null);
   const bringing = useAction();
-  const bring = (chosen: File, dryRun: boolean) =>
+  const bring = (chosen: File, dryRun: boolean, encoding?: ListEncoding) =>
     void bringing.run(async () => {
       setFile(chosen);
+      setChosenEncoding(encoding);
       setPreview(dryRun);
-      let now = await api.admin.beginImport(chosen, { dryRun });
+      setRun(undefined);
+      let now = await api.admin.beginImport(chosen, { dryRun, encoding });
       while (now.state === "running") {
         setRun(now);
         await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
@@ -50,11 +54,22 @@ export default function ImportChat() {
           {t("import.choose")}
         </Button>
         {file !== undefined && preview && run?.state === "done" && (
-          <Button kind="primary" busy={bringing.busy} onClick={() => bring(file, false)}>
+          <Button
+            kind="primary"
+            busy={bringing.busy}
+            onClick={() => bring(file, false, chosenEncoding)}
+          >
             {t("import.now")}
           </Button>
         )}
       </div>
+      {file !== undefined && preview && !/\.zip$/i.test(file.name) && (
+        <EncodingSelect
+          value={chosenEncoding}
+          disabled={bringing.busy}
+          onChange={(encoding) => bring(file, true, encoding)}
+        />
+      )}
       {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
       {run !== undefined && <Report run={run} preview={preview} />}
     </div>

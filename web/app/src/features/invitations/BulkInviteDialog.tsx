@@ -6,18 +6,11 @@ import { useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { downloadCsv } from "../../browser/csv";
 import { BulkInviteReview, isRequested, NOT_REVIEWED } from "./BulkInviteReview";
+import { EncodingSelect } from "./EncodingSelect";
 import { inviteAll, type ManualInvitation } from "./inviteAll";
 import { RoomPicker } from "./RoomPicker";
 
 const MONTH_S = 30 * 86_400;
-/** Encoding names, which are not translated. */
-const ENCODINGS: Readonly<Record<ListEncoding, string>> = {
-  utf_8: "UTF-8",
-  utf_16le: "UTF-16 LE",
-  utf_16be: "UTF-16 BE",
-  cp932: "Shift_JIS (CP932)",
-  cp1252: "Windows-1252",
-};
 
 /** Invites all users in a CSV file, after previewing the result for each row. */
 export default function BulkInviteDialog({ onClose }: { readonly onClose: () => void }) {
@@ -25,6 +18,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   const { api } = useChat().client;
   const { language } = useLanguage();
   const [file, setFile] = useState<File>();
+  const [chosenEncoding, setChosenEncoding] = useState<ListEncoding>();
   const [preview, setPreview] = useState<UserListPreview>();
   const [roomIds, setRoomIds] = useState<readonly string[]>([]);
   const [review, setReview] = useState(NOT_REVIEWED);
@@ -34,6 +28,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   const read = (list: File, encoding?: ListEncoding) => {
     void working.run(async () => {
       setFile(list);
+      setChosenEncoding(encoding);
       setPreview(undefined);
       setReview(NOT_REVIEWED);
       setPreview(await api.admin.previewPeople(list, { encoding }));
@@ -74,21 +69,12 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
           />
         )}
         {working.error !== null && <ErrorNotice>{working.error}</ErrorNotice>}
-        {preview && file && done.size === 0 && (
-          <label className="flex items-center gap-3 py-2 text-sm">
-            <span className="phrases flex-1">{t("bulkInvite.encoding")}</span>
-            <select
-              value={preview.encoding}
-              onChange={(event) => read(file, event.target.value as ListEncoding)}
-              className="h-10 rounded-lg border border-edge bg-raise px-2 md:h-9"
-            >
-              {Object.entries(ENCODINGS).map(([value, name]) => (
-                <option key={value} value={value}>
-                  {name}
-                </option>
-              ))}
-            </select>
-          </label>
+        {file && done.size === 0 && (
+          <EncodingSelect
+            value={chosenEncoding}
+            disabled={working.busy}
+            onChange={(encoding) => read(file, encoding)}
+          />
         )}
         {preview && <UserRows users={users} requested={new Set(requested)} done={done} />}
         {preview && done.size === 0 && (

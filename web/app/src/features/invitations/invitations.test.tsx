@@ -1,5 +1,6 @@
 import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
 import { room, SELF } from "@kodama/chat/testing";
+import { ProblemError } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
@@ -158,6 +159,30 @@ describe("a bulk invitation", () => {
     expect(api.sendInvites).toHaveBeenCalledTimes(1);
     expect(api.sendInvites.mock.calls[0]?.[0].emails).toEqual(["ann@a.example"]);
     expect(screen.getByRole("button", { name: "Download links as CSV" })).toBeVisible();
+  });
+
+  it("names the encoding to choose for a rejected file, and reads the file with it", async () => {
+    const { api, value } = chat([]);
+    const previewPeople = async (_: File, { encoding }: { encoding?: string }) => {
+      if (encoding !== "cp932") {
+        throw Object.assign(new ProblemError(422, "invalid", "", undefined), {
+          reason: "encoding",
+        });
+      }
+      return preview;
+    };
+    Object.assign(api.admin, { previewPeople });
+    render(
+      <ChatProvider value={value}>
+        <BulkInviteDialog onClose={() => undefined} />
+      </ChatProvider>,
+    );
+    await userEvent.upload(screen.getByLabelText("CSV file"), new File(["x"], "a.csv"));
+    expect(await screen.findByText(/Japanese Excel, choose Shift_JIS/)).toBeVisible();
+
+    await userEvent.selectOptions(screen.getByLabelText(/encoding/), "Shift_JIS (CP932)");
+
+    expect(await screen.findByRole("button", { name: "Invite 2 people" })).toBeVisible();
   });
 
   it("invites guests and unknown statuses only on request, and guests only as guests", async () => {

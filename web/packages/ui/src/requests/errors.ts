@@ -18,6 +18,7 @@ const REASONS = {
   blocked_word: "error.blocked_word",
   disk_full: "error.disk_full",
   mention_limit: "message.refused.all",
+  encoding: "error.encoding",
   network_refused: "error.network_refused",
   setup_code: "error.setup_code",
   upgrading: "error.upgrading",

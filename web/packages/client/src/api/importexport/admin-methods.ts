@@ -1,17 +1,25 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, UploadOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { Export, Import } from "../schemas.js";
+import type { Export, Import, ListEncoding } from "../schemas.js";
 
 /** The `AdminApi` methods for imports and exports. */
 export abstract class AdminImportExportMethods extends ApiBase {
   /** Starts an import of another chat service's export file. Poll `import` for the progress. */
   beginImport(
     file: Blob,
-    options: UploadOptions & { readonly dryRun?: boolean } = {},
+    options: UploadOptions & {
+      readonly dryRun?: boolean;
+      /** The encoding of a text file without a byte order mark. The default is UTF-8. */
+      readonly encoding?: ListEncoding | undefined;
+    } = {},
   ): Promise<Import> {
     const name = options.name ?? (file instanceof File ? file.name : undefined);
-    const path = withQuery("/admin/imports", { name, dry_run: String(options.dryRun === true) });
+    const path = withQuery("/admin/imports", {
+      name,
+      dry_run: String(options.dryRun === true),
+      encoding: options.encoding,
+    });
     return this.http.upload(path, file, options);
   }
 

@@ -2,9 +2,11 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.audit.Action;
+import io.kodama.feature.importexport.ImportFile;
 import io.kodama.feature.importexport.ImportRunner;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.BufferedReader;
@@ -16,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,16 @@ final class ImportCommand extends InstallationCommand {
   private ZoneId zone = ZoneId.of("Asia/Tokyo");
 
   @Option(
+      names = "--encoding",
+      order = 1,
+      paramLabel = "NAME",
+      description = {
+        "Encoding of a text file without a byte order mark: " + ImportEncoding.NAMES + ".",
+        "Japanese Excel saves CSV as cp932. Default: utf_8"
+      })
+  private @Nullable String encodingName;
+
+  @Option(
       names = "--files-from",
       order = 1,
       paramLabel = "HOST",
@@ -109,6 +122,12 @@ final class ImportCommand extends InstallationCommand {
       throw new StartupException(
           "--files-from must be a host name such as slack.com, without a scheme, port or path.");
     }
+    ImportEncoding encoding =
+        encodingName == null
+            ? null
+            : ImportEncoding.named(encodingName.toLowerCase(Locale.ROOT).replace('-', '_'))
+                .orElseThrow(
+                    () -> new StartupException("--encoding must be " + ImportEncoding.NAMES + "."));
     ImportFileFetcher fetcher =
         host == null
             ? ImportFileFetcher.NONE
@@ -122,8 +141,7 @@ final class ImportCommand extends InstallationCommand {
             installation.ids(),
             installation.clock(),
             config,
-            file,
-            zone,
+            new ImportFile(file, zone, encoding),
             fetcher,
             userList,
             dryRun,

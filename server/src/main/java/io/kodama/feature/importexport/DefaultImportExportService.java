@@ -10,6 +10,7 @@ import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Progress;
 import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.BlobStore;
@@ -72,7 +73,12 @@ final class DefaultImportExportService implements ImportExportService {
 
   @Override
   public long startImport(
-      InputStream body, long declaredBytes, String name, boolean dryRun, ZoneId zone)
+      InputStream body,
+      long declaredBytes,
+      String name,
+      boolean dryRun,
+      ZoneId zone,
+      @Nullable ImportEncoding encoding)
       throws IOException {
     long id = ids.getAsLong();
     imports.submit(
@@ -89,8 +95,7 @@ final class DefaultImportExportService implements ImportExportService {
                     ids,
                     clock,
                     config,
-                    file,
-                    zone,
+                    new ImportFile(file, zone, encoding),
                     ImportFileFetcher.NONE,
                     null,
                     dryRun,

@@ -25,6 +25,7 @@ import io.kodama.feature.importexport.ImportExportService.Export;
 import io.kodama.feature.importexport.ImportExportService.ExportFormat;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -92,7 +93,8 @@ record ImportExportRoutes(
               file.declaredBytes(),
               name,
               request.queryFlag("dry_run"),
-              parseTimeZone(request));
+              parseTimeZone(request),
+              parseEncoding(request.queryText("encoding")));
       if (!request.queryFlag("dry_run")) {
         audit.add(Action.IMPORT_STARTED.on(id), clock.instant());
       }
@@ -108,6 +110,13 @@ record ImportExportRoutes(
           "The server could not store the export. See the server's log, then try again.",
           RETRY_AFTER);
     }
+  }
+
+  private static @Nullable ImportEncoding parseEncoding(@Nullable String name) {
+    return name == null
+        ? null
+        : ImportEncoding.named(name)
+            .orElseThrow(() -> ApiException.invalid("encoding must be " + ImportEncoding.NAMES));
   }
 
   private static ZoneId parseTimeZone(ApiRequest request) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.OutputStream;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Imports data from other chat systems and exports rooms. */
 public interface ImportExportService {
@@ -20,11 +22,18 @@ public interface ImportExportService {
    * @param name the file name
    * @param dryRun whether this is a dry run that changes nothing
    * @param zone the time zone of timestamps that specify none
+   * @param encoding the encoding of a text file without a byte order mark; null for UTF-8
    * @return the import id, for {@link #findImport}
    * @throws NoSpaceException if the file does not fit on the disk
    * @throws IOException if the file cannot be stored
    */
-  long startImport(InputStream file, long declaredBytes, String name, boolean dryRun, ZoneId zone)
+  long startImport(
+      InputStream file,
+      long declaredBytes,
+      String name,
+      boolean dryRun,
+      ZoneId zone,
+      @Nullable ImportEncoding encoding)
       throws IOException;
 
   /** The disk of the temporary directory is too full for an upload. */

@@ -11,15 +11,17 @@ import io.kodama.feature.importexport.imports.mattermost.MattermostSource;
 import io.kodama.feature.importexport.imports.own.KodamaSource;
 import io.kodama.feature.importexport.imports.slack.SlackLayout;
 import io.kodama.feature.importexport.imports.slack.SlackSource;
-import io.kodama.feature.users.csv.CharsetDetector;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.feature.users.csv.UserList;
+import io.kodama.platform.runtime.StrictText;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,14 +44,14 @@ final class ImportFormatDetector {
   /**
    * Opens an export.
    *
-   * @param zone the time zone of timestamps that specify none
    * @throws IOException with a user-facing message, also if the format is not supported
    */
-  static ImportSource open(Path file, ZoneId zone) throws IOException {
+  static ImportSource open(ImportFile export) throws IOException {
+    Path file = export.path();
     if (!Files.isRegularFile(file)) {
       throw new IOException("File not found: " + file);
     }
-    return isZip(file) ? openZip(file) : openText(file, zone);
+    return isZip(file) ? openZip(file) : openText(export);
   }
 
   private static boolean isZip(Path file) throws IOException {
@@ -114,20 +116,35 @@ final class ImportFormatDetector {
     return isKodamaExport(head) || head.stream().anyMatch(MattermostSource::isRecord);
   }
 
-  private static ImportSource openText(Path file, ZoneId zone) throws IOException {
-    Charset charset = CharsetDetector.of(file).orElseThrow(() -> unknownFormat(file)).charset();
+  /** Checks the whole file, so that a wrong encoding is reported before anything is stored. */
+  private static Charset validCharset(ImportFile export) throws IOException {
+    try (InputStream bytes = new BufferedInputStream(Files.newInputStream(export.path()))) {
+      bytes.mark(4);
+      Charset charset = ImportEncoding.of(bytes.readNBytes(4), export.encoding()).charset();
+      bytes.reset();
+      StrictText.decode(bytes, charset, Writer.nullWriter());
+      return charset;
+    } catch (IllegalArgumentException e) {
+      throw new IOException(
+          export.path() + " is unreadable: " + e.getMessage() + ImportEncoding.ADVICE, e);
+    }
+  }
+
+  private static ImportSource openText(ImportFile export) throws IOException {
+    Path file = export.path();
+    Charset charset = validCharset(export);
     List<String> head = firstLines(Files.newInputStream(file), charset);
     if (isManifest(head)) {
       ImportBundle bundle = ImportBundle.ofFile(file, charset);
       return isKodamaExport(head) ? new KodamaSource(bundle) : new MattermostSource(bundle);
     }
     if (LineSource.isChatHistory(head)) {
-      return new LineSource(file, charset, zone);
+      return new LineSource(file, charset, export.zone());
     }
     if (Files.size(file) <= MAX_USER_LIST_BYTES) {
       byte[] list = Files.readAllBytes(file);
       new MemoryBudget("rows and columns").chargeParsing(list);
-      switch (UserList.parse(list, null)) {
+      switch (UserList.parse(list, export.encoding())) {
         case UserList.Result.Users(_, var entries) -> {
           return new UserListSource(String.valueOf(file.getFileName()), entries);
         }
@@ -135,7 +152,7 @@ final class ImportFormatDetector {
             throw new IOException(
                 "%s has more than %,d users. Split it and import each part."
                     .formatted(file, UserList.MAX_USERS));
-        case UserList.Result.NotText(), UserList.Result.NoHeading() -> {}
+        case UserList.Result.NotText(_), UserList.Result.NoHeading() -> {}
       }
     }
     throw unknownFormat(file);

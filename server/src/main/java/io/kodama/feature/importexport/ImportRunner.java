@@ -36,7 +36,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.time.ZoneId;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +48,6 @@ public final class ImportRunner {
   /**
    * Runs an import.
    *
-   * @param file the export
-   * @param zone the time zone of timestamps that specify none
    * @param userList a user list that maps the export's users, or null
    * @param dryRun whether this is a dry run that changes nothing
    * @param progress receives progress messages
@@ -60,15 +57,13 @@ public final class ImportRunner {
       LongSupplier ids,
       InstantSource clock,
       Config config,
-      Path file,
-      ZoneId zone,
+      ImportFile file,
       ImportFileFetcher fetcher,
       @Nullable Path userList,
       boolean dryRun,
       Consumer<String> progress)
       throws StartupException {
-    return run(
-        stores, ids, clock, config, file, zone, fetcher, userList, dryRun, progress, _ -> {});
+    return run(stores, ids, clock, config, file, fetcher, userList, dryRun, progress, _ -> {});
   }
 
   /**
@@ -79,8 +74,7 @@ public final class ImportRunner {
       LongSupplier ids,
       InstantSource clock,
       Config config,
-      Path file,
-      ZoneId zone,
+      ImportFile file,
       ImportFileFetcher fetcher,
       @Nullable Path userList,
       boolean dryRun,
@@ -89,7 +83,7 @@ public final class ImportRunner {
       throws StartupException {
     TeamSettingsService teamSettings =
         new TeamSettingsService(stores.settings(), config.team(), () -> config, clock);
-    try (ImportSource source = openSource(file, zone);
+    try (ImportSource source = openSource(file);
         Lifecycle lifecycle = new Lifecycle()) {
       ImportDependencies ports =
           new ImportDependencies(
@@ -126,9 +120,9 @@ public final class ImportRunner {
     }
   }
 
-  private static ImportSource openSource(Path file, ZoneId zone) throws StartupException {
+  private static ImportSource openSource(ImportFile file) throws StartupException {
     try {
-      return ImportFormatDetector.open(file, zone);
+      return ImportFormatDetector.open(file);
     } catch (IOException e) {
       throw new StartupException(String.valueOf(e.getMessage()), e);
     }

@@ -10,11 +10,12 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.users.UserAdminStore.EmailStatus;
-import io.kodama.feature.users.csv.CharsetDetector;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.feature.users.csv.UserList;
 import io.kodama.feature.users.csv.UserList.Entry;
 import io.kodama.feature.users.csv.UserList.Reason;
 import io.kodama.feature.users.csv.UserList.Result;
+import io.kodama.platform.http.ErrorReason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,11 +60,11 @@ record UserListRoutes(UserAdminService users) implements Routes {
       throw ApiException.invalid("The user list exceeds the maximum size of 1 MiB.");
     }
     return switch (UserList.parse(file, parseEncoding(request.queryText("encoding")))) {
-      case Result.Users(CharsetDetector encoding, List<Entry> entries) ->
-          ApiResponse.ok(new PreviewResponse(wireName(encoding), views(entries)));
-      case Result.NotText() ->
-          throw ApiException.invalid(
-              "The file is not text, or does not use the selected encoding.");
+      case Result.Users(ImportEncoding encoding, List<Entry> entries) ->
+          ApiResponse.ok(new PreviewResponse(encoding.wireName(), views(entries)));
+      case Result.NotText(String reason) ->
+          throw ApiException.invalid("The user list is unreadable: " + reason)
+              .withReason(ErrorReason.ENCODING);
       case Result.NoHeading() ->
           throw ApiException.invalid(
               "The file has no header row with columns such as name and email.");
@@ -109,15 +110,10 @@ record UserListRoutes(UserAdminService users) implements Routes {
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  private static @Nullable CharsetDetector parseEncoding(@Nullable String name) {
-    if (name == null) {
-      return null;
-    }
-    for (CharsetDetector encoding : CharsetDetector.values()) {
-      if (wireName(encoding).equals(name)) {
-        return encoding;
-      }
-    }
-    throw ApiException.invalid("encoding is not a supported value");
+  private static @Nullable ImportEncoding parseEncoding(@Nullable String name) {
+    return name == null
+        ? null
+        : ImportEncoding.named(name)
+            .orElseThrow(() -> ApiException.invalid("encoding must be " + ImportEncoding.NAMES));
   }
 }

@@ -34,6 +34,7 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -353,6 +354,24 @@ class ImportCommandIT {
     TestServers.initDataDirectory(folder);
 
     assertThat(run(1, export("{\"type\":\"version\"}\n{\"level\":1}\n").toString())).isEmpty();
+  }
+
+  @Test
+  void shouldImportShiftJisOnlyWithItsEncoding() throws Exception {
+    TestServers.initDataDirectory(folder);
+    Charset shiftJis = Charset.forName("windows-31j");
+    String list =
+        Files.writeString(folder.resolve("a.csv"), "氏名,メール\r\n髙橋①,t@a.example", shiftJis)
+            .toString();
+    String mapping = folder.resolve("people.csv").toString();
+
+    assertThat(run(1, list)).isEmpty();
+    assertThat(run(1, list, "--encoding", "latin")).isEmpty();
+    assertThat(run(list, "--encoding", "CP932", "--dry-run", "--map", mapping)).isNotEmpty();
+    assertThat(Path.of(mapping)).content(StandardCharsets.UTF_8).contains(",髙橋①,");
+
+    Files.writeString(Path.of(mapping), "id,account\r\npeople:髙橋,ann", shiftJis);
+    assertThat(run(1, list, "--encoding", "cp932", "--map", mapping)).isEmpty();
   }
 
   @Test

@@ -64,9 +64,13 @@ class UserAdminIT {
     api.admin()
         .patch("/admin/users/" + ann.id(), Map.of("email", ann.username() + "@list.example"));
 
-    TestResponse preview =
-        api.admin().post("/admin/people/preview", list.getBytes(Charset.forName("windows-31j")));
+    byte[] file = list.getBytes(Charset.forName("windows-31j"));
+    TestResponse rejected = api.admin().post("/admin/people/preview", file);
+    TestResponse preview = api.admin().post("/admin/people/preview?encoding=cp932", file);
 
+    assertThat(rejected.status()).isEqualTo(422);
+    assertThat(rejected.text("reason")).isEqualTo("encoding");
+    assertThat(rejected.text("detail")).contains("cp932");
     assertThat(preview.text("encoding")).isEqualTo("cp932");
     assertThat(preview.json().at("/people/0/left_out").textValue()).isEqualTo("has_account");
     assertThat(preview.json().at("/people/1/name").textValue()).isEqualTo("髙森");

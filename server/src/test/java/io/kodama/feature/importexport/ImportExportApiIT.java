@@ -16,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,10 +42,15 @@ class ImportExportApiIT {
 
   private HttpResponse<byte[]> call(String token, String method, String path, String body)
       throws IOException, InterruptedException {
+    return call(token, method, path, body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private HttpResponse<byte[]> call(String token, String method, String path, byte[] body)
+      throws IOException, InterruptedException {
     return http.send(
         HttpRequest.newBuilder(URI.create(api + path))
             .header("Authorization", "Bearer " + token)
-            .method(method, BodyPublishers.ofString(body))
+            .method(method, BodyPublishers.ofByteArray(body))
             .build(),
         BodyHandlers.ofByteArray());
   }
@@ -57,6 +63,10 @@ class ImportExportApiIT {
   }
 
   private JsonNode runImport(String token, String query, String file) throws Exception {
+    return runImport(token, query, file.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private JsonNode runImport(String token, String query, byte[] file) throws Exception {
     JsonNode started = JSON.readTree(call(token, "POST", "/admin/imports" + query, file).body());
     String path = "/admin/imports/" + started.get("import_id").textValue();
     await()
@@ -148,6 +158,24 @@ class ImportExportApiIT {
   private String download(String token, String path) throws Exception {
     byte[] zip = call(token, "GET", path, "").body();
     return TestZips.read(Files.write(folder.resolve("download.zip"), zip)).toString();
+  }
+
+  @Test
+  void shouldImportShiftJisOnlyWithItsEncoding() throws Exception {
+    TestServers.initDataDirectory(folder);
+    try (Server server = TestServers.start(folder)) {
+      api = server.url() + "/api/v1";
+      String admin = register("ann");
+      byte[] list = "name,email\r\n髙橋①,taka@a.example".getBytes(Charset.forName("windows-31j"));
+
+      assertThat(runImport(admin, "", list).get("told").textValue()).contains("line 2", "cp932");
+      assertThat(call(admin, "POST", "/admin/imports?encoding=x", list).statusCode())
+          .isEqualTo(422);
+      assertThat(runImport(admin, "?encoding=cp932", list).get("state").textValue())
+          .isEqualTo("done");
+      assertThat(JSON.readTree(call(admin, "GET", "/admin/users", "").body()).toString())
+          .contains("髙橋①");
+    }
   }
 
   @Test

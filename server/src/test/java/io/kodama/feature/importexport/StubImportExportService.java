@@ -2,6 +2,7 @@ package io.kodama.feature.importexport;
 
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
@@ -21,7 +22,12 @@ public final class StubImportExportService implements ImportExportService {
 
   @Override
   public long startImport(
-      InputStream file, long declaredBytes, String name, boolean isTrial, ZoneId zone)
+      InputStream file,
+      long declaredBytes,
+      String name,
+      boolean isTrial,
+      ZoneId zone,
+      ImportEncoding encoding)
       throws IOException {
     file.readAllBytes();
     return 1;

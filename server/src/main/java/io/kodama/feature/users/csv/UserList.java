@@ -6,6 +6,7 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.feature.users.csv.CsvTable.Row;
 import io.kodama.feature.users.csv.RowStatus.State;
 import io.kodama.feature.users.csv.UserListColumns.Kind;
+import io.kodama.platform.runtime.StrictText;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -78,10 +79,10 @@ public final class UserList {
 
   /** The result of parsing a list. */
   public sealed interface Result {
-    record Users(CharsetDetector encoding, List<Entry> entries) implements Result {}
+    record Users(ImportEncoding encoding, List<Entry> entries) implements Result {}
 
-    /** The bytes are not text in any supported encoding, or not in the specified one. */
-    record NotText() implements Result {}
+    /** The bytes are not text in the encoding. The reason names the encodings to choose. */
+    record NotText(String reason) implements Result {}
 
     /** No row has headings that describe users. */
     record NoHeading() implements Result {}
@@ -90,14 +91,15 @@ public final class UserList {
   }
 
   /**
-   * @param requestedEncoding the encoding, or null to detect it
+   * @param chosen the encoding of a list without a byte order mark; null for UTF-8
    */
-  public static Result parse(byte[] bytes, @Nullable CharsetDetector requestedEncoding) {
-    CharsetDetector encoding =
-        requestedEncoding == null ? CharsetDetector.of(bytes).orElse(null) : requestedEncoding;
-    String text = encoding == null ? null : encoding.decode(bytes).orElse(null);
-    if (encoding == null || text == null) {
-      return new Result.NotText();
+  public static Result parse(byte[] bytes, @Nullable ImportEncoding chosen) {
+    ImportEncoding encoding = ImportEncoding.of(bytes, chosen);
+    String text;
+    try {
+      text = StrictText.decode(bytes, encoding.charset());
+    } catch (IllegalArgumentException e) {
+      return new Result.NotText(e.getMessage() + ImportEncoding.ADVICE);
     }
     record Candidate(CsvTable table, UserListColumns columns) {}
     Optional<Candidate> best =

@@ -9,7 +9,6 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.feature.users.csv.UserList.Entry;
 import io.kodama.feature.users.csv.UserList.Reason;
 import io.kodama.feature.users.csv.UserList.Result;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -99,19 +98,6 @@ class UserListFormatsTest {
     assertThat(entries("name,email\nIvy,i@a.example\nTotal,\n```\n"))
         .extracting(Entry::leftOut)
         .containsExactly(null, Reason.NOBODY, Reason.NOBODY);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "Jürgen Müller, windows-1252",
-    "Andrés, windows-1252",
-    "林, windows-31j",
-    "Kaiさん, windows-31j"
-  })
-  void shouldDistinguishWesternFromJapaneseLegacyEncodings(String name, String charset) {
-    byte[] file = ("name,email\n" + name + ",a@a.example").getBytes(Charset.forName(charset));
-
-    assertThat(entries(file)).extracting(Entry::name).containsExactly(name);
   }
 
   @Test

@@ -31,8 +31,8 @@ class UserListParserTest {
     return plain ? cell : "\"" + cell.replace("\"", "\"\"") + "\"";
   }
 
-  /** Writes a user list in a random format and encoding, and returns the expected entries. */
-  private static List<Entry> save(Random random, ByteArrayOutputStream file) {
+  /** Writes a user list in a random layout, and returns the expected entries. */
+  private static List<Entry> save(Random random, int format, ByteArrayOutputStream file) {
     char separator = pick(CsvTable.SEPARATORS, random);
     List<String> lines = new ArrayList<>();
     if (random.nextBoolean()) {
@@ -54,7 +54,7 @@ class UserListParserTest {
       users.add(new Entry(line, name.replace("\r\n", " "), email, null));
     }
     String text = String.join("\r\n", lines) + (random.nextBoolean() ? "\r\n" : "");
-    file.writeBytes(encoded(text, random.nextInt(4)));
+    file.writeBytes(encoded(text, format));
     return users;
   }
 
@@ -78,8 +78,10 @@ class UserListParserTest {
     SeededProperty.check(
         random -> {
           ByteArrayOutputStream file = new ByteArrayOutputStream();
-          List<Entry> users = save(random, file);
-          assertThat(UserList.parse(file.toByteArray(), null))
+          int format = random.nextInt(4);
+          List<Entry> users = save(random, format, file);
+          ImportEncoding chosen = format == 3 ? ImportEncoding.CP932 : null;
+          assertThat(UserList.parse(file.toByteArray(), chosen))
               .isInstanceOfSatisfying(
                   Result.Users.class, found -> assertThat(found.entries()).isEqualTo(users));
         });
@@ -144,8 +146,8 @@ class UserListParserTest {
         .isEqualTo(new Result.TooMany());
     assertThat(UserList.parse("a,b\n1,2\n".getBytes(StandardCharsets.UTF_8), null))
         .isEqualTo(new Result.NoHeading());
-    assertThat(UserList.parse(new byte[] {0, 1, 2, 0}, null)).isEqualTo(new Result.NotText());
-    assertThat(UserList.parse(new byte[] {(byte) 0x82}, CharsetDetector.UTF_8))
-        .isEqualTo(new Result.NotText());
+    assertThat(UserList.parse(new byte[] {0, 1, 2, 0}, null)).isInstanceOf(Result.NotText.class);
+    assertThat(UserList.parse(new byte[] {(byte) 0x82}, ImportEncoding.UTF_8))
+        .isInstanceOf(Result.NotText.class);
   }
 }
