@@ -2,6 +2,7 @@ package io.kodama.platform.document;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.tika.detect.BOMDetector;
 import org.apache.tika.detect.CompositeEncodingDetector;
@@ -21,6 +22,8 @@ public final class DetectedText {
 
   private static final MojibusterEncodingDetector STATISTICAL = loadModel();
 
+  private static final int BLOCK_BYTES = 1024;
+
   private DetectedText() {}
 
   static String ofPlainText(byte[] bytes) {
@@ -35,16 +38,31 @@ public final class DetectedText {
   }
 
   private static String decode(byte[] bytes, Metadata header, EncodingDetector declared) {
-    // Given a stream, the model would miss UTF-8 that follows 16 KiB of ASCII.
     EncodingDetector detector =
         new CompositeEncodingDetector(
-            List.of(new BOMDetector(), declared, (_, _, _) -> STATISTICAL.detect(bytes)));
+            List.of(new BOMDetector(), declared, (_, _, _) -> STATISTICAL.detect(sample(bytes))));
     try (TikaInputStream in = TikaInputStream.get(bytes)) {
       return new String(
           bytes, detector.detect(in, header, new ParseContext()).getFirst().getDecodeAs());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Returns two blocks from the first one that is not plain ASCII. The model gives up on a longer
+   * sample of repetitive text, such as a table.
+   */
+  private static byte[] sample(byte[] bytes) {
+    int first = 0;
+    while (first < bytes.length && bytes[first] >= 0) {
+      first++;
+    }
+    if (first == bytes.length) {
+      return bytes; // ISO-2022-JP can start anywhere
+    }
+    int from = first - first % BLOCK_BYTES;
+    return Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + 2 * BLOCK_BYTES));
   }
 
   private static MojibusterEncodingDetector loadModel() {

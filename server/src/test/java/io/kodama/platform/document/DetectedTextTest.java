@@ -75,7 +75,7 @@ class DetectedTextTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 3, 30})
+  @ValueSource(ints = {1, 3, 30, 3_000})
   void shouldDetectTheCsvOfJapaneseExcel(int rows) {
     List<String> names = List.of("髙橋 一郎", "佐藤 花子", "山﨑 健太", "鈴木 美咲", "田中 大輔");
     List<String> departments = List.of("営業部①", "経理部", "総務部");
