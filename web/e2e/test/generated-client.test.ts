@@ -19,8 +19,8 @@ async function run(cwd: string, program: string, args: string[]): Promise<void> 
 }
 
 async function generateClient(folder: string): Promise<void> {
-  await run(ROOT, "mvn", [
-    ...["-B", "-q", "--non-recursive", "dependency:copy", `-Dartifact=${GENERATOR}`],
+  await run(ROOT, join(ROOT, "scripts/with-toolchain"), [
+    ...["mvn", "-B", "-q", "--non-recursive", "dependency:copy", `-Dartifact=${GENERATOR}`],
     ...["-Dmdep.stripVersion", `-DoutputDirectory=${folder}`],
   ]);
   await run(folder, java(), [
