@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One client connection: its state machine ({@link ConnectionState}) and subscriptions. {@link
  * ProtocolConnection} implements the transport and draining, and {@link FrameHandlers} routes the
- * frames of an open connection. All methods run on its event loop, and other threads submit work
- * with {@code LoopShard#execute}.
+ * frames of an open connection. All methods run on its event loop, and other threads submit work to
+ * its {@link #shard}.
  */
 public final class GatewayConnection extends RoomConnection
     implements LiveConnection, UserConnection {

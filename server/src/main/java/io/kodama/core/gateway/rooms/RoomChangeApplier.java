@@ -231,7 +231,8 @@ public final class RoomChangeApplier {
       return CompletableFuture.completedFuture(null);
     }
     byte[] frame = ServerFrames.roomRemoved(room);
-    CompletableFuture<Void> applied = leave(affected, room, frame);
+    CompletableFuture<Void> applied =
+        forEachOnLoop(affected, connection -> leave(connection, room, frame));
     applied.thenRun(() -> virtualThreads.execute(() -> resubscribeRejoined(room, users)));
     return applied;
   }
@@ -255,10 +256,6 @@ public final class RoomChangeApplier {
     return connections.forEachOnLoop(connection -> leave(connection, room, frame));
   }
 
-  private CompletableFuture<Void> leave(List<RoomConnection> affected, RoomId room, byte[] frame) {
-    return forEachOnLoop(affected, connection -> leave(connection, room, frame));
-  }
-
   /** Runs on the connection's loop. */
   private static void leave(RoomConnection connection, RoomId room, byte[] frame) {
     connection.applyRoomChange(
@@ -278,26 +275,12 @@ public final class RoomChangeApplier {
   /** Runs an action for each connection on its event loop, with one task per loop. */
   private static CompletableFuture<Void> forEachOnLoop(
       List<RoomConnection> affected, Consumer<RoomConnection> action) {
-    Map<LoopShard, List<RoomConnection>> byShard =
-        affected.stream().collect(Collectors.groupingBy(RoomConnection::shard));
-    CompletableFuture<?>[] done =
-        byShard.entrySet().stream()
-            .map(entry -> runOnShard(entry.getKey(), () -> entry.getValue().forEach(action)))
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(done);
-  }
-
-  private static CompletableFuture<Void> runOnShard(LoopShard shard, Runnable action) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    shard.execute(
-        () -> {
-          try {
-            action.run();
-            done.complete(null);
-          } catch (RuntimeException e) {
-            done.completeExceptionally(e);
-          }
-        });
-    return done;
+    return CompletableFuture.allOf(
+        affected.stream().collect(Collectors.groupingBy(RoomConnection::shard)).entrySet().stream()
+            .map(
+                loop ->
+                    CompletableFuture.runAsync(
+                        () -> loop.getValue().forEach(action), loop.getKey()))
+            .toArray(CompletableFuture<?>[]::new));
   }
 }
