@@ -1,6 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Page } from "playwright-core";
-import { inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import { button } from "../src/browser.js";
 import {
@@ -14,8 +13,10 @@ import {
   startCall,
   turnOnCamera,
 } from "../src/calls.js";
+import { sharedServer } from "../src/shared-server.js";
+import { test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = callers({ fullQuality: true });
 const PAIRS = 5;
 const WINDOW_S = 5;
@@ -92,9 +93,9 @@ test("time to ringing and to audio", async () => {
     "answer to audio, first call": summary(first.map(({ audio }) => audio)),
     "answer to audio, second call": summary(second.map(({ audio }) => audio)),
   });
-}, 300_000);
+});
 
-test("four participants with video", { timeout: 300_000 }, async () => {
+test("four participants with video", async () => {
   const size = 4;
   const pages = await openGroup(size);
   await startCall(pages[0]);
@@ -120,7 +121,7 @@ test("four participants with video", { timeout: 300_000 }, async () => {
 });
 
 // With all microphones open, one machine would have to encode 56 streams.
-test("eight participants who speak in turn", { timeout: 300_000 }, async () => {
+test("eight participants who speak in turn", async () => {
   const pages = await openGroup(8);
   const press = (page: Page, name: string) => button(callBar(page), name).click();
   for (const page of pages) {

@@ -1,10 +1,11 @@
-import type { Browser, CDPSession, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Browser, CDPSession, Locator, Page } from "@playwright/test";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { composer, message, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
 /** The number of live messages in one day. */
 const DAY = Number(process.env["DAY"] ?? 30_000);
@@ -14,10 +15,10 @@ const FRAMES = 200;
 const TEXT = "The quick brown fox jumps. ".repeat(3);
 let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await launchFullBrowser();
 });
-afterAll(() => browser.close());
+test.afterAll(() => browser.close());
 
 /**
  * Measures main thread time per frame or keystroke, in milliseconds on a slow laptop; a frame has
@@ -89,6 +90,7 @@ async function roomOf(ann: Account, ken: Account): Promise<string> {
 }
 
 test("what frames and a day of messages cost in a long room", async () => {
+  test.setTimeout(900_000);
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const roomId = await roomOf(ann, ken);
   const visitor = await Visitor.openIn(browser, url, {
@@ -133,4 +135,4 @@ test("what frames and a day of messages cost in a long room", async () => {
   console.table(rows);
   console.log(`heap after a collection, MB, every ${DAY / 5} live messages: ${heaps.join(" · ")}`);
   // biome-ignore-end lint/suspicious/noConsole: to be read is what it is for
-}, 900_000);
+});

@@ -1,18 +1,19 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Browser, Page } from "@playwright/test";
 import { account, direct, sendMany } from "../src/accounts.js";
 import { message, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const COUNT = Number(process.env["COUNT"] ?? 100_000);
 const STEP = COUNT / 10;
 let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await launchFullBrowser();
 });
-afterAll(() => browser.close());
+test.afterAll(() => browser.close());
 
 interface Step {
   /**
@@ -76,6 +77,7 @@ function median(values: readonly number[]): number {
 }
 
 test("what a page of older messages costs, the further up the more", async () => {
+  test.setTimeout(900_000);
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -117,4 +119,4 @@ test("what a page of older messages costs, the further up the more", async () =>
   }
   // biome-ignore lint/suspicious/noConsole: to be read is what it is for
   console.table(rows);
-}, 900_000);
+});

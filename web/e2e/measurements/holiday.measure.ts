@@ -1,11 +1,11 @@
-import type { Page } from "playwright-core";
-import { onTestFinished, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import { composer, sidebar, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { createHolidayData } from "../src/holiday.js";
 import { rows as inboxRows } from "../src/inbox.js";
 import { KodamaServer } from "../src/server.js";
+import { onTestFinished, test } from "../src/test.js";
 
 const SAMPLES = 20;
 const TARGET_MS = 100;
@@ -90,4 +90,4 @@ test("time from input to paint with the holiday data", async () => {
   rows.push(await row("a letter in the composer", press("a")));
   // biome-ignore lint/suspicious/noConsole: the table is the result
   console.table(rows);
-}, 300_000);
+});

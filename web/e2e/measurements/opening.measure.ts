@@ -1,10 +1,11 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, inject, test } from "vitest";
+import type { Browser } from "@playwright/test";
 import { account, direct, sendMany } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const TRIES = 5;
 /** Lighthouse's "Slow 4G": 150 ms round trip, 1.6 Mbit/s down, 750 kbit/s up. */
 const SLOW_4G = {
@@ -15,10 +16,10 @@ const SLOW_4G = {
 };
 let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await launchFullBrowser();
 });
-afterAll(() => browser.close());
+test.afterAll(() => browser.close());
 
 /**
  * Measures the milliseconds from navigation to the first paint, the largest paint, and the `ready`
@@ -103,4 +104,4 @@ test("how long the page takes to open at slow 4G", async () => {
   ];
   // biome-ignore lint/suspicious/noConsole: to be read is what it is for
   console.table(rows);
-}, 300_000);
+});

@@ -1,6 +1,7 @@
-import { inject, test } from "vitest";
 import { NEW_CONTEXT } from "../src/browser.js";
 import { type ChangeCost, createReadRooms, instrument } from "../src/room-change.js";
+import { sharedServer } from "../src/shared-server.js";
+import { test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const WARM_UP = 6;
@@ -11,9 +12,10 @@ const BASELINE_URL = process.env["KODAMA_BASELINE_URL"];
 
 const visit = visitors();
 
-test("cost of a change to a recent room", { timeout: 600_000 }, async () => {
+test("cost of a change to a recent room", async () => {
+  test.setTimeout(600_000);
   const servers = [];
-  for (const baseURL of [inject("url"), ...(BASELINE_URL ? [BASELINE_URL] : [])]) {
+  for (const baseURL of [sharedServer.url, ...(BASELINE_URL ? [BASELINE_URL] : [])]) {
     const { reader, roomIds } = await createReadRooms(baseURL, 2);
     const page = await visit(reader, `/r/${roomIds[0]}`, { ...WINDOW, baseURL });
     servers.push({ baseURL, roomIds, costs: [] as ChangeCost[], ...(await instrument(page)) });

@@ -1,11 +1,12 @@
-import type { Page } from "playwright-core";
-import { afterAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import { composer, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { asEditor, type EditorKind, outlineOf, preferEditor } from "../src/editor.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const LENGTH = 4_000;
 const WARM_UP_KEYS = 20;
 const PROSE = "The seedlings go into the north bed after the last frost, and we water them daily. ";
@@ -47,9 +48,10 @@ async function typeKeys(page: Page, keys: string): Promise<number[]> {
 }
 
 const browser = launchFullBrowser();
-afterAll(async () => (await browser).close());
+test.afterAll(async () => (await browser).close());
 
-test("cost of a key press in a long message", { timeout: 900_000 }, async () => {
+test("cost of a key press in a long message", async () => {
+  test.setTimeout(900_000);
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const memberIds = [ken.userId];
   const channel = await ann.api.createRoom({ roomType: "channel", name: "garden", memberIds });

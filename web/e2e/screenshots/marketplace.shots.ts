@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { onTestFinished, test } from "vitest";
 import { composer, message, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { Marketplace } from "../src/marketplace.js";
+import { onTestFinished, test } from "../src/test.js";
 
-test("the marketplace example", { timeout: 300_000 }, async () => {
+test("the marketplace example", async () => {
   const [shop, browser] = await Promise.all([Marketplace.create(), launchFullBrowser()]);
   onTestFinished(() => shop.close());
   onTestFinished(() => browser.close());

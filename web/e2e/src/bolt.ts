@@ -5,9 +5,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Bot, BotKeys, Message } from "@kodama/client";
 import { webApi } from "@slack/bolt";
-import { expect } from "vitest";
 import type { Account } from "./accounts.js";
 import { freePort } from "./ports.js";
+import { expect } from "./test.js";
 
 const EXAMPLE = join(import.meta.dirname, "../../../examples/slack/app.mjs");
 

@@ -1,11 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { KodamaApi, type NewBot } from "@kodama/client";
-import { inject } from "vitest";
 import { type Account, account, registeredInBrowser } from "./accounts.js";
+import { sharedServer } from "./shared-server.js";
 
 /** Creates a group of a new user and a new bot, by default on the shared server. */
 export async function botRoom(settings: Partial<NewBot> = {}, administrator?: Account) {
-  const admin = administrator ?? (await registeredInBrowser(inject("url"), inject("admin")));
+  const admin = administrator ?? (await registeredInBrowser(sharedServer.url, sharedServer.admin));
   const { baseUrl } = admin.api;
   const username = `bot-${randomUUID().slice(0, 8)}`;
   const { userId, token } = await admin.api.admin.bots.add({

@@ -1,4 +1,4 @@
-import type { Browser, Locator, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "@playwright/test";
 import { PASSWORD } from "./accounts.js";
 import { sharedBrowser } from "./chromium.js";
 import { BLANK_PATH, type ContextOptions, openPage } from "./contexts.js";

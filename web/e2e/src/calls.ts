@@ -1,7 +1,7 @@
-import type { Browser, Page } from "playwright-core";
-import { expect } from "vitest";
+import type { Browser, Page } from "@playwright/test";
 import { button, Visitor } from "./browser.js";
 import type { Credentials } from "./sessions.js";
+import { expect } from "./test.js";
 import { visitors } from "./visitors.js";
 import { installProbe, lowerMediaQuality, type PeerStats, readPeerStats } from "./webrtc-probe.js";
 

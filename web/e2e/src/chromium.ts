@@ -1,4 +1,4 @@
-import { type Browser, type BrowserContext, chromium } from "playwright-core";
+import { type Browser, type BrowserContext, chromium } from "@playwright/test";
 import { chromiumPath, headlessShellPath } from "./executables.js";
 
 const BASE_ARGS = [

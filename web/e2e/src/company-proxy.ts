@@ -4,10 +4,10 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished } from "vitest";
 import { WebSocketServer } from "ws";
 import { nginxPath } from "./executables.js";
 import { freePort } from "./ports.js";
+import { expect, onTestFinished } from "./test.js";
 
 /** How the proxy blocks WebSocket, or how it responds to a request without its cookie. */
 export type ProxyRule =

@@ -1,7 +1,7 @@
 // Creates browser contexts, and reuses them between tests. In a reused context, the renderer process
 // is running and the app's scripts are compiled, which saves a third of a page load's CPU time.
 
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from "@playwright/test";
 import { watchForBareText } from "../../testing/bare-text.js";
 import { sharedContexts, TIMEOUT_MS } from "./chromium.js";
 

@@ -1,4 +1,4 @@
-import type { Locator, Page } from "playwright-core";
+import type { Locator, Page } from "@playwright/test";
 
 /** The rich text editor, or the text area that a user can prefer. */
 export type EditorKind = "rich text" | "plain text";

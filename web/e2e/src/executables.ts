@@ -1,7 +1,6 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
-import type { TestContext } from "vitest";
 
 const PATH = (process.env["PATH"] ?? "").split(delimiter).filter(Boolean);
 const MACOS_BROWSERS = ["/Applications", join(homedir(), "Applications")].flatMap((folder) =>

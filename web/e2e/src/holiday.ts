@@ -1,7 +1,7 @@
 import type { NewRoom } from "@kodama/client";
-import { expect, vi } from "vitest";
 import { type Account, apiFor, type SendFrame, sendFrames } from "./accounts.js";
 import { API_KEY } from "./server.js";
+import { eventually, expect } from "./test.js";
 
 /** What a user finds after a week away. */
 export const HOLIDAY = {
@@ -130,5 +130,5 @@ function awaitStored({ api }: Account, messages: number): Promise<void> {
     const rest = nextCursor ? await count(nextCursor) : 0;
     return rooms.reduce((sum, { lastSeq }) => sum + lastSeq, rest);
   };
-  return vi.waitFor(async () => expect(await count()).toBe(messages), 60_000);
+  return eventually(async () => expect(await count()).toBe(messages));
 }

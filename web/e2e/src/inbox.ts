@@ -1,4 +1,4 @@
-import type { Page } from "playwright-core";
+import type { Page } from "@playwright/test";
 
 /** The rendered rows of the inbox or of Later. */
 export function rows(page: Page) {

@@ -1,4 +1,4 @@
-import type { Locator } from "playwright-core";
+import type { Locator } from "@playwright/test";
 
 /** Focuses a message as a keyboard user, so that its letter keys apply. */
 export async function navigateTo(message: Locator): Promise<void> {

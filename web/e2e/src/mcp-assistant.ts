@@ -18,8 +18,8 @@ import type {
   OAuthTokens,
 } from "@modelcontextprotocol/sdk/shared/auth.js";
 import type { FetchLike, Transport } from "@modelcontextprotocol/sdk/shared/transport.js";
-import { expect, onTestFinished } from "vitest";
 import { java } from "./server.js";
+import { expect, onTestFinished } from "./test.js";
 
 /** Starts an assistant's HTTPS site, with a client ID metadata document at `/client.json`. */
 export async function startAssistantSite() {

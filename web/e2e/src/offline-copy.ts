@@ -1,4 +1,4 @@
-import type { Page } from "playwright-core";
+import type { Page } from "@playwright/test";
 
 /** Returns all records of the offline copy as JSON, or an empty text if there are none. */
 export function storedText(page: Page): Promise<string> {

@@ -4,8 +4,8 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { vi } from "vitest";
 import { slapdPath } from "./executables.js";
+import { eventually } from "./test.js";
 
 export const BASE_DN = "dc=example,dc=com";
 
@@ -41,7 +41,7 @@ export async function startOpenLdap(
     await rm(folder, { recursive: true, force: true });
   };
   try {
-    await vi.waitFor(() => once(connect(port, "127.0.0.1").end(), "connect"), 60_000);
+    await eventually(() => once(connect(port, "127.0.0.1").end(), "connect"));
   } catch (error) {
     await stop();
     throw error;

@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { KodamaClient, TokenSession } from "@kodama/client";
-import { onTestFinished } from "vitest";
 import WebSocket from "ws";
 import type { Account } from "./accounts.js";
+import { onTestFinished } from "./test.js";
 
 /** Starts a client for one test, and records the texts that it receives. */
 export async function recordingClient(baseUrl: string, user: Account, send = fetch) {

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
+import type { Page } from "@playwright/test";
 import { account } from "./accounts.js";
 import { messageToolsReady } from "./browser.js";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import type { Locator, Page } from "playwright-core";
-import { expect } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { violations } from "./axe.js";
+import { expect } from "./test.js";
 
 /**
  * Returns the elements that overflow the screen without being clipped or scrollable, or that wrap

@@ -1,4 +1,4 @@
-import type { Page, Worker } from "playwright-core";
+import type { Page, Worker } from "@playwright/test";
 
 declare const registration: ServiceWorkerRegistration;
 declare const NotificationEvent: new (type: string, init: object) => Event;

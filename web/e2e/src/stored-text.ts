@@ -1,4 +1,4 @@
-import type { Locator } from "playwright-core";
+import type { Locator } from "@playwright/test";
 
 /** Returns all values in `localStorage`, `sessionStorage` and IndexedDB of an element's origin. */
 export function storedText(element: Locator): Promise<string> {

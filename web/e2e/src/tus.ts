@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { Upload, type UploadOptions } from "tus-js-client";
-import { expect, onTestFinished } from "vitest";
 import { account } from "./accounts.js";
+import { expect, onTestFinished } from "./test.js";
 
 interface Sent {
   readonly upload: Upload;

@@ -1,8 +1,9 @@
-import type { Page } from "playwright-core";
-import { afterEach, expect, inject } from "vitest";
+import type { Page } from "@playwright/test";
 import { Visitor } from "./browser.js";
 import type { ContextOptions } from "./contexts.js";
 import type { Credentials } from "./sessions.js";
+import { sharedServer } from "./shared-server.js";
+import { expect, test } from "./test.js";
 
 interface VisitorOptions extends ContextOptions {
   /** Additional Chromium flags. */
@@ -17,7 +18,7 @@ interface VisitorOptions extends ContextOptions {
  */
 export function visitors({ args, expectedErrors, ...common }: VisitorOptions = {}) {
   const opened: Visitor[] = [];
-  afterEach(() => {
+  test.afterEach(() => {
     const errors = opened.splice(0).flatMap(({ consoleErrors }) => consoleErrors);
     expect(errors.filter((error) => !expectedErrors?.test(error))).toEqual([]);
   });
@@ -26,7 +27,7 @@ export function visitors({ args, expectedErrors, ...common }: VisitorOptions = {
     path: string,
     options: ContextOptions = {},
   ): Promise<Page> => {
-    const { baseURL = inject("url"), ...rest } = options;
+    const { baseURL = sharedServer.url, ...rest } = options;
     const visitor = await Visitor.open(baseURL, { ...common, ...rest }, args);
     opened.push(visitor);
     await (user ? visitor.openSignedIn(user, path) : visitor.page.goto(path));

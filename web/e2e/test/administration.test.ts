@@ -1,4 +1,3 @@
-import { expect, onTestFinished, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
 import {
   button,
@@ -13,6 +12,7 @@ import { startIdentityProvider } from "../src/identity-provider.js";
 import { openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 test("an administrator secures a new server and offboards a user, using only the browser", async () => {
   const smtp = await startSmtpServer();

@@ -1,24 +1,24 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { button, composer, delivery } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors({ expectedErrors: /403|WebSocket/ });
 
 test("an API key restricts the networks and expires, and no message is lost", {
-  tags: "long",
-}, async (context) => {
+  tag: "@long",
+}, async () => {
   const server = await KodamaServer.start(
     "--log.audit=true",
     "--log.format=json",
     "--log.level=warn",
     "--network.api-keys=127.0.0.1",
   );
-  context.onTestFinished(() => server.close());
+  onTestFinished(() => server.close());
   const admin = await account(server.url, "Ada");
   const { roomId } = await direct(admin, await account(server.url, "Ken"));
   const page = await open(admin, "/manage/integrations/api-keys", { baseURL: server.url });

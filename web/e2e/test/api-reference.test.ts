@@ -1,8 +1,9 @@
-import { expect, inject, test } from "vitest";
 import { sharedBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 test("the API reference renders and sends requests without contacting another host", async () => {
-  const url = inject("url");
+  const url = sharedServer.url;
   const browser = await sharedBrowser();
   const page = await browser.newPage({ baseURL: url });
   page.setDefaultTimeout(60_000);

@@ -1,6 +1,5 @@
 import { brotliCompressSync } from "node:zlib";
-import type { Request } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Request } from "@playwright/test";
 import { account, direct, sendMany, stored } from "../src/accounts.js";
 import {
   composer,
@@ -14,8 +13,10 @@ import {
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { rows } from "../src/inbox.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 /** The budget of compressed JavaScript before the first page is usable. */
 const MAX_SCRIPT_BYTES = 250_000;
 const MAX_SETTINGS_SCRIPTS = 14;
@@ -59,53 +60,55 @@ async function largestLanguage(): Promise<string> {
   return sizes.reduce((a, b) => (a.bytes > b.bytes ? a : b)).tag;
 }
 
-test.each([
+for (const [screen, choice] of [
   ["conversation", "en"],
   ["conversation", "largest"],
   ["inbox", "largest"],
-])("loads at most 250 KB of scripts until the %s is usable (%s)", async (screen, choice) => {
-  const language = choice === "largest" ? await largestLanguage() : choice;
-  const isInbox = screen === "inbox";
-  // Load everything over the network, without the HTTP cache or the service worker.
-  const { page, path } = await signedIn(NEW_CONTEXT, isInbox);
-  await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
-  const devtools = await page.context().newCDPSession(page);
-  await devtools.send("Network.enable");
-  await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
-  // The editor loads when the page is idle, and the page must be usable without it.
-  await page.addInitScript(() => Object.assign(globalThis, { requestIdleCallback: () => 0 }));
-  const scripts: Request[] = [];
-  const calls: string[] = [];
-  page.on("requestfinished", (request) => {
-    if (request.resourceType() === "script") {
-      scripts.push(request);
-    } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
-      calls.push(request.url());
+] as const) {
+  test(`loads at most 250 KB of scripts until the ${screen} is usable (${choice})`, async () => {
+    const language = choice === "largest" ? await largestLanguage() : choice;
+    const isInbox = screen === "inbox";
+    // Load everything over the network, without the HTTP cache or the service worker.
+    const { page, path } = await signedIn(NEW_CONTEXT, isInbox);
+    await page.addInitScript((value) => localStorage.setItem("kodama.language", value), language);
+    const devtools = await page.context().newCDPSession(page);
+    await devtools.send("Network.enable");
+    await devtools.send("Network.setCacheDisabled", { cacheDisabled: true });
+    // The editor loads when the page is idle, and the page must be usable without it.
+    await page.addInitScript(() => Object.assign(globalThis, { requestIdleCallback: () => 0 }));
+    const scripts: Request[] = [];
+    const calls: string[] = [];
+    page.on("requestfinished", (request) => {
+      if (request.resourceType() === "script") {
+        scripts.push(request);
+      } else if (request.url().includes(`/rooms${path.slice(2)}`)) {
+        calls.push(request.url());
+      }
+    });
+
+    await page.goto(isInbox ? "/" : path);
+    await (isInbox ? rows(page).getByText("Here we are") : message(page, "Here we are")).waitFor();
+    const control = isInbox ? "[role=radiogroup]" : "[data-composer] textarea";
+    await page.locator(`html[lang=${language}] ${control}`).waitFor();
+    if (!isInbox) {
+      await page.locator("#main[data-message-tools]").waitFor({ state: "attached" });
     }
+
+    const sizes = await Promise.all(scripts.map((script) => script.sizes()));
+    const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
+    const lengths = await Promise.all(
+      scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
+    );
+    const unpacked = lengths.reduce((sum, length) => sum + length, 0);
+    expect(scripts.length).toBeGreaterThan(0);
+    // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
+    expect(unpacked).toBeGreaterThan(2 * bytes);
+    expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
+    // Prefetched requests are not repeated.
+    expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(isInbox ? 0 : 1);
+    await page.context().close();
   });
-
-  await page.goto(isInbox ? "/" : path);
-  await (isInbox ? rows(page).getByText("Here we are") : message(page, "Here we are")).waitFor();
-  const control = isInbox ? "[role=radiogroup]" : "[data-composer] textarea";
-  await page.locator(`html[lang=${language}] ${control}`).waitFor();
-  if (!isInbox) {
-    await page.locator("#main[data-message-tools]").waitFor({ state: "attached" });
-  }
-
-  const sizes = await Promise.all(scripts.map((script) => script.sizes()));
-  const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);
-  const lengths = await Promise.all(
-    scripts.map(async (script) => (await (await script.response())?.body())?.length ?? 0),
-  );
-  const unpacked = lengths.reduce((sum, length) => sum + length, 0);
-  expect(scripts.length).toBeGreaterThan(0);
-  // The two sizes would be equal if the scripts were uncompressed or not measured on the wire.
-  expect(unpacked).toBeGreaterThan(2 * bytes);
-  expect(bytes).toBeLessThanOrEqual(MAX_SCRIPT_BYTES);
-  // Prefetched requests are not repeated.
-  expect(calls.filter((url) => url.includes("/messages?"))).toHaveLength(isInbox ? 0 : 1);
-  await page.context().close();
-});
+}
 
 test("groups the lazy scripts by page", async () => {
   const { page } = await conversation(NEW_CONTEXT);

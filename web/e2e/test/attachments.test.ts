@@ -1,5 +1,4 @@
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
@@ -12,11 +11,13 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("sends an image and a document to another user, and deletes them", {
-  tags: "journey",
+  tag: "@journey",
 }, async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];
   const { roomId } = await direct(ann, ken);

@@ -1,12 +1,13 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, inject, test } from "vitest";
 import { account, direct, PASSWORD } from "../src/accounts.js";
 import { composer, delivery, sendMessage } from "../src/browser.js";
 import { launchWithProfile } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("signs in and chats in a browser that blocks cookies", async () => {
   const ann = await account(url, "Ann");

@@ -1,11 +1,12 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, inject, onTestFinished, test } from "vitest";
 import { botRoom } from "../src/bot-room.js";
 import { button, composer } from "../src/browser.js";
 import { CONTROLS } from "../src/sample-blocks.js";
 import { checkScreen, expectLoaded } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();
@@ -24,7 +25,7 @@ async function recordingBot() {
   const { token, ...room } = await botRoom({ protocol: "slack", url });
   const channel = `C${BigInt(room.roomId).toString(36).toUpperCase().padStart(10, "0")}`;
   const call = async (method: string, fields: object) => {
-    const response = await fetch(`${inject("url")}/slack/api/${method}`, {
+    const response = await fetch(`${sharedServer.url}/slack/api/${method}`, {
       method: "POST",
       headers: { Authorization: `Bearer xoxb-${token}`, "Content-Type": "application/json" },
       body: JSON.stringify({ channel, ...fields }),

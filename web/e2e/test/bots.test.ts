@@ -1,14 +1,15 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, inject, onTestFinished, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { botRoom } from "../src/bot-room.js";
 import { composer, delivery, message, sendMessage, textIn, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 interface Call {
   readonly type: "command" | "button";
@@ -47,7 +48,7 @@ async function startBot(): Promise<string> {
 }
 
 test("a bot handles slash commands and button presses", async () => {
-  const admin = await registeredInBrowser(url, inject("admin"));
+  const admin = await registeredInBrowser(url, sharedServer.admin);
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
@@ -130,7 +131,7 @@ test("an administrator sets up a Slack bot and sees its unsupported methods", as
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   const dialog = page.getByRole("dialog");
-  await visitor.openSignedIn({ username: inject("admin") }, "/manage/integrations");
+  await visitor.openSignedIn({ username: sharedServer.admin }, "/manage/integrations");
   await page.getByRole("button", { name: "Add a bot" }).click();
   await dialog.getByLabel("Display name").fill("Standup");
   await dialog.getByLabel("Username").fill("standup-form");

@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
@@ -10,9 +9,11 @@ import {
   sidebar,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { translate } from "../src/translator.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("keeps working correctly while the browser translates the page", async () => {
   const ann = await account(url, "Ann");

@@ -1,12 +1,13 @@
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../src/accounts.js";
 import { button, composer, NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
 import { sharedBrowser } from "../src/chromium.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = callers();
 
 async function directRoom() {

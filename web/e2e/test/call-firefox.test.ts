@@ -1,4 +1,3 @@
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Account } from "../src/accounts.js";
 import {
   answerCall,
@@ -9,16 +8,15 @@ import {
   startCall,
   turnOnCamera,
 } from "../src/calls.js";
-import { missingPrograms } from "../src/executables.js";
+import { skipIfMissing } from "../src/executables.js";
 import { RELAY_FLAGS, startCoturn } from "../src/network/coturn.js";
 import { Firefox } from "../src/network/firefox.js";
 import type { Host } from "../src/network/host.js";
 import { callScenario } from "../src/network/scenario.js";
 import { KodamaServer } from "../src/server.js";
 import { createSession, storeSession } from "../src/sessions.js";
+import { expect, test } from "../src/test.js";
 import { installProbe } from "../src/webrtc-probe.js";
-
-const skip = missingPrograms("namespaces", "coturn", "firefox").length > 0;
 
 /** The peer with the lower random id makes the offers. Runs in the page. */
 function chooseRole(isOfferer: boolean): void {
@@ -29,14 +27,15 @@ function chooseRole(isOfferer: boolean): void {
   };
 }
 
-describe("calls between Firefox and Chromium", { tags: ["long"], skip }, () => {
+test.describe("calls between Firefox and Chromium", { tag: "@long" }, () => {
+  skipIfMissing("namespaces", "coturn", "firefox");
   let server: KodamaServer;
 
-  beforeAll(async () => {
+  test.beforeAll(async () => {
     server = await KodamaServer.start(...RELAY_FLAGS);
   });
 
-  afterAll(() => server?.close());
+  test.afterAll(() => server?.close());
 
   async function openFirefox(user: Account, host: Host, roomId: string): Promise<Firefox> {
     const firefox = await Firefox.launch(host);
@@ -47,14 +46,13 @@ describe("calls between Firefox and Chromium", { tags: ["long"], skip }, () => {
     return firefox;
   }
 
-  test.each([
+  for (const { caller, route } of [
     { caller: "Firefox", route: "host" },
     { caller: "Chromium", route: "host" },
     { caller: "Firefox", route: "relay" },
     { caller: "Chromium", route: "relay" },
-  ])(
-    "$caller calls over $route candidates, and Firefox changes its network",
-    async ({ caller, route }) => {
+  ]) {
+    test(`${caller} calls over ${route} candidates, and Firefox changes its network`, async () => {
       const { network, ann, ken, roomId, open } = await callScenario(server.url);
       await startCoturn(network, { behindNat: true });
       const here = await network.addLan();
@@ -95,6 +93,6 @@ describe("calls between Firefox and Chromium", { tags: ["long"], skip }, () => {
 
       await firefox.click("Leave call");
       await callBar(chromium).waitFor({ state: "detached" });
-    },
-  );
+    });
+  }
 });

@@ -1,5 +1,4 @@
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import {
   button,
@@ -24,8 +23,10 @@ import {
   turnOnCamera,
 } from "../src/calls.js";
 import { checkScreen, overflowing } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = callers();
 
 async function directRoom() {

@@ -1,5 +1,4 @@
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import { button, WITH_SERVICE_WORKER } from "../src/browser.js";
 import {
@@ -17,8 +16,10 @@ import {
   startCall,
   turnOnCamera,
 } from "../src/calls.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = callers();
 const openInFullQuality = callers({ fullQuality: true });
 

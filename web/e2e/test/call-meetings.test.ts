@@ -1,5 +1,4 @@
-import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import { button, message, openDetails } from "../src/browser.js";
 import {
@@ -13,16 +12,17 @@ import {
 } from "../src/calls.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, test } from "../src/test.js";
 
 const open = callers();
 let server: KodamaServer;
 let admin: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start("--calls.max-participants=2");
   admin = await account(server.url, "Ada");
 });
-afterAll(() => server?.close());
+test.afterAll(() => server?.close());
 
 test("an administrator sets and removes the meeting link template", async () => {
   const page = await open(admin, "/manage", { baseURL: server.url });

@@ -1,7 +1,6 @@
 import { createHmac } from "node:crypto";
 import type { IceServer } from "@kodama/client";
-import type { Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import { button, Visitor } from "../src/browser.js";
 import {
@@ -12,7 +11,7 @@ import {
   peerStats,
   turnOnCamera,
 } from "../src/calls.js";
-import { missingPrograms } from "../src/executables.js";
+import { skipIfMissing } from "../src/executables.js";
 import { launchChromium } from "../src/network/browsers.js";
 import {
   type CoturnOptions,
@@ -26,6 +25,8 @@ import { Network, PUBLIC_PREFIX } from "../src/network/network.js";
 import { callScenario } from "../src/network/scenario.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer, TURN_SECRET } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const visit = visitors();
@@ -47,21 +48,22 @@ async function expectResults(page: Page, ...patterns: RegExp[]): Promise<void> {
 }
 
 test("without a relay, the test explains how to set one up", async () => {
-  const page = await visit({ username: inject("admin") }, "/manage");
+  const page = await visit({ username: sharedServer.admin }, "/manage");
   await expectResults(page, /No relay is configured.*calls\.turn-urls/);
   await checkScreen(page, "relay-off");
 });
 
-describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls across NATs", () => {
+test.describe("calls across NATs", () => {
+  skipIfMissing("namespaces", "coturn");
   let server: KodamaServer;
   let admin: Account;
 
-  beforeAll(async () => {
+  test.beforeAll(async () => {
     server = await KodamaServer.start(...RELAY_FLAGS);
     admin = await account(server.url, "Ada");
   });
 
-  afterAll(() => server?.close());
+  test.afterAll(() => server?.close());
 
   test("relays audio and video between symmetric NATs", async () => {
     const { network, ann, ken, open } = await callScenario(server.url);
@@ -126,7 +128,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     expect(after?.iceUfrag).not.toBe(before?.iceUfrag);
   });
 
-  describe("the relay test", () => {
+  test.describe("the relay test", () => {
     async function openBehindNat(options: CoturnOptions) {
       const network = await Network.create();
       onTestFinished(() => network.close());
@@ -172,7 +174,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     });
   });
 
-  describe("the shipped coturn configuration", () => {
+  test.describe("the shipped coturn configuration", () => {
     const PUBLIC_PEER = `${PUBLIC_PREFIX}.3`;
     const PRIVATE_PEERS = ["127.0.0.2", "10.1.2.3", "172.31.2.3", "192.168.2.3", "100.64.2.3"];
     const ECHOED = /tot_recv_msgs=1\b/;
@@ -180,7 +182,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
     let client: Host;
     let issued: Partial<IceServer> | undefined;
 
-    beforeAll(async () => {
+    test.beforeAll(async () => {
       network = await Network.create();
       const relay = await startCoturn(network);
       client = (await network.addLan()).computer;
@@ -197,7 +199,7 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
       issued = (await admin.api.admin.callRelay()).iceServers.find(({ username }) => username);
     });
 
-    afterAll(() => network?.close());
+    test.afterAll(() => network?.close());
 
     /** Sends one packet through the relay to an echo server, and returns the client's log. */
     function echo(peer: string, credentials = issued): Promise<string> {
@@ -214,9 +216,11 @@ describe.skipIf(missingPrograms("namespaces", "coturn").length > 0)("calls acros
       expect(await echo(PUBLIC_PEER)).toMatch(ECHOED);
     });
 
-    test.each(PRIVATE_PEERS)("refuses to relay to %s", async (peer) => {
-      expect(await echo(peer)).toContain("error 403");
-    });
+    for (const peer of PRIVATE_PEERS) {
+      test(`refuses to relay to ${peer}`, async () => {
+        expect(await echo(peer)).toContain("error 403");
+      });
+    }
 
     test("refuses expired credentials", async () => {
       const username = String(issued?.username);

@@ -1,5 +1,4 @@
-import type { Browser } from "playwright-core";
-import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import type { Browser } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import { button, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { CALL_ARGS, expectMedia, incomingCall, openCaller, startCall } from "../src/calls.js";
@@ -12,18 +11,20 @@ import {
   shown,
   subscribeLocally,
 } from "../src/service-worker.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let browser: Browser;
 let service: PushService;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await sharedFullBrowser(CALL_ARGS);
 });
-beforeEach(async () => {
+test.beforeEach(async () => {
   service = await PushService.start();
 });
-afterEach(() => service.close());
+test.afterEach(() => service.close());
 
 /** Ann turns on notifications, and Ken calls her. */
 async function ring(app: "open" | "closed") {
@@ -56,20 +57,22 @@ async function ring(app: "open" | "closed") {
   return { roomId, page, worker, caller, receive };
 }
 
-test.each(["closed", "open"] as const)("Answer joins the call while the app is %s", async (app) => {
-  const { roomId, page, worker, caller, receive } = await ring(app);
-  if (app === "open") {
-    await incomingCall(page).waitFor();
-  }
+for (const app of ["closed", "open"] as const) {
+  test(`Answer joins the call while the app is ${app}`, async () => {
+    const { roomId, page, worker, caller, receive } = await ring(app);
+    if (app === "open") {
+      await incomingCall(page).waitFor();
+    }
 
-  await dispatch(worker, "notificationclick", { action: "answer" });
-  if (app === "closed") {
-    await page.goto(`/r/${roomId}`); // Only a real click lets the worker open the window.
-  }
+    await dispatch(worker, "notificationclick", { action: "answer" });
+    if (app === "closed") {
+      await page.goto(`/r/${roomId}`); // Only a real click lets the worker open the window.
+    }
 
-  await expectMedia(caller, "audioEnergy");
-  expect(await receive()).toMatchObject({ kind: "call_stop", reason: "answered" });
-});
+    await expectMedia(caller, "audioEnergy");
+    expect(await receive()).toMatchObject({ kind: "call_stop", reason: "answered" });
+  });
+}
 
 test("Decline stops the ringing with no page open, and the missed call notifies", async () => {
   const { worker, caller, receive } = await ring("closed");

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Route } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Route } from "@playwright/test";
 import WebSocket from "ws";
 import { account, direct } from "../src/accounts.js";
 import {
@@ -16,10 +15,12 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
-test("two users register, find each other and chat", { tags: "journey" }, async () => {
+test("two users register, find each other and chat", { tag: "@journey" }, async () => {
   const ann = await Visitor.open(url, WITH_SERVICE_WORKER);
   const ken = await Visitor.open(url);
   const run = randomUUID().slice(0, 8);

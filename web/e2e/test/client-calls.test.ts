@@ -2,21 +2,22 @@
 
 import { readFileSync } from "node:fs";
 import { type CallSignal, KodamaClient, TokenSession } from "@kodama/client";
-import type { Browser } from "playwright-core";
-import { beforeAll, expect, inject, onTestFinished, test } from "vitest";
+import type { Browser } from "@playwright/test";
 import WebSocket from "ws";
 import { type Account, account, direct } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { CALL_ARGS, expectMedia } from "../src/calls.js";
 import { sharedBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { installProbe } from "../src/webrtc-probe.js";
 
-const baseUrl = inject("url");
+const baseUrl = sharedServer.url;
 const MANUAL = new URL("../../../docs/develop/calls.md", import.meta.url);
 
 let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await sharedBrowser(CALL_ARGS);
 });
 

@@ -2,13 +2,14 @@
 
 import { randomUUID } from "node:crypto";
 import { KodamaClient, TokenSession } from "@kodama/client";
-import { expect, inject, onTestFinished, test } from "vitest";
 import WebSocket from "ws";
 import { account } from "../src/accounts.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 /** Returns a room of two users, and Bob's connected client. */
 async function connectedRoom() {
-  const baseUrl = inject("url");
+  const baseUrl = sharedServer.url;
   const [ann, bob] = await Promise.all([account(baseUrl, "Ann"), account(baseUrl, "Bob")]);
   const { roomId } = await ann.api.createRoom({ roomType: "group", memberIds: [bob.userId] });
   const client = new KodamaClient({

@@ -6,19 +6,19 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { KodamaClient, TokenSession } from "@kodama/client";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import WebSocket from "ws";
 import { type Account, account, direct } from "../src/accounts.js";
 import { API_KEY, KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 let server: KodamaServer;
 let ann: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start();
   ann = await account(server.url, "Ann"); // The first user is the administrator.
 });
-afterAll(async () => {
+test.afterAll(async () => {
   await server?.close();
 });
 

@@ -3,11 +3,12 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 async function chatInBareRuntime(...flags: string[]): Promise<unknown> {
-  const url = inject("url");
+  const url = sharedServer.url;
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ann, ken);
   await sendMany(url, ann, roomId, ["Hello"]);

@@ -1,5 +1,4 @@
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
+import type { Browser, Page } from "@playwright/test";
 import { type Account, account, direct, registeredInBrowser, stored } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
 import { connectNow, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
@@ -20,6 +19,7 @@ import { KodamaCluster } from "../src/cluster.js";
 import { startCompanyProxy } from "../src/company-proxy.js";
 import { missingPrograms, skipIfMissing } from "../src/executables.js";
 import { recordingClient } from "../src/recording-client.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { installProbe, lowerMediaQuality } from "../src/webrtc-probe.js";
 
 const LOST = "Connection lost";
@@ -28,7 +28,8 @@ let cluster: KodamaCluster;
 let browser: Browser;
 let admin: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
+  test.setTimeout(600_000);
   if (missingPrograms(...PROGRAMS).length === 0) {
     browser = await sharedBrowser(CALL_ARGS);
     cluster = await KodamaCluster.start();
@@ -36,11 +37,11 @@ beforeAll(async () => {
     const { username } = await account(cluster.apiUrl(), "Ada");
     admin = await registeredInBrowser(cluster.url, username);
   }
-}, 600_000);
+});
 
-beforeEach((context) => skipIfMissing(context, ...PROGRAMS));
+test.beforeEach(() => skipIfMissing(...PROGRAMS));
 
-afterAll(async () => {
+test.afterAll(async () => {
   await cluster?.close();
 });
 
@@ -200,9 +201,8 @@ test("polls through both gateways without sticky sessions", async () => {
   expect([...statuses]).toEqual([200]);
 });
 
-test("delivers a conversation exactly once and in order while each gateway crashes", {
-  timeout: 600_000,
-}, async () => {
+test("delivers a conversation exactly once and in order while each gateway crashes", async () => {
+  test.setTimeout(600_000);
   const ann = await account(cluster.url, "Ann");
   const ken = await account(cluster.url, "Ken");
   const { roomId } = await direct(ann, ken);

@@ -1,4 +1,3 @@
-import { beforeEach, expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import {
   button,
@@ -17,20 +16,21 @@ import { skipIfMissing } from "../src/executables.js";
 import { recordingClient } from "../src/recording-client.js";
 import { checkScreen } from "../src/screens.js";
 import { serviceWorkerOf } from "../src/service-worker.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const TEXTS = Array.from({ length: 12 }, (_, i) => `木霊 ${i}\nsecond line`);
 
-beforeEach((context) => skipIfMissing(context, "nginx"));
+test.beforeEach(() => skipIfMissing("nginx"));
 
 async function setUp() {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   return { ann, ken, proxy: await startCompanyProxy(url) };
 }
 
-test.each(["reject", "strip", "hang", "drop-frames"] as const)(
-  "the client polls while the proxy blocks WebSocket (%s), and then returns to it",
-  async (rule) => {
+for (const rule of ["reject", "strip", "hang", "drop-frames"] as const) {
+  test(`the client polls while the proxy blocks WebSocket (${rule}), and then returns to it`, async () => {
     const { ann, ken, proxy } = await setUp();
     await proxy.enable(rule);
     const { client, texts, online } = await recordingClient(proxy.url, ann);
@@ -58,8 +58,8 @@ test.each(["reject", "strip", "hang", "drop-frames"] as const)(
     await expect.poll(() => online()?.transport).toBe("websocket");
     await expect.poll(() => texts).toEqual(["first", ...TEXTS]);
     await expect.poll(() => other.texts).toEqual(texts);
-  },
-);
+  });
+}
 
 test("polling keeps its session when every request is repeated after a lost response", async () => {
   const { ann, ken, proxy } = await setUp();

@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   button,
@@ -10,9 +9,11 @@ import {
   textIn,
 } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = visitors();
 
 test("the formatting toolbar and polls work by keyboard and fit a phone", async () => {

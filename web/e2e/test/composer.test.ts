@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import {
   button,
@@ -12,8 +11,10 @@ import {
   textIn,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 /** Opens a conversation and provides access to its stored messages. */
 async function conversation() {

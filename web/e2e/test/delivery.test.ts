@@ -1,8 +1,9 @@
-import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import { delivery, numberedMessages, sendMessage, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 for (const lost of ["send", "ack"] as const) {
   test(`should lose and repeat nothing when the page is reloaded before the ${lost} arrives`, async () => {

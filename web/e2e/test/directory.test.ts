@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { button, chooseFromMenu, closeDialog, sidebar } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
@@ -6,6 +5,8 @@ import { BASE_DN, startOpenLdap } from "../src/openldap.js";
 import { freePort } from "../src/ports.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
 import { API_KEY, KodamaServer } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();
@@ -14,7 +15,7 @@ const person = (uid: string, mail: string) =>
   `dn: uid=${uid},${BASE_DN}\nobjectClass: inetOrgPerson\ncn: ${uid}\nsn: ${uid}\nmail: ${mail}\nuserPassword: ${PASSWORD}`;
 
 test("without LDAP, the directory page shows a SCIM URL that works", async () => {
-  const page = await open({ username: inject("admin") }, "/manage/sign-in/directory");
+  const page = await open({ username: sharedServer.admin }, "/manage/sign-in/directory");
   await page.getByText("LDAP is not set up.").waitFor();
   await checkScreen(page, "directory-off");
   const base = await page.getByLabel("SCIM base URL").inputValue();
@@ -26,8 +27,8 @@ test("without LDAP, the directory page shows a SCIM URL that works", async () =>
   });
 });
 
-test("an administrator tests LDAP, syncs, and forces a sync that has stopped", async (context) => {
-  skipIfMissing(context, "slapd");
+test("an administrator tests LDAP, syncs, and forces a sync that has stopped", async () => {
+  skipIfMissing("slapd");
   const port = await freePort();
   const stop = await startOpenLdap(port, [
     person("ken sato", "ken@example.com"),
@@ -35,7 +36,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
     person("ren", "office@example.com"),
     `dn: cn=Sales,${BASE_DN}\nobjectClass: groupOfNames\nmember: uid=ken sato,${BASE_DN}`,
   ]);
-  context.onTestFinished(stop);
+  onTestFinished(stop);
   const server = await KodamaServer.start(
     `--ldap.url=ldap://127.0.0.1:${port}`,
     `--ldap.base-dn=${BASE_DN}`,
@@ -43,7 +44,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
     "--ldap.start-tls=false",
     "--ldap.sync.interval=0s",
   );
-  context.onTestFinished(() => server.close());
+  onTestFinished(() => server.close());
   const options = { baseURL: server.url };
   const admin = await account(server.url, "Ada");
   const page = await open(admin, "/manage", options);
@@ -75,7 +76,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await openAdminPage(page, "Sign-in", "Directory");
   await button(page, "Test connection").click();
   await page.getByRole("img", { name: "Failed" }).waitFor();
-  context.onTestFinished(await startOpenLdap(port, [person("noor", "noor@example.com")]));
+  onTestFinished(await startOpenLdap(port, [person("noor", "noor@example.com")]));
   await button(page, "Sync now").click();
   await lastSync.getByText("Stopped", { exact: true }).waitFor();
   await checkScreen(page, "directory-stopped");

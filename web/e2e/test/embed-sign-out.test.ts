@@ -1,14 +1,15 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account, apiFor, direct, stored } from "../src/accounts.js";
 import { NEW_CONTEXT, textIn, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
 import { storedText } from "../src/stored-text.js";
+import { expect, test } from "../src/test.js";
 
-const server = inject("url");
+const server = sharedServer.url;
 /** The application. It is on the server's site, so the widget shares the web app's storage. */
 const application = createServer((_, response) =>
   response
@@ -16,8 +17,8 @@ const application = createServer((_, response) =>
     .end(`<body><script src="${server}/embed/widget.js" data-token="/chat-token"></script>`),
 );
 
-beforeAll(() => once(application.listen(0, "127.0.0.1"), "listening"));
-afterAll(() => void application.close().closeAllConnections());
+test.beforeAll(() => once(application.listen(0, "127.0.0.1"), "listening"));
+test.afterAll(() => void application.close().closeAllConnections());
 
 const widget = (page: Page) => page.frameLocator("iframe.kodama-room");
 const input = (page: Page) =>
@@ -111,10 +112,12 @@ test("401 in a new tab signs the open tab out too", async () => {
   await expect.poll(() => storage(page)).not.toContain("secret");
 });
 
-test.each(["no user", "another user"])("a visit by %s deletes unsent work", async (next) => {
-  const { page, ann, endpoint } = await withUnsentWork();
-  Object.assign(endpoint, next === "no user" ? { status: 401 } : { body: ann.token });
-  await page.reload();
+for (const next of ["no user", "another user"]) {
+  test(`a visit by ${next} deletes unsent work`, async () => {
+    const { page, ann, endpoint } = await withUnsentWork();
+    Object.assign(endpoint, next === "no user" ? { status: 401 } : { body: ann.token });
+    await page.reload();
 
-  await expect.poll(() => storage(page)).not.toContain("secret");
-});
+    await expect.poll(() => storage(page)).not.toContain("secret");
+  });
+}

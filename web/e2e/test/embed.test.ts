@@ -4,21 +4,22 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { StreamWriter } from "@kodama/client";
-import type { FrameLocator, Route } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { FrameLocator, Route } from "@playwright/test";
 import { account, apiFor, direct, registeredInBrowser, sendMany, stored } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
 import { NEW_CONTEXT, textIn, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
 
 let application: ChildProcess;
 let url: string;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   application = spawn(process.execPath, [join(ROOT, "examples/embed/backend.mjs")], {
-    env: { KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0" },
+    env: { KODAMA_URL: sharedServer.url, KODAMA_KEY: API_KEY, PORT: "0" },
     stdio: ["ignore", "pipe", "inherit"],
   });
   [url] = await once(
@@ -26,7 +27,7 @@ beforeAll(async () => {
     "line",
   );
 });
-afterAll(async () => {
+test.afterAll(async () => {
   application.kill();
 });
 
@@ -48,7 +49,7 @@ async function openWidgetWith(attributes: string, token: string | TokenEndpoint)
   await page.goto("/");
   await page.setContent(
     `<body><script>addEventListener("kodama-unread", ({ detail }) => (document.title = detail.count))</script>
-     <script src="${inject("url")}/embed/widget.js" ${attributes} data-token="/chat-token"></script>`,
+     <script src="${sharedServer.url}/embed/widget.js" ${attributes} data-token="/chat-token"></script>`,
   );
   const room = page.frameLocator("iframe.kodama-room");
   return { page, room };
@@ -122,7 +123,7 @@ test("the widget reports a message, and blocks and unblocks its author", async (
   await room.getByLabel("Reason").fill("Fraud in the widget");
   await room.getByRole("button", { name: "Report", exact: true }).click();
   await room.getByText("The message was reported").waitFor();
-  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+  const admin = await registeredInBrowser(sharedServer.url, sharedServer.admin);
   expect((await admin.api.admin.reports.list()).reports).toContainEqual(
     expect.objectContaining({ content: "Pay me outside the shop", reason: "Fraud in the widget" }),
   );
@@ -138,7 +139,7 @@ test("the widget reports a message, and blocks and unblocks its author", async (
 });
 
 test("the widget explains slow mode and keeps the text in the input", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
@@ -157,7 +158,7 @@ test("the widget explains slow mode and keeps the text in the input", async () =
 });
 
 test("the widget shows a forward, votes and confirms in an announcement room", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await ann.api.createRoom({
     roomType: "group",
@@ -204,7 +205,7 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
 });
 
 test("the widget reads only the messages on screen, and keeps typed text", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const unread = async () => (await ken.api.room(roomId)).unread;
@@ -224,7 +225,7 @@ test("the widget reads only the messages on screen, and keeps typed text", async
 });
 
 test("the widget outlasts outages of the token endpoint, and reports a sign-out", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const { admin } = apiFor(server, API_KEY);
@@ -256,7 +257,7 @@ test("the widget outlasts outages of the token endpoint, and reports a sign-out"
 });
 
 test("without a room, the widget lists the user's rooms and reports the unread count", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const { page, room } = await openWidgetWith("", ken.token);
@@ -274,7 +275,7 @@ test("without a room, the widget lists the user's rooms and reports the unread c
 });
 
 test("the widget finds a managed room by its external ID", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const ken = await account(server, "Ken");
   const externalId = crypto.randomUUID();
   const { room } = await openWidgetWith(`data-external-id="${externalId}"`, ken.token);
@@ -288,7 +289,7 @@ test("the widget finds a managed room by its external ID", async () => {
 });
 
 test("the widget opens the unsent text that 0.4.0 kept", async () => {
-  const server = inject("url");
+  const server = sharedServer.url;
   const [ann, ken] = await Promise.all([account(server, "Ann"), account(server, "Ken")]);
   const { roomId } = await direct(ann, ken);
   const { page, room } = await openWidget(roomId, ken.token);

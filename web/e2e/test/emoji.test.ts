@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { composer, message, sendMessage, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("a new custom emoji reaches connected users until it is removed", async () => {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];

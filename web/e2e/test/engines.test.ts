@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { type Account, account, direct, PASSWORD, sendMany, stored } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { outlineOf } from "../src/editor.js";
@@ -8,8 +7,10 @@ import { type Engine, KEYS } from "../src/network/engine.js";
 import { Firefox } from "../src/network/firefox.js";
 import { isolatedHost } from "../src/network/isolatedHost.js";
 import { WebKit } from "../src/network/webkit.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const COMPOSER = "main [data-composer] .ProseMirror";
 const EDIT = "main article .ProseMirror";
 const THREAD = "[data-part=panel]";
@@ -89,13 +90,12 @@ test("writes and edits a formatted message in chromium", async () => {
   expect(visitor.consoleErrors).toEqual([]);
 });
 
-test.for([
+for (const [program, engine] of [
   ["webkit", WebKit],
   ["firefox", Firefox],
-] as const)(
-  "signs in, reads, sends a file, replies in a thread, formats a message and searches in %s",
-  async ([program, engine], context) => {
-    skipIfMissing(context, program, "namespaces");
+] as const) {
+  test(`signs in, reads, sends a file, replies in a thread, formats a message and searches in ${program}`, async () => {
+    skipIfMissing(program, "namespaces");
     const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
     const { roomId } = await direct(ken, ann);
     const history = Array.from({ length: 30 }, (_, index) => `Seed tray ${index + 1}`);
@@ -144,5 +144,5 @@ test.for([
     await browser.find("[data-row] mark", "spade");
 
     expect(await browser.evaluate(() => Reflect.get(window, "errors"))).toEqual([]);
-  },
-);
+  });
+}

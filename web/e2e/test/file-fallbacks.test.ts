@@ -1,12 +1,13 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, onTestFinished, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import { composer, message, sendMessage, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 async function openRoom(): Promise<Page> {
   const [ann, ken] = [await account(url, "Ann"), await account(url, "Ken")];

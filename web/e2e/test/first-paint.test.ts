@@ -1,10 +1,11 @@
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import { composer, message, sidebar, textIn, Visitor } from "../src/browser.js";
 import { storedText } from "../src/offline-copy.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 /** Opens a conversation in which Ann has read all of Ken's messages. */
 async function openConversation() {
@@ -54,12 +55,11 @@ function gate() {
   return { open, opened };
 }
 
-test.for([
+for (const [name, first] of [
   ["the rooms", ROOMS],
   ["the history", HISTORY],
-] as const)(
-  "should show what was there last until the server answers, and then what came in since: %s first",
-  async ([, first]) => {
+] as const) {
+  test(`should show what was there last until the server answers, and then what came in since: ${name} first`, async () => {
     const { ken, roomId, page } = await openConversation();
     const address = page.url();
     // Leave the page, because messages that arrive while it is open are read immediately.
@@ -76,5 +76,5 @@ test.for([
     await message(page, "h81").waitFor();
     await composer(page).pressSequentially("tence");
     expect(await textIn(composer(page))).toBe("half a sentence");
-  },
-);
+  });
+}

@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { delivery, message, sendMessage, sidebar, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("a room that is not shown gets no receipts, and is current when it is opened again", async () => {
   const ann = await account(url, "Ann");

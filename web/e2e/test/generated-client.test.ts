@@ -4,9 +4,10 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { JVM_OPTIONS, java } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
 const GENERATOR = "org.openapitools:openapi-generator-cli:7.27.0";
@@ -46,7 +47,7 @@ test("a client generated from the OpenAPI description compiles and sends a messa
     "example.ts",
   ]);
   const load = createRequire(`${folder}/`);
-  const url = inject("url");
+  const url = sharedServer.url;
   const { api, token } = await account(url, "Ann");
   const { roomId } = await api.createRoom({ roomType: "group", name: "Notes", memberIds: [] });
 

@@ -3,11 +3,12 @@ import { createRequire } from "node:module";
 import type { Block, Inline } from "@kodama/chat/markdown";
 import { parseMarkdown } from "@kodama/chat/markdown/parser";
 import type { Message } from "@kodama/client";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { message, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 interface Payload {
   readonly action?: string;
@@ -79,26 +80,28 @@ function nodesOf(content: string): readonly (Block | Inline)[] {
 const linksOf = (content: string) =>
   nodesOf(content).flatMap((node) => (node.kind === "link" ? [node.href] : []));
 
-test.for(SITES)("accepts all examples of %s as JSON and as a form, once", async (site) => {
-  const examples = examplesOf(site);
-  const room = await connect();
-  const contents = async () => (await room.newMessages()).map(({ content }) => content);
+for (const site of SITES) {
+  test(`accepts all examples of ${site} as JSON and as a form, once`, async () => {
+    const examples = examplesOf(site);
+    const room = await connect();
+    const contents = async () => (await room.newMessages()).map(({ content }) => content);
 
-  for (const { event, payload, id } of examples) {
-    await room.deliver(event, payload, id);
-  }
-  const fromJson = await contents();
-  for (const { event, payload } of examples) {
-    await room.deliver(event, payload, randomUUID(), true);
-  }
-  expect(fromJson).not.toEqual([]);
-  expect(await contents()).toEqual(fromJson);
+    for (const { event, payload, id } of examples) {
+      await room.deliver(event, payload, id);
+    }
+    const fromJson = await contents();
+    for (const { event, payload } of examples) {
+      await room.deliver(event, payload, randomUUID(), true);
+    }
+    expect(fromJson).not.toEqual([]);
+    expect(await contents()).toEqual(fromJson);
 
-  for (const { event, payload, id } of examples) {
-    await room.deliver(event, payload, id);
-  }
-  expect(await contents()).toEqual([]);
-});
+    for (const { event, payload, id } of examples) {
+      await room.deliver(event, payload, id);
+    }
+    expect(await contents()).toEqual([]);
+  });
+}
 
 test("names the actor and the repository, and has a link", async () => {
   const room = await connect();

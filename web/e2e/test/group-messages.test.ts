@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import {
   button,
@@ -12,8 +11,10 @@ import {
   switcher,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("a group message keeps its history private, and is found after the one-to-one conversation", async () => {
   const ann = await account(url, "Ann");

@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account, PASSWORD, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   button,
@@ -15,10 +14,12 @@ import {
   sidebar,
 } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
-const admin = await registeredInBrowser(url, inject("admin"));
+const url = sharedServer.url;
+const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
 
 test("an invited guest is marked, and is offered only what guests may do", async () => {

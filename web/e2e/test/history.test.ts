@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import {
   delivery,
@@ -12,6 +11,7 @@ import {
   Visitor,
 } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
+import { eventually, expect, test } from "../src/test.js";
 
 const COUNT = 10_000;
 /**
@@ -25,7 +25,7 @@ let ann: Account;
 let ken: Account;
 let roomId: string;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   // Not the shared server: indexing these messages would delay the searches of other tests.
   server = await KodamaServer.start();
   url = server.url;
@@ -34,14 +34,11 @@ beforeAll(async () => {
   ({ roomId } = await direct(ann, ken));
   const contents = Array.from({ length: COUNT }, (_, i) => content(i + 1));
   await sendMany(url, ann, roomId, contents);
-  await vi.waitFor(async () => expect((await ann.api.room(roomId)).lastSeq).toBe(COUNT), {
-    timeout: 120_000,
-    interval: 100,
-  });
+  await eventually(async () => expect((await ann.api.room(roomId)).lastSeq).toBe(COUNT), 120_000);
   // The app does the same for messages that the user sends.
   await ann.api.markRead(roomId, COUNT);
 });
-afterAll(() => server.close());
+test.afterAll(() => server.close());
 
 /** Realistic, varying lengths, so that row heights must be measured. */
 function content(n: number): string {

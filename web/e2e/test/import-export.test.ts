@@ -1,18 +1,19 @@
-import { expect, inject, test } from "vitest";
 import { registeredInBrowser } from "../src/accounts.js";
 import { Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { openAdminPage } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 const CONVERSATION =
   "[LINE] Chat history with Yuzu\n\nMon, 05/11/2026\n9:02PM\tYuzu\tHi\n9:03PM\tMaru\tHello\n";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("exports all conversations with progress, then previews an import and runs it", async () => {
   const here = await Visitor.open(url, WITH_SERVICE_WORKER);
   const { page } = here;
   await here.openSignedIn(
-    await registeredInBrowser(url, inject("admin")),
+    await registeredInBrowser(url, sharedServer.admin),
     "/manage/import-export/export",
   );
   await page.getByRole("radio", { name: "HTML" }).click();

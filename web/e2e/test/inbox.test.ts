@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, onTestFinished, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import {
   button,
@@ -16,6 +15,8 @@ import { createHolidayData, HOLIDAY } from "../src/holiday.js";
 import { openRow, rows } from "../src/inbox.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 const MAX_ELEMENTS = 3_000;
@@ -98,7 +99,7 @@ test("the holiday data opens with two requests, stays small, and each group is c
 
 /** Ann has a direct message, a mention in Garden, and 60 messages in Shed. */
 async function backlog() {
-  const url = inject("url");
+  const url = sharedServer.url;
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const createRoom = async (name: string, contents: readonly string[]) => {
     const { roomId } = await ken.api.createRoom({

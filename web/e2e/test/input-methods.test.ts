@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import {
   composer,
@@ -10,8 +9,10 @@ import {
   Visitor,
 } from "../src/browser.js";
 import { navigateTo } from "../src/keyboard.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 /** The modifier bits of `Input.dispatchKeyEvent`. Windows reports AltGr as Ctrl and Alt. */
 const CTRL = 2;

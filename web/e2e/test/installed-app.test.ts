@@ -1,5 +1,4 @@
-import type { Browser, Page, Worker } from "playwright-core";
-import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import type { Browser, Page, Worker } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import {
   button,
@@ -21,18 +20,20 @@ import {
   shown,
   subscribeLocally,
 } from "../src/service-worker.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let browser: Browser;
 let service: PushService;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await sharedFullBrowser();
 });
-beforeEach(async () => {
+test.beforeEach(async () => {
   service = await PushService.start();
 });
-afterEach(() => service.close());
+test.afterEach(() => service.close());
 
 /** Ann turns on notifications and closes the app. */
 async function closedApp() {

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { account, PASSWORD } from "../src/accounts.js";
 import {
   composer,
@@ -12,8 +11,10 @@ import {
   textIn,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 /** Every element must be reachable within this many Tab presses. */
 const MAX_TABS = 40;
 

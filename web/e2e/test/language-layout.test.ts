@@ -1,11 +1,12 @@
-import type { Locator, Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, sendFrames } from "../src/accounts.js";
 import { message, searchField } from "../src/browser.js";
 import { clipped, overflowing } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = visitors();
 const ARABIC = "مرحبا بالجميع!";
 const ENGLISH = "Hello everyone!";
@@ -13,7 +14,7 @@ const ENGLISH = "Hello everyone!";
 let ann: Account;
 let room: string;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   ann = await account(url, "Ann");
   const layla = await account(url, "ليلى");
   const { roomId } = await ann.api.createRoom({
@@ -94,7 +95,10 @@ test("the main screens fit with longer texts and from right to left", async () =
   await expectFit(page, "[data-row] mark");
   await page.keyboard.press("Control+/");
   await expectFit(page, "[role=dialog] kbd");
-  await expectFit(await open({ username: inject("admin") }, "/manage/messages"), "[role=switch]");
+  await expectFit(
+    await open({ username: sharedServer.admin }, "/manage/messages"),
+    "[role=switch]",
+  );
 });
 
 test("Arabic mirrors the layout, and user text keeps its own direction", async () => {

@@ -1,11 +1,12 @@
-import { expect, inject, test } from "vitest";
 import arabic from "../../../locales/catalogs/ar.json" with { type: "json" };
 import polish from "../../../locales/catalogs/pl.json" with { type: "json" };
 import chinese from "../../../locales/catalogs/zh-Hant.json" with { type: "json" };
 import { account } from "../src/accounts.js";
 import { NEW_CONTEXT, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 function languagesOf(urls: readonly string[]): string[] {
   return [

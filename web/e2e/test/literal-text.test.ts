@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { composer, message, openSearch, searchField, textIn, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 async function group() {
   const [ken, aiko] = await Promise.all([account(url, "Ken"), account(url, "Aiko Mori")]);

@@ -2,18 +2,19 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import type { Page } from "playwright-core";
-import { afterEach, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { NEW_CONTEXT, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { skipIfMissing } from "../src/executables.js";
 import { API_KEY } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 /** The live event examples, started as a user would. */
 const EXAMPLES = join(import.meta.dirname, "../../../examples/live");
 
 let running: ChildProcess | undefined;
 
-afterEach(async () => {
+test.afterEach(async () => {
   if (running) {
     running.kill();
     await once(running, "exit");
@@ -24,7 +25,7 @@ afterEach(async () => {
 /** Starts an example and returns its URL. */
 async function start(name: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
   running = spawn(process.execPath, [join(EXAMPLES, name, "start.mjs")], {
-    env: { ...process.env, KODAMA_URL: inject("url"), KODAMA_KEY: API_KEY, PORT: "0", ...env },
+    env: { ...process.env, KODAMA_URL: sharedServer.url, KODAMA_KEY: API_KEY, PORT: "0", ...env },
     stdio: ["ignore", "pipe", "inherit"],
   });
   const lines = createInterface({ input: running.stdout as NodeJS.ReadableStream });
@@ -58,13 +59,13 @@ test("shows 500 prices and their changes", async () => {
   await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(0);
 });
 
-test("shows more than 100 price changes per second", { tags: "long" }, async () => {
+test("shows more than 100 price changes per second", { tag: "@long" }, async () => {
   const page = await visit(await start("prices"));
   await expect.poll(() => page.locator("#rate").textContent().then(Number)).toBeGreaterThan(100);
 });
 
-test("charts MQTT sensor readings and raises an alarm", async (context) => {
-  skipIfMissing(context, "mosquitto");
+test("charts MQTT sensor readings and raises an alarm", async () => {
+  skipIfMissing("mosquitto");
   const page = await visit(await start("sensors"));
   await expect.poll(() => page.locator("polyline").count()).toBe(3);
   await page

@@ -2,17 +2,17 @@ import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, expect, test } from "vitest";
 import { JAR_ARGS, java, KodamaServer } from "../src/server.js";
+import { expect, test } from "../src/test.js";
 
 const ROOT = join(import.meta.dirname, "../../..");
 
 let server: KodamaServer;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start();
-}, 180_000);
-afterAll(async () => {
+});
+test.afterAll(async () => {
   await server?.close();
 });
 

@@ -1,6 +1,5 @@
 import { UnauthorizedError } from "@modelcontextprotocol/sdk/client/auth.js";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test, vi } from "vitest";
+import type { Page } from "@playwright/test";
 import { account, PASSWORD } from "../src/accounts.js";
 import { authenticatorCode } from "../src/authenticator.js";
 import { button, WITH_SERVICE_WORKER } from "../src/browser.js";
@@ -8,16 +7,18 @@ import { startIdentityProvider } from "../src/identity-provider.js";
 import { requestAccess, startAssistantSite } from "../src/mcp-assistant.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const visit = visitors({ args: ["--ignore-certificate-errors"] });
 let site: Awaited<ReturnType<typeof startAssistantSite>>;
 let callback: string;
 /** A server with a base path and single sign-on, which may download from the site. */
 let nestedUrl: string;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   site = await startAssistantSite();
   callback = `${site.url}/callback`;
   const provider = await startIdentityProvider("mika");

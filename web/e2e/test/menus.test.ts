@@ -1,12 +1,13 @@
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { account, sendMany } from "../src/accounts.js";
 import { button, composer, message, messageToolsReady, sidebar } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 /** Also fails a test on a violation of the content security policy. */
 const open = visitors();
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
@@ -17,12 +16,14 @@ import {
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { navigateTo } from "../src/keyboard.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let ann: Account;
 let ken: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
 
@@ -64,9 +65,7 @@ async function choose(page: Page, text: string, name: string): Promise<void> {
   await page.getByRole("menuitem", { name }).click();
 }
 
-test("adds a reaction with one tap and shows who reacted", {
-  tags: "journey",
-}, async () => {
+test("adds a reaction with one tap and shows who reacted", { tag: "@journey" }, async () => {
   const roomId = await openConversation([ken, "Lunch at noon?"]);
   const [mine, theirs] = await both(roomId);
 
@@ -96,9 +95,7 @@ test("shows the actions of a message that was hovered before they loaded", async
   await act(page, "More").waitFor();
 });
 
-test("lets the author edit a message while keeping their draft", {
-  tags: "journey",
-}, async () => {
+test("lets the author edit a message while keeping their draft", { tag: "@journey" }, async () => {
   const roomId = await openConversation([ken, "When?"], [ann, "At nine"]);
   const [mine, theirs] = await both(roomId);
   const editor = mine.getByRole("textbox", { name: "Edit the message" });

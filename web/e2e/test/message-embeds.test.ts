@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { NewMessage } from "@kodama/client";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import {
   button,
@@ -15,14 +14,16 @@ import {
 import { makeRemindersDue } from "../src/database.js";
 import { skipIfMissing } from "../src/executables.js";
 import { checkScreen, expectLoaded } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let ann: Account;
 let ken: Account;
 let mei: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken, mei] = await Promise.all([
     account(url, "Ann"),
     account(url, "Ken"),
@@ -122,8 +123,8 @@ test("a forward copies text and files, and a link shows a message only to its re
   expect(await outsider.getByRole("log").getByText("The new logo").count()).toBe(1);
 });
 
-test("a due reminder stays on the page until it is opened", async (context) => {
-  skipIfMissing(context, "postgresql");
+test("a due reminder stays on the page until it is opened", async () => {
+  skipIfMissing("postgresql");
   const { roomId, path, send } = await group("Tasks");
   await send("Order the timber");
   const page = await open(mei, path);
@@ -137,7 +138,7 @@ test("a due reminder stays on the page until it is opened", async (context) => {
     .getByText("Reminder set for")
     .waitFor();
 
-  await makeRemindersDue(inject("dataDirectory"), mei.userId);
+  await makeRemindersDue(sharedServer.dataDirectory, mei.userId);
   const banner = page.getByRole("region", { name: "Reminder" });
   await banner.waitFor();
   await checkScreen(page, "reminder");

@@ -1,6 +1,7 @@
 import { join } from "node:path";
-import { afterAll, beforeAll, inject, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, onTestFinished, test } from "vitest";
 import { KodamaServer } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
 import { stubWindow } from "./model/globals.js";
 
 /*
@@ -17,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => restoreGlobals());
 
-async function start(seed: number, url = inject("url")) {
+async function start(seed: number, url = sharedServer.url) {
   // The app's modules use the window when they load.
   const { Simulation } = await import("./model/simulation.js");
   const simulation = await Simulation.start(url, seed);

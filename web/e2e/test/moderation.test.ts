@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   button,
@@ -16,10 +15,12 @@ import {
   textIn,
 } from "../src/browser.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
-const admin = await registeredInBrowser(url, inject("admin"));
+const url = sharedServer.url;
+const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
 
 /** Creates a channel that Ann owns and Ken is in. */
@@ -166,10 +167,8 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   expect(await textIn(composer(member))).toBe("Third");
 });
 
-test("a blocked word rejects a message and an edit, and both keep their text", async (context) => {
-  context.onTestFinished(
-    async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })),
-  );
+test("a blocked word rejects a message and an edit, and both keep their text", async () => {
+  onTestFinished(async () => void (await admin.api.admin.changeSettings({ blockedWords: [] })));
   const { ann, path } = await channel();
   const settings = await open(admin, "/manage/messages");
   await button(settings, "Edit words").click();

@@ -3,13 +3,13 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import { button, chooseForMessage, chooseFromMenu, closeDialog, message } from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
 import { checkScreen, expectLoaded, overflowing } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 let service: PushService;
@@ -18,7 +18,7 @@ let server: KodamaServer;
 let baseURL: string;
 let admin: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   service = await PushService.start();
   smtp = await startSmtpServer();
   server = await KodamaServer.start(
@@ -33,7 +33,7 @@ beforeAll(async () => {
   baseURL = server.url;
   admin = await account(baseURL, "Ada");
 });
-afterAll(() => {
+test.afterAll(() => {
   service.close();
   smtp.close();
   return server.close();
@@ -132,9 +132,8 @@ async function startSite(): Promise<string> {
 }
 
 // On the shared server, link previews would fetch the external URLs that other tests post.
-test.each(["room", "thread"])(
-  "a late link preview keeps the reading position in a %s",
-  async (place) => {
+for (const place of ["room", "thread"]) {
+  test(`a late link preview keeps the reading position in a ${place}`, async () => {
     const site = await startSite();
     const aya = await account(baseURL, "Aya");
     const { roomId } = await aya.api.createRoom({ roomType: "group", name: "Timber" });
@@ -177,8 +176,8 @@ test.each(["room", "thread"])(
     await checkScreen(page, `link-preview-${place}`);
     await chooseForMessage(page, "Line 10.", "Remove link previews");
     await preview.waitFor({ state: "detached" });
-  },
-);
+  });
+}
 
 test("a keyword reaches the inbox while notifications are paused", async () => {
   const [ann, ken] = await Promise.all([account(baseURL, "Ann"), account(baseURL, "Ken")]);

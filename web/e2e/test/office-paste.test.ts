@@ -1,13 +1,13 @@
-import { afterAll, beforeAll, describe, expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { composer, messages, Visitor } from "../src/browser.js";
 import { Desktop } from "../src/desktop/desktop.js";
 import { OfficeDocument } from "../src/desktop/libreoffice.js";
 import { asEditor, outlineOf } from "../src/editor.js";
-import { missingPrograms } from "../src/executables.js";
+import { skipIfMissing } from "../src/executables.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
-const skip = missingPrograms("namespaces", "desktop", "libreoffice").length > 0;
+const url = sharedServer.url;
 let desktop: Desktop;
 
 /** Pastes the clipboard and sends it. Composer and recipient must show the outline, and no file. */
@@ -37,16 +37,17 @@ function table(...rows: string[][]): string {
   return `table(${rows.map(row).join("")})`;
 }
 
-describe("pasting from LibreOffice", { tags: ["long"], skip }, () => {
-  beforeAll(async () => {
+test.describe("pasting from LibreOffice", { tag: "@long" }, () => {
+  skipIfMissing("namespaces", "desktop", "libreoffice");
+  test.beforeAll(async () => {
     desktop = await Desktop.create(url);
   });
-  afterAll(() => desktop?.close());
+  test.afterAll(() => desktop?.close());
 
-  describe("Writer", () => {
+  test.describe("Writer", () => {
     let writer: OfficeDocument;
 
-    beforeAll(async () => {
+    test.beforeAll(async () => {
       writer = await OfficeDocument.open(desktop, "report.fodt");
     });
 
@@ -71,10 +72,10 @@ describe("pasting from LibreOffice", { tags: ["long"], skip }, () => {
     });
   });
 
-  describe("Calc", () => {
+  test.describe("Calc", () => {
     let calc: OfficeDocument;
 
-    beforeAll(async () => {
+    test.beforeAll(async () => {
       calc = await OfficeDocument.open(desktop, "stock.fods");
     });
 

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Locator, Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   message,
@@ -14,8 +13,10 @@ import {
 import { BLANK_PATH, type ContextOptions } from "../src/contexts.js";
 import { openRow, rows } from "../src/inbox.js";
 import { storedText } from "../src/offline-copy.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const HOUR_MS = 3_600_000;
 const NOT_STORED = "This conversation is not available offline.";
 
@@ -63,7 +64,7 @@ test("shows rooms, lists and messages offline with an expired token, until reten
     `@${ann.username} fleeting question`,
   ]);
   await createRoom("Unopened", ["never seen", "preview"]);
-  await (await registeredInBrowser(url, inject("admin"))).api.setRetention(brief, 1);
+  await (await registeredInBrowser(url, sharedServer.admin)).api.setRetention(brief, 1);
   await ann.api.saveMessage((await ann.api.changes.message(long, 2)).messageId);
   await ann.api.threads.follow(brief, 1);
   await ken.api.sendMessage(brief, {

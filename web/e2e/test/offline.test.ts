@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
@@ -14,8 +13,10 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const NOT_LOADED = "This could not be loaded.";
 
 async function conversation(options: ContextOptions = WITH_SERVICE_WORKER) {

@@ -1,9 +1,10 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { composer, message, NEW_CONTEXT, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("a channel link opens a preview that follows the channel until it becomes private", async () => {
   const { api } = await account(url, "Owner");

@@ -1,10 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import { button, composer, message, sendMessage, textIn } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = visitors();
 
 test("a profile card creates no room, and the first message does", async () => {

@@ -5,12 +5,12 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { afterAll, beforeAll, expect, test } from "vitest";
 import { PASSWORD } from "../src/accounts.js";
 import { composer, message, NEW_CONTEXT, sendMessage, Visitor } from "../src/browser.js";
 import { nginxPath, skipIfMissing } from "../src/executables.js";
 import { freePort } from "../src/ports.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 /** The manual, from which administrators copy the proxy configuration. */
 const MANUAL = readFileSync(
@@ -21,13 +21,13 @@ const MANUAL = readFileSync(
 let folder: string;
 const running: ChildProcess[] = [];
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), "kodama-proxies-"));
   const key = ["-newkey", "rsa:2048", "-nodes", "-keyout", "key.pem"];
   const certificate = ["-x509", "-days", "2", "-subj", "/CN=localhost", "-out", "certificate.pem"];
   execFileSync("openssl", ["req", ...key, ...certificate], { cwd: folder, stdio: "ignore" });
 });
-afterAll(async () => {
+test.afterAll(async () => {
   await Promise.all(running.map((proxy) => proxy.kill("SIGTERM") && once(proxy, "exit")));
   await rm(folder, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
 });
@@ -131,8 +131,8 @@ async function use(server: KodamaServer, url: string, path = ""): Promise<void> 
   await page.context().close();
 }
 
-test("works behind Nginx as configured in the manual", async (context) => {
-  skipIfMissing(context, "nginx");
+test("works behind Nginx as configured in the manual", async () => {
+  skipIfMissing("nginx");
   const server = await KodamaServer.start(...BEHIND);
   try {
     await use(server, await nginx(server, copied("map $http_upgrade")));
@@ -141,8 +141,8 @@ test("works behind Nginx as configured in the manual", async (context) => {
   }
 });
 
-test("works behind Caddy as configured in the manual", async (context) => {
-  skipIfMissing(context, "caddy");
+test("works behind Caddy as configured in the manual", async () => {
+  skipIfMissing("caddy");
   const server = await KodamaServer.start(...BEHIND);
   try {
     await use(server, await caddy(server));
@@ -151,16 +151,16 @@ test("works behind Caddy as configured in the manual", async (context) => {
   }
 });
 
-test("redirects the bare subpath behind Caddy as configured in the manual", async (context) => {
-  skipIfMissing(context, "caddy");
+test("redirects the bare subpath behind Caddy as configured in the manual", async () => {
+  skipIfMissing("caddy");
   const server = await KodamaServer.start(...BEHIND, "--http.base-path", "/chat");
-  context.onTestFinished(() => server.close());
+  onTestFinished(() => server.close());
   const url = await caddy(server, "/chat");
   expect(String(execFileSync("curl", ["-ksfL", `${url}/chat`]))).toContain('data-base="/chat"');
 });
 
-test("works under a base path, whether or not the proxy strips it", async (context) => {
-  skipIfMissing(context, "nginx");
+test("works under a base path, whether or not the proxy strips it", async () => {
+  skipIfMissing("nginx");
   const server = await KodamaServer.start(...BEHIND, "--http.base-path", "/team/chat");
   try {
     const site = copied("map $http_upgrade");

@@ -1,5 +1,4 @@
-import type { Browser } from "playwright-core";
-import { afterEach, beforeAll, beforeEach, expect, inject, test } from "vitest";
+import type { Browser } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import { composer, message, openSettings, Visitor, WITH_SERVICE_WORKER } from "../src/browser.js";
 import { sharedFullBrowser } from "../src/chromium.js";
@@ -13,21 +12,23 @@ import {
   shown,
   subscribeLocally,
 } from "../src/service-worker.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let browser: Browser;
 let service: PushService;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await sharedFullBrowser();
 });
-beforeEach(async () => {
+test.beforeEach(async () => {
   service = await PushService.start();
 });
-afterEach(() => service.close());
+test.afterEach(() => service.close());
 
-test("shows a notification for a message received in the background, and opens it", async (context) => {
-  skipIfMissing(context, "postgresql");
+test("shows a notification for a message received in the background, and opens it", async () => {
+  skipIfMissing("postgresql");
   const ann = await account(url, "Ann");
   const ken = await account(url, "Ken");
   const { roomId } = await direct(ann, ken);
@@ -84,7 +85,7 @@ test("shows a notification for a message received in the background, and opens i
   await openSettings(page);
   const { messageId } = await ann.api.changes.message(roomId, 1);
   await ann.api.setReminder(messageId, new Date(Date.now() + 86_400_000).toISOString());
-  await makeRemindersDue(inject("dataDirectory"), ann.userId);
+  await makeRemindersDue(sharedServer.dataDirectory, ann.userId);
   await deliver(page, worker, service.decrypt((await service.next()).body));
   await expect.poll(() => shown(worker)).toHaveLength(1);
   await dispatch(worker, "notificationclick");

@@ -1,11 +1,12 @@
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account, PASSWORD } from "../src/accounts.js";
 import { authenticatorCode } from "../src/authenticator.js";
 import { button, closeDialog, sidebar, Visitor } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
 /** Shows a QR code in the settings, and returns its link. */

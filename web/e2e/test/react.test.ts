@@ -3,8 +3,7 @@ import { cp, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
-import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, apiFor, direct, sendMany, stored } from "../src/accounts.js";
 import { violationsInTheme } from "../src/axe.js";
 import {
@@ -19,14 +18,16 @@ import {
 import { EXAMPLE, Marketplace } from "../src/marketplace.js";
 import { API_KEY } from "../src/server.js";
 import { storedText } from "../src/stored-text.js";
+import { expect, test } from "../src/test.js";
 
 let shop: Marketplace;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
+  test.setTimeout(600_000);
   shop = await Marketplace.create();
   await shop.start();
-}, 600_000);
-afterAll(() => shop?.close());
+});
+test.afterAll(() => shop?.close());
 
 async function say(page: Page, text: string): Promise<void> {
   await composer(page).fill(text);
@@ -39,7 +40,7 @@ async function screenshot(page: Page, name: string): Promise<void> {
   }
 }
 
-describe("the marketplace example", () => {
+test.describe("the marketplace example", () => {
   const order = (page: Page, number: number) =>
     page.getByRole("button", { name: `Order ${number}` });
 
@@ -171,7 +172,7 @@ describe("the marketplace example", () => {
   });
 });
 
-describe("in a page with styles and shortcuts of its own", () => {
+test.describe("in a page with styles and shortcuts of its own", () => {
   const TYPES: Record<string, string> = {
     ".html": "text/html",
     ".js": "text/javascript",
@@ -185,7 +186,7 @@ describe("in a page with styles and shortcuts of its own", () => {
     );
   });
 
-  beforeAll(async () => {
+  test.beforeAll(async () => {
     await cp(join(import.meta.dirname, "../src/host-page"), join(shop.folder, "host"), {
       recursive: true,
     });
@@ -193,7 +194,7 @@ describe("in a page with styles and shortcuts of its own", () => {
     host.listen(0, "127.0.0.1");
     await once(host, "listening");
   });
-  afterAll(() => void host.close().closeAllConnections());
+  test.afterAll(() => void host.close().closeAllConnections());
 
   async function openHost() {
     const { url } = shop.server;

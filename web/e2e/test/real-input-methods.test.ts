@@ -1,14 +1,15 @@
 import { randomUUID } from "node:crypto";
-import type { Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, inject, onTestFinished, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, stored } from "../src/accounts.js";
 import { chooseForMessage, composer } from "../src/browser.js";
 import { Desktop } from "../src/desktop/desktop.js";
 import { InputMethod, type InputMethodName, startFcitx } from "../src/desktop/input-method.js";
 import { asEditor, type EditorKind, outlineOf, preferEditor } from "../src/editor.js";
 import { missingPrograms } from "../src/executables.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const LONG = {
   tags: ["long"],
   skip: missingPrograms("namespaces", "desktop", "fcitx").length > 0,
@@ -17,11 +18,11 @@ const EDITORS: EditorKind[] = ["rich text", "plain text"];
 let desktop: Desktop;
 
 function useDesktopWith(name: InputMethodName): void {
-  beforeAll(async () => {
+  test.beforeAll(async () => {
     desktop = await Desktop.create(url);
     await startFcitx(desktop, name);
   });
-  afterAll(() => desktop?.close());
+  test.afterAll(() => desktop?.close());
 }
 
 /** Creates a group with one message, and a signed-in window that has not loaded the app yet. */
@@ -85,126 +86,128 @@ async function writeNihongo(ime: InputMethod): Promise<void> {
   await ime.press("Return", null);
 }
 
-describe("Japanese input with Mozc", LONG, () => {
+test.describe("Japanese input with Mozc", LONG, () => {
   useDesktopWith("mozc");
 
-  describe.for(EDITORS)("in the %s editor", (kind) => {
-    test("Space selects a candidate, Enter confirms it, and the next Enter sends", async () => {
-      const { box, ime, expectSent } = await open(kind);
-      await writeNihongo(ime);
-      await ime.type("kisha", "きしゃ");
-      await ime.nextCandidate();
-      const second = await ime.nextCandidate();
-      const third = await ime.nextCandidate();
-      await ime.press("Up", second);
-      await ime.press("Down", third);
-      // Typing confirms the candidate and starts the next composition with the same key press.
-      await ime.type("desu", "です");
-      await ime.press("Return", null);
-      await expectShown(box, `日本語${third}です`);
+  for (const kind of EDITORS) {
+    test.describe(`in the ${kind} editor`, () => {
+      test("Space selects a candidate, Enter confirms it, and the next Enter sends", async () => {
+        const { box, ime, expectSent } = await open(kind);
+        await writeNihongo(ime);
+        await ime.type("kisha", "きしゃ");
+        await ime.nextCandidate();
+        const second = await ime.nextCandidate();
+        const third = await ime.nextCandidate();
+        await ime.press("Up", second);
+        await ime.press("Down", third);
+        // Typing confirms the candidate and starts the next composition with the same key press.
+        await ime.type("desu", "です");
+        await ime.press("Return", null);
+        await expectShown(box, `日本語${third}です`);
 
-      await desktop.press("Return");
-      await expectSent(`日本語${third}です`);
-      await expectShown(box, "");
+        await desktop.press("Return");
+        await expectSent(`日本語${third}です`);
+        await expectShown(box, "");
+      });
+
+      test("sends one short message after another", async () => {
+        const { box, ime, expectSent } = await open(kind);
+        await ime.type("hai\r\r", null);
+        await expectSent("はい");
+        await expectShown(box, "");
+        await ime.type("nihongo desu", "です");
+        await desktop.press("Return", "Return");
+        await expectSent("はい", "日本語です");
+      });
+
+      test("Esc cancels the composition and leaves the thread open", async () => {
+        const { ann, page, roomId } = await prepare(kind);
+        await page.goto(`/r/${roomId}/thread/1`);
+        const thread = page.getByRole("complementary", { name: "Thread" });
+        const reply = asEditor(thread.getByRole("textbox", { name: "Reply" }), kind);
+        await reply.focus();
+        const ime = await InputMethod.attach(desktop, page);
+        await ime.type("nihongo ", "日本語");
+        await ime.press("Escape", "にほんご");
+        await ime.press("Escape", null);
+        await expectShown(reply, "");
+
+        await ime.type("hai", "はい");
+        await desktop.press("Return", "Return");
+        await expect
+          .poll(async () => (await ann.api.messages(roomId)).messages.at(-1))
+          .toMatchObject({ content: "はい", threadSeq: 1 });
+        await desktop.press("Escape");
+        await thread.waitFor({ state: "detached" });
+      });
+
+      test("Esc cancels the composition and not the edit of a message", async () => {
+        const { ann, page, roomId, ime } = await open(kind);
+        await chooseForMessage(page, "Plan:", "Edit");
+        const edit = asEditor(page.getByRole("textbox", { name: "Edit the message" }), kind);
+        await edit.and(page.locator(":focus")).waitFor();
+        await ime.type("machigai", "まちがい");
+        await ime.press("Escape", null);
+        await writeNihongo(ime);
+        await expectShown(edit, "Plan:日本語");
+
+        await desktop.press("Return");
+        await expect.poll(() => stored(ann, roomId)).toEqual(["Plan:日本語"]);
+      });
+
+      test("completes a mention of a Japanese name", async () => {
+        const { page, ime, tanaka, expectSent } = await open(kind);
+        await ime.type("@tanaka", "＠たなか");
+        await ime.press("space", "＠田中");
+        await ime.press("Return", null);
+        await suggestion(page, tanaka).waitFor();
+        await ime.pass("Return");
+        await ime.type("sann", "さん");
+        await desktop.press("Return", "Return");
+        await expectSent(`@${tanaka.username} さん`);
+      });
+
+      test("a click on a suggestion replaces the unconfirmed name", async () => {
+        const { page, ime, tanaka, expectSent } = await open(kind);
+        await ime.type("@tanaka", "＠たなか");
+        await suggestion(page, tanaka).click();
+        await ime.type("sann", "さん");
+        await desktop.press("Return", "Return");
+        await expectSent(`@${tanaka.username} さん`);
+      });
+
+      test("keeps both texts if another device's draft arrives during a composition", async () => {
+        const { ann, page, roomId, box, ime, expectSent } = await open(kind);
+        const releaseSaves = await hold(page, ({ pathname }) => pathname.endsWith("/drafts"));
+        await ime.type("hai\rnihongo", "にほんご");
+        await ann.api.drafts.save({ roomId, rev: 0, content: "From the phone", confirm: true });
+        releaseSaves();
+        await page.getByLabel("Ask for confirmation").waitFor(); // The draft has arrived.
+
+        await ime.press("space", "日本語");
+        await ime.press("Return", null);
+        await expectShown(box, "From the phone\nはい日本語");
+        await desktop.press("Return");
+        await expectSent("From the phone\nはい日本語");
+      });
+
+      test("keeps the composition if another device replaces the saved draft", async () => {
+        const { ann, page, roomId, box, ime, expectSent } = await open(kind);
+        const savedDraft = async () => (await ann.api.drafts.list()).drafts[0];
+        await ime.type("nihongo", "にほんご");
+        await expect.poll(savedDraft).toMatchObject({ content: "にほんご" });
+        const rev = (await savedDraft())?.rev ?? 0;
+        await ann.api.drafts.save({ roomId, rev, content: "From the phone", confirm: true });
+        await page.getByLabel("Ask for confirmation").waitFor();
+
+        await ime.press("space", "日本語");
+        await ime.press("Return", null);
+        await expectShown(box, "From the phone\n日本語");
+        await desktop.press("Return");
+        await expectSent("From the phone\n日本語");
+      });
     });
-
-    test("sends one short message after another", async () => {
-      const { box, ime, expectSent } = await open(kind);
-      await ime.type("hai\r\r", null);
-      await expectSent("はい");
-      await expectShown(box, "");
-      await ime.type("nihongo desu", "です");
-      await desktop.press("Return", "Return");
-      await expectSent("はい", "日本語です");
-    });
-
-    test("Esc cancels the composition and leaves the thread open", async () => {
-      const { ann, page, roomId } = await prepare(kind);
-      await page.goto(`/r/${roomId}/thread/1`);
-      const thread = page.getByRole("complementary", { name: "Thread" });
-      const reply = asEditor(thread.getByRole("textbox", { name: "Reply" }), kind);
-      await reply.focus();
-      const ime = await InputMethod.attach(desktop, page);
-      await ime.type("nihongo ", "日本語");
-      await ime.press("Escape", "にほんご");
-      await ime.press("Escape", null);
-      await expectShown(reply, "");
-
-      await ime.type("hai", "はい");
-      await desktop.press("Return", "Return");
-      await expect
-        .poll(async () => (await ann.api.messages(roomId)).messages.at(-1))
-        .toMatchObject({ content: "はい", threadSeq: 1 });
-      await desktop.press("Escape");
-      await thread.waitFor({ state: "detached" });
-    });
-
-    test("Esc cancels the composition and not the edit of a message", async () => {
-      const { ann, page, roomId, ime } = await open(kind);
-      await chooseForMessage(page, "Plan:", "Edit");
-      const edit = asEditor(page.getByRole("textbox", { name: "Edit the message" }), kind);
-      await edit.and(page.locator(":focus")).waitFor();
-      await ime.type("machigai", "まちがい");
-      await ime.press("Escape", null);
-      await writeNihongo(ime);
-      await expectShown(edit, "Plan:日本語");
-
-      await desktop.press("Return");
-      await expect.poll(() => stored(ann, roomId)).toEqual(["Plan:日本語"]);
-    });
-
-    test("completes a mention of a Japanese name", async () => {
-      const { page, ime, tanaka, expectSent } = await open(kind);
-      await ime.type("@tanaka", "＠たなか");
-      await ime.press("space", "＠田中");
-      await ime.press("Return", null);
-      await suggestion(page, tanaka).waitFor();
-      await ime.pass("Return");
-      await ime.type("sann", "さん");
-      await desktop.press("Return", "Return");
-      await expectSent(`@${tanaka.username} さん`);
-    });
-
-    test("a click on a suggestion replaces the unconfirmed name", async () => {
-      const { page, ime, tanaka, expectSent } = await open(kind);
-      await ime.type("@tanaka", "＠たなか");
-      await suggestion(page, tanaka).click();
-      await ime.type("sann", "さん");
-      await desktop.press("Return", "Return");
-      await expectSent(`@${tanaka.username} さん`);
-    });
-
-    test("keeps both texts if another device's draft arrives during a composition", async () => {
-      const { ann, page, roomId, box, ime, expectSent } = await open(kind);
-      const releaseSaves = await hold(page, ({ pathname }) => pathname.endsWith("/drafts"));
-      await ime.type("hai\rnihongo", "にほんご");
-      await ann.api.drafts.save({ roomId, rev: 0, content: "From the phone", confirm: true });
-      releaseSaves();
-      await page.getByLabel("Ask for confirmation").waitFor(); // The draft has arrived.
-
-      await ime.press("space", "日本語");
-      await ime.press("Return", null);
-      await expectShown(box, "From the phone\nはい日本語");
-      await desktop.press("Return");
-      await expectSent("From the phone\nはい日本語");
-    });
-
-    test("keeps the composition if another device replaces the saved draft", async () => {
-      const { ann, page, roomId, box, ime, expectSent } = await open(kind);
-      const savedDraft = async () => (await ann.api.drafts.list()).drafts[0];
-      await ime.type("nihongo", "にほんご");
-      await expect.poll(savedDraft).toMatchObject({ content: "にほんご" });
-      const rev = (await savedDraft())?.rev ?? 0;
-      await ann.api.drafts.save({ roomId, rev, content: "From the phone", confirm: true });
-      await page.getByLabel("Ask for confirmation").waitFor();
-
-      await ime.press("space", "日本語");
-      await ime.press("Return", null);
-      await expectShown(box, "From the phone\n日本語");
-      await desktop.press("Return");
-      await expectSent("From the phone\n日本語");
-    });
-  });
+  }
 
   test("composes directly before, between and after mention chips", async () => {
     const { page, box, ime, mention, tanaka, kim, expectSent } = await open();
@@ -235,7 +238,7 @@ describe("Japanese input with Mozc", LONG, () => {
     await expectSent(`日本語@${tanaka.username}と@${kim.username}へ`);
   });
 
-  test.for([
+  for (const { place, keys, shown, sent } of [
     {
       place: "in a list item",
       keys: "- one\n",
@@ -256,17 +259,19 @@ describe("Japanese input with Mozc", LONG, () => {
       sent: "**one**日本語",
     },
     { place: "after inline code", keys: "`one`", shown: "code(one)日本語", sent: "`one`日本語" },
-  ])("composes $place", async ({ keys, shown, sent }) => {
-    const { page, box, ime, expectSent } = await open();
-    await page.keyboard.type(keys);
-    await ime.type("machigai", "まちがい");
-    await ime.press("Escape", null);
-    await writeNihongo(ime);
-    await expectShown(box, shown);
+  ]) {
+    test(`composes ${place}`, async () => {
+      const { page, box, ime, expectSent } = await open();
+      await page.keyboard.type(keys);
+      await ime.type("machigai", "まちがい");
+      await ime.press("Escape", null);
+      await writeNihongo(ime);
+      await expectShown(box, shown);
 
-    await desktop.press("ctrl+Return");
-    await expectSent(sent);
-  });
+      await desktop.press("ctrl+Return");
+      await expectSent(sent);
+    });
+  }
 
   test("composes bold text after Ctrl+B, and plain text after another", async () => {
     const { box, ime, expectSent } = await open();
@@ -308,51 +313,53 @@ describe("Japanese input with Mozc", LONG, () => {
   });
 });
 
-describe("Korean input with Hangul", LONG, () => {
+test.describe("Korean input with Hangul", LONG, () => {
   useDesktopWith("hangul");
 
-  describe.for(EDITORS)("in the %s editor", (kind) => {
-    test("builds syllables, and Backspace removes one letter of a syllable", async () => {
-      const { box, ime, expectSent } = await open(kind);
-      await ime.type("gksrmf", "글");
-      await ime.press("BackSpace", "그");
-      await ime.press("BackSpace", "ㄱ");
-      await ime.press("BackSpace", null);
-      await expectShown(box, "한");
-      // The vowel takes the final consonant of 국 into the next syllable.
-      await ime.type("rnr", "국");
-      await ime.type("k", "가");
-      await ime.type(" ", null);
-      await expectShown(box, "한구가 ");
+  for (const kind of EDITORS) {
+    test.describe(`in the ${kind} editor`, () => {
+      test("builds syllables, and Backspace removes one letter of a syllable", async () => {
+        const { box, ime, expectSent } = await open(kind);
+        await ime.type("gksrmf", "글");
+        await ime.press("BackSpace", "그");
+        await ime.press("BackSpace", "ㄱ");
+        await ime.press("BackSpace", null);
+        await expectShown(box, "한");
+        // The vowel takes the final consonant of 국 into the next syllable.
+        await ime.type("rnr", "국");
+        await ime.type("k", "가");
+        await ime.type(" ", null);
+        await expectShown(box, "한구가 ");
 
-      await desktop.press("Return");
-      await expectSent("한구가");
+        await desktop.press("Return");
+        await expectSent("한구가");
+      });
+
+      test("Enter during a composition sends the last syllable exactly once", async () => {
+        const { box, ime, expectSent } = await open(kind);
+        await ime.type("dkssud", "녕");
+        await ime.press("Return", null);
+        await expectSent("안녕");
+        await expectShown(box, "");
+
+        await ime.type("sp\r", null);
+        await expectSent("안녕", "네");
+        // Fcitx passes on this Enter with the timestamp of the first one.
+        await ime.type("gksrmf\r", null);
+        await expectSent("안녕", "네", "한글");
+        await expectShown(box, "");
+      });
+
+      test("Enter completes a mention whose last syllable is unconfirmed", async () => {
+        const { page, ime, kim, expectSent } = await open(kind);
+        await ime.type("@rlaals", "민");
+        await suggestion(page, kim).waitFor();
+        await ime.pass("Return");
+        await ime.type("sla\r", null);
+        await expectSent(`@${kim.username} 님`);
+      });
     });
-
-    test("Enter during a composition sends the last syllable exactly once", async () => {
-      const { box, ime, expectSent } = await open(kind);
-      await ime.type("dkssud", "녕");
-      await ime.press("Return", null);
-      await expectSent("안녕");
-      await expectShown(box, "");
-
-      await ime.type("sp\r", null);
-      await expectSent("안녕", "네");
-      // Fcitx passes on this Enter with the timestamp of the first one.
-      await ime.type("gksrmf\r", null);
-      await expectSent("안녕", "네", "한글");
-      await expectShown(box, "");
-    });
-
-    test("Enter completes a mention whose last syllable is unconfirmed", async () => {
-      const { page, ime, kim, expectSent } = await open(kind);
-      await ime.type("@rlaals", "민");
-      await suggestion(page, kim).waitFor();
-      await ime.pass("Return");
-      await ime.type("sla\r", null);
-      await expectSent(`@${kim.username} 님`);
-    });
-  });
+  }
 
   test("composes directly before and after a mention chip", async () => {
     const { page, box, ime, mention, kim, expectSent } = await open();

@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, it } from "vitest";
 import WebSocket from "ws";
 import { marketplace } from "../../../server/src/test/resources/releases/5/programs/marketplace.js";
 import { registeredInBrowser } from "../src/accounts.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-it("runs a client program written for release 5", async () => {
-  const admin = await registeredInBrowser(inject("url"), inject("admin"));
+test("runs a client program written for release 5", async () => {
+  const admin = await registeredInBrowser(sharedServer.url, sharedServer.admin);
 
   const data = await marketplace(
     admin.api,

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import {
   message,
@@ -13,12 +12,14 @@ import {
 import type { ContextOptions } from "../src/contexts.js";
 import { openRow } from "../src/inbox.js";
 import { navigateTo } from "../src/keyboard.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let ann: Account;
 let ken: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
 
@@ -44,7 +45,7 @@ async function open(path: string, options: ContextOptions = {}): Promise<Page> {
 const thread = (page: Page) => page.getByRole("complementary", { name: "Thread" });
 
 test("quotes and replies in a thread by keyboard, and finds saved messages", {
-  tags: "journey",
+  tag: "@journey",
 }, async () => {
   const lines = Array.from({ length: 60 }, (_, i) => `Line ${i + 1}`);
   const roomId = await openConversation("Who has the key?", ...lines);

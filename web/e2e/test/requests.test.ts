@@ -1,7 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { Page, Request, WebSocketRoute } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page, Request, WebSocketRoute } from "@playwright/test";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import {
   button,
@@ -17,8 +16,10 @@ import {
   sidebar,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 /** The load generator's tests assert the same file. */
 const WORKDAY_REQUESTS = new URL("../../../bench/workday-requests.json", import.meta.url);
 /** Longer than the app delays any background request. */
@@ -227,9 +228,8 @@ test("makes the requests that the workday benchmark simulates", async () => {
   }
 });
 
-test.each(["unopened", "retained"])(
-  "follows mentions of many and profiles without a request (%s room)",
-  async (kind) => {
+for (const kind of ["unopened", "retained"]) {
+  test(`follows mentions of many and profiles without a request (${kind} room)`, async () => {
     const [ann, ken, mei] = await Promise.all([
       account(url, "Ann"),
       account(url, "Ken"),
@@ -282,5 +282,5 @@ test.each(["unopened", "retained"])(
     const list = page.getByRole("list", { name: "Mentions" });
     await list.getByText("Lunch").waitFor();
     expect(await list.getByText(/Welcome|roses/).count()).toBe(0);
-  },
-);
+  });
+}

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
 import { account, direct, stored } from "../src/accounts.js";
 import {
   chooseForMessage,
@@ -13,9 +12,10 @@ import {
 } from "../src/browser.js";
 import { storedText } from "../src/offline-copy.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 test("shows the server's messages and keeps unsent text after a restore", {
-  tags: "long",
+  tag: "@long",
 }, async () => {
   const server = await KodamaServer.start();
   onTestFinished(() => server.close());

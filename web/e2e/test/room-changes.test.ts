@@ -1,10 +1,11 @@
-import { expect, inject, test } from "vitest";
 import { sendMany } from "../src/accounts.js";
 import { composer, jump, message, NEW_CONTEXT, textIn } from "../src/browser.js";
 import { createReadRooms, instrument } from "../src/room-change.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const visit = visitors();
 const WINDOW = { ...NEW_CONTEXT, viewport: { width: 1360, height: 820 } };
 
@@ -33,7 +34,7 @@ test("a recent room opens without mounting a message, and an older one with few 
   expect(older.layouts).toBeLessThanOrEqual(7);
 });
 
-test("nodes and listeners do not grow over 200 room changes", { tags: "long" }, async () => {
+test("nodes and listeners do not grow over 200 room changes", { tag: "@long" }, async () => {
   const { room, open, size } = await openSixRooms();
   // Each round opens both kept and evicted rooms.
   const change = async (rounds: number) => {

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { account, PASSWORD } from "../src/accounts.js";
 import {
   composer,
@@ -14,8 +13,10 @@ import {
   sidebar,
   Visitor,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 /** Selects an item from a member's menu in the details panel. */
 async function act(page: Page, name: string, item: string): Promise<void> {

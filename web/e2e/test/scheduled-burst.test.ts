@@ -1,15 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { KodamaApi } from "@kodama/client";
-import { expect, onTestFinished, test } from "vitest";
 import { runSql } from "../src/database.js";
 import { skipIfMissing } from "../src/executables.js";
 import { API_KEY, KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 const USERS = 1_000;
 const ROOMS = 100;
 
-test("stores 1,000 messages that are due at once within 5 s", { tags: "long" }, async (context) => {
-  skipIfMissing(context, "postgresql");
+test("stores 1,000 messages that are due at once within 5 s", { tag: "@long" }, async () => {
+  skipIfMissing("postgresql");
   const server = await KodamaServer.start();
   onTestFinished(() => server.close());
   const sql = (text: string) => runSql(server.dataDirectory, text);

@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
@@ -18,9 +17,11 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { adminSections, overflowing } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
-const admin = { username: inject("admin") };
+const url = sharedServer.url;
+const admin = { username: sharedServer.admin };
 
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 const HARD = [
@@ -223,9 +224,7 @@ test("fits the width of a phone on every screen", async () => {
   expect(wide).toEqual([]);
 });
 
-test("shows either the list or the conversation on a phone", {
-  tags: "journey",
-}, async () => {
+test("shows either the list or the conversation on a phone", { tag: "@journey" }, async () => {
   const ken = await account(url, "Ken");
   const visitor = await Visitor.open(url, PHONE);
   const { page } = visitor;
@@ -260,7 +259,7 @@ test("makes requests only to its own server", async () => {
   expect([...visitor.foreignRequests(), ...operator.foreignRequests()]).toEqual([]);
 });
 
-test("uses Japanese if the browser does", { tags: "journey" }, async () => {
+test("uses Japanese if the browser does", { tag: "@journey" }, async () => {
   const visitor = await Visitor.open(url, { locale: "ja-JP" });
   const { page } = visitor;
 

@@ -1,9 +1,9 @@
 import { MemoryTokenStore, Session } from "@kodama/client";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { button, message, searchField } from "../src/browser.js";
 import { rows } from "../src/inbox.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { eventually, expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const AIKO = { username: "aiko", password: "kodama-demo" };
@@ -16,30 +16,34 @@ const ANSWERS = [
 const open = visitors();
 let server: KodamaServer;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start("--demo");
   const session = new Session({ baseUrl: server.url, store: new MemoryTokenStore() });
   // The server is ready before the demo data is complete and indexed.
   const patience = { timeout: 60_000, interval: 500 };
-  await vi.waitFor(() => session.login(AIKO), patience);
-  await vi.waitFor(async () => {
+  await eventually(() => session.login(AIKO));
+  await eventually(async () => {
     for (const [, answer] of ANSWERS) {
       expect((await session.api.search(`"${answer}"`)).messages).not.toEqual([]);
     }
-  }, patience);
-}, 180_000);
-afterAll(() => server?.close());
-
-test.each(ANSWERS)("%s finds its answer among the first ten results", async (query, answer) => {
-  const page = await open(AIKO, `/search#q=${encodeURIComponent(query)}`, { baseURL: server.url });
-  const hit = rows(page).filter({ hasText: answer });
-
-  await hit.locator("mark").first().waitFor();
-  expect((await rows(page).allTextContents()).slice(0, 10).join()).toContain(answer);
-  await hit.click();
-  await message(page, answer).waitFor();
-  await checkScreen(page, "search-close-matches");
+  });
 });
+test.afterAll(() => server?.close());
+
+for (const [query, answer] of ANSWERS) {
+  test(`${query} finds its answer among the first ten results`, async () => {
+    const page = await open(AIKO, `/search#q=${encodeURIComponent(query)}`, {
+      baseURL: server.url,
+    });
+    const hit = rows(page).filter({ hasText: answer });
+
+    await hit.locator("mark").first().waitFor();
+    expect((await rows(page).allTextContents()).slice(0, 10).join()).toContain(answer);
+    await hit.click();
+    await message(page, answer).waitFor();
+    await checkScreen(page, "search-close-matches");
+  });
+}
 
 test("from:me finds one's own messages, not those of Mei", async () => {
   const page = await open(AIKO, "/search", { baseURL: server.url });

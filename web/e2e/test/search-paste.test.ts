@@ -1,8 +1,9 @@
-import { expect, inject, test } from "vitest";
 import { account, direct, sendMany } from "../src/accounts.js";
 import { openSearch, searchField, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("searches pasted multi-line text of any length, with US time formats", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);

@@ -1,11 +1,12 @@
 import { randomUUID } from "node:crypto";
-import { expect, inject, test } from "vitest";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { button, message, openSearch, searchField, sidebar, Visitor } from "../src/browser.js";
 import { rows } from "../src/inbox.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const PHONE = { viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true };
 
 /** Creates a group of two users with these messages, and waits until they are indexed. */
@@ -27,7 +28,7 @@ async function found({ api }: Account, text: string, count: number): Promise<voi
 }
 
 test("searches a conversation in Japanese, opens a result and returns", {
-  tags: "journey",
+  tag: "@journey",
 }, async () => {
   const filler = "打ち合わせの記録です。".repeat(60);
   const { ann, ken, roomId } = await talk(`春 ${randomUUID().slice(0, 8)}`, [
@@ -70,9 +71,7 @@ test("searches a conversation in Japanese, opens a result and returns", {
   expect(visitor.consoleErrors).toEqual([]);
 });
 
-test("is a separate page with infinite scrolling on a phone", {
-  tags: "journey",
-}, async () => {
+test("is a separate page with infinite scrolling on a phone", { tag: "@journey" }, async () => {
   const word = `w${randomUUID().slice(0, 8)}`;
   const texts = Array.from({ length: 70 }, (_, i) => `${word} number ${i + 1}`);
   const { ann } = await talk(`Trip ${word}`, texts);

@@ -1,6 +1,5 @@
 import { randomBytes } from "node:crypto";
 import { StreamWriter } from "@kodama/client";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type Account, account, direct, stored } from "../src/accounts.js";
 import { BoltBot, TRANSPORTS, type Transport } from "../src/bolt.js";
 import { botRoom } from "../src/bot-room.js";
@@ -28,6 +27,7 @@ import {
 } from "../src/calls.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 import { cuttingProxy, tusUploader } from "../src/tus.js";
 
 const ALLOW_LOOPBACK = "--outbound.allowed-networks=127.0.0.1";
@@ -35,12 +35,12 @@ const ALLOW_LOOPBACK = "--outbound.allowed-networks=127.0.0.1";
 let server: KodamaServer;
 let admin: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start(ALLOW_LOOPBACK, "--streams.idle-timeout=3s");
   admin = await account(server.url, "Ada");
 });
 
-afterAll(() => server?.close());
+test.afterAll(() => server?.close());
 
 // The browser logs each connection attempt while the server is down.
 const visit = callers({ expectedErrors: /^WebSocket connection to/ });

@@ -1,4 +1,3 @@
-import { expect, inject, test } from "vitest";
 import { account } from "../src/accounts.js";
 import {
   button,
@@ -13,9 +12,11 @@ import {
   tabBar,
 } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = visitors();
 
 async function group() {

@@ -1,9 +1,10 @@
-import { expect, inject, test } from "vitest";
 import { account, PASSWORD } from "../src/accounts.js";
 import { closeDialog, sidebar, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 /** Passkeys require a host name rather than an IP address. */
-const url = inject("url").replace("127.0.0.1", "localhost");
+const url = sharedServer.url.replace("127.0.0.1", "localhost");
 
 /** Opens a browser context with a virtual authenticator that verifies its user. */
 async function withPasskeys(): Promise<Visitor> {

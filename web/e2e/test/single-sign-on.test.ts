@@ -1,11 +1,11 @@
-import type { Page } from "playwright-core";
-import { expect, onTestFinished, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import { button, Visitor } from "../src/browser.js";
 import { startOidcProvider } from "../src/oidc-provider.js";
 import { checkScreen, openAdminPage } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { startSmtpServer } from "../src/smtp-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 const address = (user: Account) => `${user.username}@hinoki.example`;
 const providerButton = (page: Page) => page.getByRole("button", { name: /Sign in with.*company/ });

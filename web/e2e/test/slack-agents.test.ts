@@ -1,15 +1,16 @@
-import { expect, inject, test } from "vitest";
 import { account, registeredInBrowser } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
 import { button } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();
 
 test("a suggested prompt starts an agent's thread, which shows its title and status", async () => {
-  const url = inject("url");
-  const admin = await registeredInBrowser(url, inject("admin"));
+  const url = sharedServer.url;
+  const admin = await registeredInBrowser(url, sharedServer.admin);
   const bot = await BoltBot.create(url, admin, "Socket Mode");
   const { userId } = bot.account;
   await admin.api.admin.bots.change(userId, { features: { agent: {} } });

@@ -1,23 +1,22 @@
-import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, expect, inject, test } from "vitest";
+import type { Browser } from "@playwright/test";
 import { account, direct, registeredInBrowser } from "../src/accounts.js";
 import { delivery, sendMessage, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 /** The budget from navigation to a conversation that the user can read and write in. */
 const MAX_USABLE_MS = 1_000;
 const TRIES = 7;
 let browser: Browser;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   browser = await launchFullBrowser();
 });
-afterAll(() => browser.close());
+test.afterAll(() => browser.close());
 
-test("shows a usable conversation within a second of navigation", {
-  tags: "long",
-}, async () => {
+test("shows a usable conversation within a second of navigation", { tag: "@long" }, async () => {
   const ann = await account(url, "Ann");
   const { roomId } = await direct(ann, await account(url, "Ken"));
   // Load everything over the network, without the HTTP cache or the service worker.
@@ -54,10 +53,8 @@ test("shows a usable conversation within a second of navigation", {
   await context.close();
 });
 
-test("rejects the token of a deactivated user within a second", {
-  tags: "long",
-}, async () => {
-  const admin = await registeredInBrowser(url, inject("admin"));
+test("rejects the token of a deactivated user within a second", { tag: "@long" }, async () => {
+  const admin = await registeredInBrowser(url, sharedServer.admin);
   const eve = await account(url, "Eve");
   await eve.api.me();
 

@@ -1,9 +1,9 @@
 import { StreamWriter } from "@kodama/client";
-import type { Locator, Page } from "playwright-core";
-import { expect, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { botRoom } from "../src/bot-room.js";
 import { button, jump, message, openSettings, sidebar } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const open = visitors();

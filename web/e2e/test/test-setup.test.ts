@@ -1,14 +1,15 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Route } from "playwright-core";
-import { expect, inject, test, vi } from "vitest";
+import type { Route } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { releaseContexts } from "../src/contexts.js";
 import { freePort, reserve } from "../src/ports.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
 // Vitest imports the files of every tier, but runs no afterAll hook in a file whose tests it skips.
-test("no test file starts a server when it is imported", { tags: ["journey"] }, () => {
+test("no test file starts a server when it is imported", { tag: "@journey" }, () => {
   const offenders = readdirSync(import.meta.dirname)
     .filter((name) => name.endsWith(".test.ts"))
     .filter((name) =>
@@ -20,13 +21,13 @@ test("no test file starts a server when it is imported", { tags: ["journey"] }, 
   expect(offenders).toEqual([]);
 });
 
-test("allocated ports cannot be allocated again", { tags: ["journey"] }, async () => {
+test("allocated ports cannot be allocated again", { tag: "@journey" }, async () => {
   const base = await freePort([0, 10]);
   expect([await reserve(base), await reserve(base + 10)]).toEqual([false, false]);
 });
 
 test("a reused context keeps no state of the previous test", async () => {
-  const url = inject("url");
+  const url = sharedServer.url;
   const first = await Visitor.open(url);
   const context = first.page.context();
   await first.openSignedIn(await account(url, "Ann"));
@@ -53,10 +54,10 @@ test("a reused context keeps no state of the previous test", async () => {
 });
 
 test("a route intercepts a script that an earlier test has cached", async () => {
-  const first = await Visitor.open(inject("url"));
+  const first = await Visitor.open(sharedServer.url);
   await first.page.goto("/");
   await releaseContexts();
-  const { page } = await Visitor.open(inject("url"));
+  const { page } = await Visitor.open(sharedServer.url);
   const intercept = vi.fn((route: Route) => route.continue());
   await page.route("**/assets/index-*.js", intercept);
 

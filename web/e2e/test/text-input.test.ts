@@ -1,8 +1,9 @@
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { composer, delivery, messages, storedMessage, textIn, Visitor } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 /** Opens a conversation with a user named 佐藤 はる. */
 async function conversation(options = {}) {

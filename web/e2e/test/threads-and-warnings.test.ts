@@ -1,19 +1,20 @@
 import { randomUUID } from "node:crypto";
-import type { Locator, Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Locator, Page } from "@playwright/test";
 import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
 import { message, sendMessage, sidebar, Visitor } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { holdConnection } from "../src/held-connection.js";
 import { navigateTo } from "../src/keyboard.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const PHONE = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
 const REPLIES = 131;
 let ann: Account;
 let ken: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
 
@@ -120,7 +121,7 @@ test("opens a thread on a phone at the first unread reply, or at a linked one", 
 
 test("warns the sender about users that a message does not reach", async () => {
   const [admin, mei, namesake] = await Promise.all([
-    registeredInBrowser(url, inject("admin")),
+    registeredInBrowser(url, sharedServer.admin),
     account(url, "Mei"),
     account(url, "Ken"),
   ]);

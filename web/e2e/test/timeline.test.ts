@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
@@ -13,13 +12,15 @@ import {
   Visitor,
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let ann: Account;
 let ken: Account;
 let mei: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken, mei] = await Promise.all([
     account(url, "Ann"),
     account(url, "Ken"),
@@ -125,7 +126,7 @@ test("shows membership events between messages, without a request of their own",
 });
 
 test("shows a waiting label while there is no ack, and recovers silently", {
-  tags: "journey",
+  tag: "@journey",
 }, async () => {
   const { roomId } = await direct(ann, ken);
   await send(ken, roomId, "Are you there?");

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Locator } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import {
   button,
@@ -14,8 +13,10 @@ import {
 } from "../src/browser.js";
 import { openRow } from "../src/inbox.js";
 import { checkScreen } from "../src/screens.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const SENTENCE = "pls keep 12, ok";
 
 /** Opens a page for Ann, after Ken has sent her these messages. ROOM stands for the room's ID. */
@@ -86,7 +87,7 @@ test("the inbox shows matched keywords, and typing after a click starts a reply"
 test("unsaved settings keep Save in view, and survive a link, Back and a reload", async () => {
   const visitor = await Visitor.open(url, NEW_CONTEXT);
   const { page } = visitor;
-  await visitor.openSignedIn({ username: inject("admin") }, "/manage/messages/uploads");
+  await visitor.openSignedIn({ username: sharedServer.admin }, "/manage/messages/uploads");
   const follow = (name: string) => page.getByRole("link", { name, exact: true }).click();
   const title = (name: string) => page.getByRole("heading", { name, level: 1 }).waitFor();
   await page.getByLabel("Allowed file types").fill("pdf");

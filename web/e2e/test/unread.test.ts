@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test, vi } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, sendMany } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
@@ -12,14 +11,16 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { openRow } from "../src/inbox.js";
+import { sharedServer } from "../src/shared-server.js";
+import { eventually, expect, test } from "../src/test.js";
 import { Reader } from "./model/reader.js";
 import { Random, World } from "./model/world.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const PHONE = { viewport: { width: 390, height: 780 } };
 let ken: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   ken = await account(url, "Ken");
 });
 
@@ -152,39 +153,41 @@ async function startReading(options = {}, threadSeq?: number) {
   return { reader, page: visitor.page };
 }
 
-test.each([
+for (const [seed, name, options, threadSeq] of [
   [1, "a room", {}, undefined],
   [2, "a thread on a phone", PHONE, 1],
-])("read means seen: seed %i, %s", async (seed, _, options, threadSeq) => {
-  const { reader, page } = await startReading(options, threadSeq);
-  await reader.expectReading(await reader.miss(60));
-  await page.getByTestId("new-line").waitFor();
-  await reader.catchUp();
-  await reader.expectReading(await reader.miss(60, true));
-  await reader.catchUp();
+] as const) {
+  test(`read means seen: seed ${seed}, ${name}`, async () => {
+    const { reader, page } = await startReading(options, threadSeq);
+    await reader.expectReading(await reader.miss(60));
+    await page.getByTestId("new-line").waitFor();
+    await reader.catchUp();
+    await reader.expectReading(await reader.miss(60, true));
+    await reader.catchUp();
 
-  const random = new Random(seed);
-  const actions = [
-    () => reader.receive(2),
-    () => reader.receive(40),
-    () => reader.miss(40),
-    () => reader.scroll(0.8),
-    () => reader.scroll(3),
-    () => reader.scroll(-1),
-    () => page.reload().then(() => page.locator("[role=log] article").last().waitFor()),
-    async () => {
-      await reader.setAway(true);
-      await reader.receive(40);
-      await reader.setAway(false);
-    },
-  ];
-  while (actions.length > 0) {
-    await actions.splice(random.next() * actions.length, 1)[0]?.();
+    const random = new Random(seed);
+    const actions = [
+      () => reader.receive(2),
+      () => reader.receive(40),
+      () => reader.miss(40),
+      () => reader.scroll(0.8),
+      () => reader.scroll(3),
+      () => reader.scroll(-1),
+      () => page.reload().then(() => page.locator("[role=log] article").last().waitFor()),
+      async () => {
+        await reader.setAway(true);
+        await reader.receive(40);
+        await reader.setAway(false);
+      },
+    ];
+    while (actions.length > 0) {
+      await actions.splice(random.next() * actions.length, 1)[0]?.();
+      await reader.expectReadMeansSeen();
+    }
+    await reader.reported();
     await reader.expectReadMeansSeen();
-  }
-  await reader.reported();
-  await reader.expectReadMeansSeen();
-});
+  });
+}
 
 test("read means seen in a room that was opened offline, and after a gap", async () => {
   const { reader, page } = await startReading();
@@ -212,40 +215,39 @@ async function visibleState(page: Page) {
   };
 }
 
-test.each([
+for (const [seed, path, tab] of [
   [3, "/foryou", /^Mentions/],
   [4, "/foryou", /^Threads/],
   [5, "/later", undefined],
-])("an open page looks like a fresh page: seed %i, %s", async (seed, path, tab) => {
-  const ann = await account(url, "Ann");
-  const world = await World.create(url, seed, ann);
-  // The inbox renders only the rows in view.
-  const viewport = { width: 1280, height: 5000 };
-  const [visitor, other] = await Promise.all([
-    Visitor.open(url, { ...WITH_SERVICE_WORKER, viewport }),
-    Visitor.open(url, { viewport }),
-  ]);
-  const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
-  const { page } = visitor;
-  await Promise.all([visitor.openSignedIn(ann, path), other.storeSession(ann)]);
-  await choose(page);
+] as const) {
+  test(`an open page looks like a fresh page: seed ${seed}, ${path}`, async () => {
+    const ann = await account(url, "Ann");
+    const world = await World.create(url, seed, ann);
+    // The inbox renders only the rows in view.
+    const viewport = { width: 1280, height: 5000 };
+    const [visitor, other] = await Promise.all([
+      Visitor.open(url, { ...WITH_SERVICE_WORKER, viewport }),
+      Visitor.open(url, { viewport }),
+    ]);
+    const choose = (page: Page) => tab && page.getByRole("main").getByText(tab).first().click();
+    const { page } = visitor;
+    await Promise.all([visitor.openSignedIn(ann, path), other.storeSession(ann)]);
+    await choose(page);
 
-  for (const isOffline of [false, true]) {
-    await page.context().setOffline(isOffline);
-    for (let step = 0; step < 25; step++) {
-      await world.step();
-    }
-    await page.context().setOffline(false);
-    await connectNow(page);
-    await other.page.goto(path);
-    await choose(other.page);
-    await vi.waitFor(
-      async () => {
+    for (const isOffline of [false, true]) {
+      await page.context().setOffline(isOffline);
+      for (let step = 0; step < 25; step++) {
+        await world.step();
+      }
+      await page.context().setOffline(false);
+      await connectNow(page);
+      await other.page.goto(path);
+      await choose(other.page);
+      await eventually(async () => {
         const fresh = await visibleState(other.page);
         expect(fresh.links.join()).toContain((await ann.api.me()).displayName);
         expect(await visibleState(page), `seed ${seed}:\n${world.log.join("\n")}\n`).toEqual(fresh);
-      },
-      { timeout: 60_000 },
-    );
-  }
-});
+      });
+    }
+  });
+}

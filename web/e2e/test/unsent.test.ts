@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
-import type { Page } from "playwright-core";
-import { beforeAll, expect, inject, test } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, apiFor, direct } from "../src/accounts.js";
 import {
   button,
@@ -14,12 +13,14 @@ import {
   WITH_SERVICE_WORKER,
 } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 let ann: Account;
 let ken: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
 });
 

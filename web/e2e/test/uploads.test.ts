@@ -1,21 +1,28 @@
 import { randomBytes } from "node:crypto";
 import type { PreviousUpload } from "tus-js-client";
-import { expect, inject, test } from "vitest";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { cuttingProxy, tusUploader } from "../src/tus.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const { ann, roomId, send, expectKept } = await tusUploader(url);
 
-test.each([
+for (const [name, size] of [
   ["empty.txt", 0],
   ["花見の写真 🌸👩‍👩‍👧.bin", 3_000_000],
-])("accepts %s from a tus client", async (name, size) => {
-  const bytes = randomBytes(size);
-  const { upload, fileId } = send(bytes, name);
-  await expectKept(await fileId, bytes);
-  const address = new URL(upload.url ?? "").pathname.replace("/api/v1", "");
-  expect(await ann.api.files.uploaded(address)).toMatchObject({ fileId: await fileId, name, size });
-});
+] as const) {
+  test(`accepts ${name} from a tus client`, async () => {
+    const bytes = randomBytes(size);
+    const { upload, fileId } = send(bytes, name);
+    await expectKept(await fileId, bytes);
+    const address = new URL(upload.url ?? "").pathname.replace("/api/v1", "");
+    expect(await ann.api.files.uploaded(address)).toMatchObject({
+      fileId: await fileId,
+      name,
+      size,
+    });
+  });
+}
 
 test("resumes after a pause, also from another client", async () => {
   const bytes = randomBytes(30_000_000);

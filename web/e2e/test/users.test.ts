@@ -1,16 +1,16 @@
-import { afterAll, beforeAll, expect, test } from "vitest";
 import { type Account, account, direct, PASSWORD, registeredInBrowser } from "../src/accounts.js";
 import { composer, message, openMenu, sendMessage, sidebar, Visitor } from "../src/browser.js";
 import { KodamaServer } from "../src/server.js";
+import { expect, test } from "../src/test.js";
 
 /** A dedicated server, because these tests change server-wide settings. */
 let server: KodamaServer;
 let ada: Account;
 
-beforeAll(async () => {
+test.beforeAll(async () => {
   server = await KodamaServer.start("--team.registration=");
 });
-afterAll(async () => {
+test.afterAll(async () => {
   await server.close();
 });
 

@@ -1,5 +1,4 @@
 import type { SentFile } from "@kodama/client";
-import { expect, inject, test } from "vitest";
 import { account, direct } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { button, composer, messages, NEW_CONTEXT } from "../src/browser.js";
@@ -8,9 +7,11 @@ import { skipIfMissing } from "../src/executables.js";
 import { Firefox } from "../src/network/firefox.js";
 import { isolatedHost } from "../src/network/isolatedHost.js";
 import { createSession, storeSession } from "../src/sessions.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { installProbe } from "../src/webrtc-probe.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = callers({ expectedErrors: /ERR_INTERNET_DISCONNECTED/ });
 const RECORD = "Record a voice message";
 
@@ -117,9 +118,9 @@ test("gives long text the full width and at most 40% of the height", async () =>
 });
 
 test("Chromium and Firefox play and seek in each other's recordings", {
-  tags: ["long"],
-}, async (context) => {
-  skipIfMissing(context, "firefox", "namespaces");
+  tag: "@long",
+}, async () => {
+  skipIfMissing("firefox", "namespaces");
   const { ann, ken, roomId, path, sent } = await conversation();
   const chromium = await open(ann, path);
   const firefox = await Firefox.launch(await isolatedHost(url), { hasSpeaker: true });

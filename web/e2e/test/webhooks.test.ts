@@ -4,13 +4,14 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
-import type { Route } from "playwright-core";
-import { expect, inject, onTestFinished, test } from "vitest";
+import type { Route } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import { details, message, openDetails, Visitor } from "../src/browser.js";
 import { freePort } from "../src/ports.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 
 test("an incoming webhook posts to a conversation until it is deleted", async () => {
   const here = await Visitor.open(url);
@@ -43,9 +44,8 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
   expect((await write()).status).toBe(404);
 });
 
-test.for(["retention", "webhooks", "outgoing-webhooks"])(
-  "hides the buttons that the response for %s would move",
-  async (resource) => {
+for (const resource of ["retention", "webhooks", "outgoing-webhooks"]) {
+  test(`hides the buttons that the response for ${resource} would move`, async () => {
     const visitor = await Visitor.open(url);
     const { page } = visitor;
     const ann = await account(url, "Ann");
@@ -62,8 +62,8 @@ test.for(["retention", "webhooks", "outgoing-webhooks"])(
 
     await held[0]?.continue();
     await remove.waitFor();
-  },
-);
+  });
+}
 
 test("shows a paused outgoing webhook to members, and lets an admin resume it", async () => {
   const ann = await account(url, "Ann");

@@ -1,5 +1,4 @@
-import type { Locator } from "playwright-core";
-import { expect, inject, test } from "vitest";
+import type { Locator } from "@playwright/test";
 import { account, direct } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
@@ -14,9 +13,11 @@ import {
   storedMessage,
   textIn,
 } from "../src/browser.js";
+import { sharedServer } from "../src/shared-server.js";
+import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
-const url = inject("url");
+const url = sharedServer.url;
 const open = visitors();
 const MENU = "Message options";
 

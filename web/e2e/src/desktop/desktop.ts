@@ -2,13 +2,13 @@ import { execFile } from "node:child_process";
 import { access, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { type Browser, chromium, type Page } from "playwright-core";
-import { vi } from "vitest";
+import { type Browser, chromium, type Page } from "@playwright/test";
 import { Visitor } from "../browser.js";
 import { ARGS, TIMEOUT_MS } from "../chromium.js";
 import { chromiumPath } from "../executables.js";
 import { DISPLAY_VARIABLES, startDisplay } from "../network/display.js";
 import { Host } from "../network/host.js";
+import { eventually } from "../test.js";
 
 /** Desktop programs run as an ordinary user, which Mozc requires. D-Bus needs it in `/etc/passwd`. */
 const AS_USER = ["unshare", "--map-user=nobody", "--map-group=nogroup"];
@@ -35,7 +35,7 @@ export class Desktop {
     try {
       await startDisplay(desktop.#host);
       desktop.start("dbus-daemon", "--session", `--address=unix:path=${desktop.path("bus")}`);
-      await vi.waitFor(() => access(desktop.path("bus")), TIMEOUT_MS);
+      await eventually(() => access(desktop.path("bus")));
     } catch (error) {
       await desktop.close();
       throw error;
@@ -74,7 +74,7 @@ export class Desktop {
   async focusWindow(title: string): Promise<void> {
     // xdotool's own waiting fails if any window closes during the search.
     const command = ["search", "--onlyvisible", "--name", title, "windowraise", "windowfocus"];
-    await vi.waitFor(() => this.run("xdotool", ...command), TIMEOUT_MS);
+    await eventually(() => this.run("xdotool", ...command));
   }
 
   /** Opens a Chromium window with empty storage, and closes the previous one. */

@@ -1,5 +1,5 @@
-import type { Page } from "playwright-core";
-import { expect, onTestFailed } from "vitest";
+import type { Page } from "@playwright/test";
+import { expect } from "../test.js";
 import type { Desktop } from "./desktop.js";
 
 /** Mozc types Japanese from romaji. Hangul types Korean on the two-set layout. */

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect } from "vitest";
+import { expect } from "../test.js";
 import type { Desktop } from "./desktop.js";
 
 /** Turns off the tip of the day and the first-run notices, which would take the focus. */

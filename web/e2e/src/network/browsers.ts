@@ -1,4 +1,4 @@
-import { type Browser, chromium } from "playwright-core";
+import { type Browser, chromium } from "@playwright/test";
 import { CALL_ARGS } from "../calls.js";
 import { ARGS } from "../chromium.js";
 import { chromiumPath, headlessShellPath } from "../executables.js";

@@ -1,4 +1,4 @@
-import type { Page } from "playwright-core";
+import type { Page } from "@playwright/test";
 import { Engine, type InputSource, KEYS, type Script } from "./engine.js";
 
 const KEY_NAMES: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import { vi } from "vitest";
+import { eventually } from "../test.js";
 
 const TIMEOUT_MS = 60_000;
 /** WebDriver's codes for keys without a character. */
@@ -39,10 +39,7 @@ export abstract class Engine {
 
   /** Waits until an element with this text is uncovered and at rest, and returns its center. */
   find(selector: string, text = ""): Promise<{ x: number; y: number }> {
-    return vi.waitFor(() => this.evaluate(centerOf, { selector, text }), {
-      timeout: TIMEOUT_MS,
-      interval: 100,
-    });
+    return eventually(() => this.evaluate(centerOf, { selector, text }));
   }
 
   /** Waits until the element has the focus, and types into it. */

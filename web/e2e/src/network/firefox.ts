@@ -1,8 +1,8 @@
 import { on, once } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { vi } from "vitest";
 import WebSocket from "ws";
+import { eventually } from "../test.js";
 import { Engine, type Script } from "./engine.js";
 import type { Host } from "./host.js";
 
@@ -45,14 +45,14 @@ export class Firefox extends Engine {
       ...["firefox-esr", "--headless", "--profile", host.folder, `--remote-debugging-port=${PORT}`],
     );
     // The port opens before the BiDi endpoint exists.
-    const socket = await vi.waitFor(async () => {
+    const socket = await eventually(async () => {
       const connection = await host.connect(PORT);
       const opening = new WebSocket(`ws://127.0.0.1:${PORT}/session`, {
         createConnection: () => connection,
       });
       await once(opening, "open");
       return opening;
-    }, TIMEOUT_MS);
+    });
     const firefox = new Firefox(socket);
     await firefox.#send("session.new", { capabilities: {} });
     const tab = await firefox.#send<{ context: string }>("browsingContext.create", { type: "tab" });
@@ -78,7 +78,7 @@ export class Firefox extends Engine {
 
   /** Waits for an enabled button with this accessible name, and activates it as a user gesture. */
   async click(name: string): Promise<void> {
-    await vi.waitFor(async () => {
+    await eventually(async () => {
       const { nodes } = await this.#send<{ nodes: object[] }>("browsingContext.locateNodes", {
         context: this.#context,
         locator: { type: "accessibility", value: { role: "button", name } },
@@ -93,7 +93,7 @@ export class Firefox extends Engine {
       if (outcome.type === "exception") {
         throw new Error(`Firefox shows no enabled button "${name}"`);
       }
-    }, TIMEOUT_MS);
+    });
   }
 
   protected perform(source: object): Promise<unknown> {

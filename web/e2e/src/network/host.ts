@@ -5,7 +5,7 @@ import { connect, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { vi } from "vitest";
+import { eventually } from "../test.js";
 
 /** Debian installs `nft` in `/usr/sbin`, which is not on an ordinary user's `PATH`. */
 const env = { ...process.env, PATH: `${process.env["PATH"]}:/usr/sbin` };
@@ -74,11 +74,11 @@ export class Host {
   /** Starts a server and waits until it has bound the TCP or UDP port. It stops with the host. */
   async serve(port: number, ...command: string[]): Promise<void> {
     const log = this.start(...command);
-    await vi.waitFor(async () => {
+    await eventually(async () => {
       if (!(await this.run(`ss --no-header --numeric --listening --tcp --udp sport = ${port}`))) {
         throw new Error(`No server is listening on port ${port}:\n${log()}`);
       }
-    }, TIMEOUT_MS);
+    });
   }
 
   /**

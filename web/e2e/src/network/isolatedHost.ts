@@ -1,4 +1,4 @@
-import { onTestFinished } from "vitest";
+import { onTestFinished } from "../test.js";
 import { Host } from "./host.js";
 
 /** Creates a host that can reach only the server, and that lasts for the current test. */

@@ -1,7 +1,7 @@
-import type { Page } from "playwright-core";
-import { expect, onTestFinished } from "vitest";
+import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../accounts.js";
 import { openCaller } from "../calls.js";
+import { expect, onTestFinished } from "../test.js";
 import { launchChromium } from "./browsers.js";
 import type { Host } from "./host.js";
 import { Network } from "./network.js";

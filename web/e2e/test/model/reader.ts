@@ -1,6 +1,6 @@
-import type { Page, WebSocketRoute } from "playwright-core";
-import { expect } from "vitest";
+import type { Page, WebSocketRoute } from "@playwright/test";
 import { type Account, sendFrames } from "../../src/accounts.js";
+import { expect } from "../../src/test.js";
 
 /** Runs in the page. Records each message that is on an attended screen, also across reloads. */
 function recordSeenMessages(): void {
