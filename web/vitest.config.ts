@@ -6,8 +6,6 @@ import { texts } from "./build/texts/plugin.ts";
 import { SOURCES } from "./e2e/src/sources.ts";
 import { TierJUnitReporter } from "./junit-reporter.ts";
 
-/** Browser test files that start their own servers. They run first, so that no worker idles at the end. */
-const SLOWEST = /e2e\/test\/(cluster|screens|proxies)\.test\.ts$/;
 const TESTS = "{src,test}/**/*.test.{ts,tsx}";
 /** App tests that create a whole chat, which leaves listeners on the window. */
 const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts", "src/chat/requests.test.ts"];
@@ -15,22 +13,11 @@ const NEEDS_OWN_WINDOW = ["src/chat/chat.test.ts", "src/chat/requests.test.ts"];
 /** JUnit class names are paths within a workspace. */
 const WORKSPACE = /^(app|e2e|packages\/\w+)\//;
 
-/** Media uses CPU time for as long as a test runs, so two of these slow each other down. */
-const CALLS = /e2e\/test\/call-/;
-const FILES_BETWEEN_CALLS = 7;
-
-/** Orders files by name, but spreads the calls. The default order depends on the previous run. */
+/** Orders files by name. The default order depends on the previous run. */
 class FixedOrder extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const key = ({ project, moduleId }: TestSpecification) =>
-      `${project.name} ${SLOWEST.test(moduleId) ? 0 : 1} ${moduleId}`;
-    const byName = files.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
-    const calls = byName.filter(({ moduleId }) => CALLS.test(moduleId));
-    const order = byName.filter((file) => !calls.includes(file));
-    for (const [index, call] of calls.entries()) {
-      order.splice(index * (FILES_BETWEEN_CALLS + 1), 0, call);
-    }
-    return order;
+    const key = ({ project, moduleId }: TestSpecification) => `${project.name} ${moduleId}`;
+    return files.toSorted((a, b) => (key(a) < key(b) ? -1 : 1));
   }
 }
 
@@ -40,8 +27,8 @@ const COMMON = {
   hookTimeout: 120_000,
   isolate: false,
   tags: [
-    { name: "journey", description: "A browser test of the default tier." },
-    { name: "long", description: "A speed budget or a call with Firefox. Needs an idle machine." },
+    { name: "journey", description: "A test of the default tier that needs a server." },
+    { name: "long", description: "A speed budget or a long simulation. Needs an idle machine." },
   ],
 };
 
@@ -97,10 +84,9 @@ export default defineConfig({
         root: `${import.meta.dirname}/e2e`,
         test: {
           ...COMMON,
-          name: "browser",
-          include: ["test/**/*.test.ts"],
+          name: "model",
+          include: ["test/model.test.ts"],
           globalSetup: ["src/shared-server.ts", "src/temporary-directory.ts"],
-          setupFiles: ["src/setup.ts"],
           testTimeout: 300_000,
           hookTimeout: 300_000,
           expect: { poll: { timeout: 60_000 } },

@@ -18,7 +18,7 @@ matching_files() { # matching_files NAME
       java_sources | grep -iE "/java/.*$pattern"
       has_tier system || return 0
       web_sources | grep -iE "^web/e2e/test/.*$pattern"
-      grep -ilE "^(describe|test).*[^[:alpha:]]$pattern" web/e2e/test/*.test.ts
+      grep -ilE "^(  )?test.*[^[:alpha:]]$pattern" web/e2e/test/*.test.ts
       ;;
   esac
 }
@@ -27,9 +27,9 @@ matching_files() { # matching_files NAME
 is_unit_test() { [[ $1 == *Test.java && $1 != *ContractTest.java ]]; }
 
 queue_selection() {
-  local name file files method classes='' modules='' unit_files='' browser_files='' built=java-build
-  local excluded='system | long' web_tags='' only_unit_tests=true
-  ! has_tier system || excluded=long web_tags='--tagsFilter=!long'
+  local name file files method classes='' modules='' unit_files='' model_files='' browser_files='' built=java-build
+  local excluded='system | long' web_tags='' browser_tags='' only_unit_tests=true
+  ! has_tier system || excluded=long web_tags='--tagsFilter=!long' browser_tags=--grep-invert=@long
   for name in $names; do
     files=$(matching_files "$name" | sort -u) || true
     [ -n "$files" ] || usage_error "No test matches '$name'."
@@ -40,12 +40,13 @@ queue_selection() {
       is_unit_test "$file" || only_unit_tests=false
       case $file in
         *.java) classes="$classes,${file#*/src/test/java/}$method" modules="$modules,${file%%/src/test/*}" ;;
+        web/e2e/test/model.test.ts) model_files=${file#web/} ;;
         web/e2e/*) browser_files="$browser_files ${file#web/}" ;;
         *) unit_files="$unit_files ${file#web/}" ;;
       esac
     done
   done
-  ! has_tier long || excluded='' web_tags=''
+  ! has_tier long || excluded='' web_tags='' browser_tags=''
 
   local filter=("-Dtest=${classes#,}" "-Dtests.excluded=$excluded" -Dsurefire.failIfNoSpecifiedTests=false)
   if $only_unit_tests && [ "$repeat" = 1 ]; then
@@ -54,9 +55,9 @@ queue_selection() {
   fi
 
   enqueue web-build - - 0 ./kodama build web
-  [ -z "$browser_files" ] || modules="$modules,server"
+  [ -z "$model_files$browser_files" ] || modules="$modules,server"
   [ -z "$modules" ] || enqueue java-build web-build - 0 build_changes -DskipTests -pl "${modules#,}" -am package
-  if [ -n "$browser_files" ]; then
+  if [ -n "$model_files$browser_files" ]; then
     enqueue class-archive java-build - 0 archive_classes
     built=class-archive
   fi
@@ -65,6 +66,7 @@ queue_selection() {
   # shellcheck disable=SC2086  # word splitting is intended
   {
     [ -z "$unit_files" ] || suite web-unit web-build - 0 web_tests $unit_files $web_tags
-    [ -z "$browser_files" ] || suite browser "$built" cluster 0 browser_tests $browser_files $web_tags
+    [ -z "$model_files" ] || suite web-model "$built" - 0 model_tests $web_tags
+    [ -z "$browser_files" ] || suite browser "$built" cluster 0 browser_tests $browser_files $browser_tags --pass-with-no-tests
   }
 }

@@ -20,7 +20,7 @@ create_scratch_directory() {
 
 temporary_directory() { # temporary_directory STEP: clusters, fault injection and benchmarks use the disk
   case $1 in
-    server-integration* | server-features* | server-platform* | server-remote* | server-system* | browser-journeys* | browser-system*) echo "$scratch" ;;
+    server-integration* | server-features* | server-platform* | server-remote* | server-system* | browser-journeys* | browser-system* | web-model*) echo "$scratch" ;;
     *) echo "${TMPDIR:-/tmp}" ;;
   esac
 }
@@ -115,7 +115,7 @@ suite() {
   local run name=$1 lock=$3 runner=("$5")
   [ "$2" != aot-cache ] || runner=(with_aot_cache "$5")
   case $5 in
-    web_tests) has node || return 0 ;;
+    web_tests | model_tests) has node || return 0 ;;
     browser_tests) has node && has chromium || return 0 ;;
   esac
   [ "$lock" != - ] || lock=$1
@@ -151,4 +151,10 @@ web_tests() { # web_tests STEP VITEST_ARGUMENT…
   cd web && TMPDIR=$(temporary_directory "$1") node_modules/.bin/vitest run "--outputFile.junit=target/surefire-reports/TEST-$1.xml" "${@:2}"
 }
 
-browser_tests() { TEST_DATA_TEMPLATE=$data_template web_tests "$@" --project=browser; }
+model_tests() { TEST_DATA_TEMPLATE=$data_template web_tests "$@" --project=model; }
+
+browser_tests() { # browser_tests STEP PLAYWRIGHT_ARGUMENT…
+  local traces=$PWD/$logs/traces/$1
+  cd web && TMPDIR=$(temporary_directory "$1") TEST_DATA_TEMPLATE=$data_template PLAYWRIGHT_JUNIT_OUTPUT_FILE=$PWD/target/surefire-reports/TEST-$1.xml \
+    node_modules/.bin/playwright test --config=e2e "--output=$traces" "${@:2}"
+}

@@ -35,23 +35,24 @@ queue_builds_and_linters() {
 
 queue_default_tier() {
   local journeys
-  journeys=$(cd web && grep -rlw --include='*.test.ts' journey e2e/test) # Vitest would import every file to find the tag
+  journeys=$(cd web && grep -l '"@journey"' e2e/test/*.test.ts) # Playwright would import every file to find the tag
   suite server-integration "$servers" - 200 server_tests '-Dtests.classes=**/*IT.java,!**/kodama/feature/**'
   suite server-unit class-archive - 150 server_tests '-Dtests.classes=**/*Test.java'
-  suite web-unit web-build - 100 web_tests '--project=!browser' '--tagsFilter=!long'
+  suite web-unit web-build - 100 web_tests '--project=!model' '--tagsFilter=!long'
   suite other-java server-jar - 70 java_tests -pl "$core" -am -DskipServerTests
   # shellcheck disable=SC2086  # no path contains a space
-  suite browser-journeys "$servers" - 80 browser_tests $journeys --tagsFilter=journey
+  suite browser-journeys "$servers" - 80 browser_tests $journeys --grep=@journey
+  suite web-model "$servers" - 25 model_tests --tagsFilter=journey
 }
 
 queue_system_tier() {
-  local tags=('--tagsFilter=!journey' '--tagsFilter=!long') single=(-Psystem-tier '-Dtests.included=system & !cluster')
+  local single=(-Psystem-tier '-Dtests.included=system & !cluster')
   # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
   # shellcheck disable=SC2034  # read by run_queue
   ! has node || ! has chromium || [ "$repeat" != 1 ] || third_slot_after=browser-system
   ! has node || enqueue manual web-build manual 60 check_manual
-  suite browser-system "$servers" - 900 browser_tests "${tags[@]}" --maxWorkers=2 '--exclude=**/cluster.test.ts'
-  suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts "${tags[@]}"
+  suite browser-system "$servers" - 900 browser_tests '--grep-invert=@journey|@long|cluster\.test\.ts' --workers=2
+  suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts '--grep-invert=@journey|@long'
   suite server-system "$servers" - 1300 server_tests "${single[@]}" '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
   suite java-cluster "$servers" cluster 750 java_tests -Psystem-tier '-Dtests.included=system & cluster'
   queue_package_check
@@ -76,7 +77,8 @@ queue_long_tier() { # the speed budgets need an idle machine
   suite long-java class-archive alone 0 java_tests -Plong-tier
   ! has micromamba || suite long-latest-services class-archive alone 0 latest_services_tests
   ! has java17 || suite long-cassandra class-archive alone 0 remote_store_tests cassandra
-  ! has chromium || suite long-web class-archive alone 0 web_tests --tagsFilter=long
+  suite long-web class-archive alone 0 web_tests --tagsFilter=long
+  suite long-browser class-archive alone 0 browser_tests --grep=@long
 }
 
 queue_tiers() {

@@ -1,15 +1,9 @@
-import { defineConfig } from "vitest/config";
-import { SOURCES } from "./src/sources.js";
+import { defineConfig } from "@playwright/test";
+import { COMMON } from "./playwright.config.js";
 
-/**
- * Runs the benchmarks. They use the browser test setup, but report figures instead of asserting.
- */
-export default defineConfig({
-  ...SOURCES,
-  test: {
-    include: ["measurements/**/*.measure.ts"],
-    globalSetup: ["src/shared-server.ts"],
-    disableConsoleIntercept: true,
-    hookTimeout: 120_000,
-  },
+/** Runs the benchmarks. They use the browser test setup, but report figures instead of asserting. */
+export default defineConfig(COMMON, {
+  testDir: "measurements",
+  testMatch: "*.measure.ts",
+  globalSetup: "./src/shared-server.ts",
 });

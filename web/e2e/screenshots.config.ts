@@ -1,8 +1,5 @@
-import { defineConfig } from "vitest/config";
-import { SOURCES } from "./src/sources.js";
+import { defineConfig } from "@playwright/test";
+import { COMMON } from "./playwright.config.js";
 
 /** Takes the screenshots in `docs/screenshots/`, using the browser test setup. */
-export default defineConfig({
-  ...SOURCES,
-  test: { include: ["screenshots/**/*.shots.ts"], hookTimeout: 120_000 },
-});
+export default defineConfig(COMMON, { testDir: "screenshots", testMatch: "*.shots.ts" });

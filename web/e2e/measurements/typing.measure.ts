@@ -4,7 +4,7 @@ import { composer, Visitor } from "../src/browser.js";
 import { launchFullBrowser } from "../src/chromium.js";
 import { asEditor, type EditorKind, outlineOf, preferEditor } from "../src/editor.js";
 import { sharedServer } from "../src/shared-server.js";
-import { expect, test } from "../src/test.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 const url = sharedServer.url;
 const LENGTH = 4_000;
@@ -47,11 +47,10 @@ async function typeKeys(page: Page, keys: string): Promise<number[]> {
   return costs;
 }
 
-const browser = launchFullBrowser();
-test.afterAll(async () => (await browser).close());
-
 test("cost of a key press in a long message", async () => {
   test.setTimeout(900_000);
+  const browser = await launchFullBrowser();
+  onTestFinished(() => browser.close());
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const memberIds = [ken.userId];
   const channel = await ann.api.createRoom({ roomType: "channel", name: "garden", memberIds });
@@ -61,7 +60,7 @@ test("cost of a key press in a long message", async () => {
       const { roomId } = await ann.api.createRoom({ roomType: "group", name: text, memberIds });
       const body = unit.repeat(Math.ceil(LENGTH / unit.length)).trimEnd();
       await ann.api.drafts.save({ roomId, rev: 0, content: start + body + end });
-      const visitor = await Visitor.openIn(await browser, url);
+      const visitor = await Visitor.openIn(browser, url);
       const { page } = visitor;
       await preferEditor(page, editor);
       await visitor.openSignedIn(ann, `/r/${roomId}`);

@@ -105,12 +105,10 @@ export async function expectMedia(
   const before = new Map((await peerStats(page)).map((stats) => [stats.index, stats[counter]]));
   const hasGrown = (stats: PeerStats) =>
     stats[counter] >= (before.get(stats.index) ?? 0) + MIN_GROWTH[counter];
+  const growing = async () => (await peerStats(page)).filter(hasGrown);
   await expect
-    .poll(() => peerStats(page), { interval: 100, timeout: 60_000 })
-    .toSatisfy(
-      (all: PeerStats[]) => all.filter(hasGrown).length === peers,
-      `${counter} from ${peers} peers`,
-    );
+    .poll(growing, { intervals: [100], message: `${counter} from ${peers} peers` })
+    .toHaveLength(peers);
 }
 
 /** Returns the labels of the devices that the page is capturing. */

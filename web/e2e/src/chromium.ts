@@ -97,9 +97,13 @@ export function launchFullBrowser(args: readonly string[] = []): Promise<Browser
 }
 
 /** Starts the full Chromium with a persistent profile directory. */
-export async function launchWithProfile(profile: string): Promise<BrowserContext> {
+export function launchWithProfile(profile: string): Promise<BrowserContext> {
   const options = { executablePath: chromiumPath(), args: ARGS, locale: "en-GB" };
-  const context = await chromium.launchPersistentContext(profile, options);
-  context.setDefaultTimeout(TIMEOUT_MS);
-  return context;
+  return chromium.launchPersistentContext(profile, options);
+}
+
+/** Closes a browser that a test has started. Closing its contexts first saves their traces. */
+export async function closeBrowser(browser: Browser): Promise<void> {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  await browser.close();
 }

@@ -3,7 +3,7 @@
 
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "@playwright/test";
 import { watchForBareText } from "../../testing/bare-text.js";
-import { sharedContexts, TIMEOUT_MS } from "./chromium.js";
+import { sharedContexts } from "./chromium.js";
 
 export interface ContextOptions extends BrowserContextOptions {
   readonly initScripts?: readonly (() => void)[];
@@ -27,6 +27,7 @@ interface PooledContext {
 /** The most recently used come first. */
 let idle: PooledContext[] = [];
 const inUse: PooledContext[] = [];
+let unpooled: BrowserContext[] = [];
 
 /** Opens a page in a context that has no cookies and no storage, but may have a warm HTTP cache. */
 export async function openPage(
@@ -35,7 +36,9 @@ export async function openPage(
   { isNew, ...options }: ContextOptions,
 ): Promise<Page> {
   if (isNew) {
-    return (await newContext(browser, url, options)).newPage();
+    const context = await newContext(browser, url, options);
+    unpooled.push(context);
+    return context.newPage();
   }
   const key = JSON.stringify([url, options, options.initScripts?.map(String)]);
   const found = idle.find((pooled) => pooled.browser === browser && pooled.key === key);
@@ -56,8 +59,17 @@ export async function openPage(
   return page;
 }
 
+/** Returns the pages that the current test has open. */
+export function testPages(): Page[] {
+  const openers = inUse.map(({ opener }) => opener);
+  return [...openers.map((opener) => opener.context()), ...unpooled]
+    .flatMap((context) => context.pages())
+    .filter((page) => !openers.includes(page));
+}
+
 /** Closes the pages of a test, and the contexts that will not be reused. */
 export async function releaseContexts(): Promise<void> {
+  unpooled = [];
   idle = [...inUse.splice(0), ...idle]
     .filter(({ opener }) => !opener.isClosed())
     .slice(0, MAX_IDLE);
@@ -88,7 +100,6 @@ async function newContext(
     serviceWorkers: "block",
     ...options,
   });
-  context.setDefaultTimeout(TIMEOUT_MS);
   await context.addInitScript(watchForBareText, true);
   for (const script of initScripts) {
     await context.addInitScript(script);

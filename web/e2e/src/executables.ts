@@ -1,6 +1,7 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
+import { test } from "@playwright/test";
 
 const PATH = (process.env["PATH"] ?? "").split(delimiter).filter(Boolean);
 const MACOS_BROWSERS = ["/Applications", join(homedir(), "Applications")].flatMap((folder) =>
@@ -70,8 +71,8 @@ export function missingPrograms(...programs: Program[]): Program[] {
   return programs.filter((program) => listed.includes(program));
 }
 
-/** Skips the test if one of the programs is missing. */
-export function skipIfMissing(context: TestContext, ...programs: Program[]): void {
+/** Skips the current test or group if one of the programs is missing. */
+export function skipIfMissing(...programs: Program[]): void {
   const missing = missingPrograms(...programs);
-  context.skip(missing.length > 0, `not installed: ${missing.join(", ")}`);
+  test.skip(missing.length > 0, `not installed: ${missing.join(", ")}`);
 }

@@ -38,7 +38,7 @@ test("keeps working correctly while the browser translates the page", async () =
         await composer(there.page).pressSequentially("Hm");
         return page.getByText(/^Ken.*is typing/).count();
       },
-      { interval: 250 },
+      { intervals: [250] },
     )
     .toBeGreaterThan(0);
   await sendMessage(there.page, "Tea at four, in `room-7`?");

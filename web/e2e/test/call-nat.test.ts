@@ -11,6 +11,7 @@ import {
   peerStats,
   turnOnCamera,
 } from "../src/calls.js";
+import { closeBrowser } from "../src/chromium.js";
 import { skipIfMissing } from "../src/executables.js";
 import { launchChromium } from "../src/network/browsers.js";
 import {
@@ -136,7 +137,7 @@ test.describe("calls across NATs", () => {
       const relay = await startCoturn(network, options);
       const lan = await network.addLan();
       const browser = await launchChromium(lan.computer);
-      onTestFinished(() => browser.close());
+      onTestFinished(() => closeBrowser(browser));
       const visitor = await Visitor.openIn(browser, server.url);
       onTestFinished(() => expect(visitor.consoleErrors).toEqual([]));
       await visitor.openSignedIn(admin, "/manage");

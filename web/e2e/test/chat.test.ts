@@ -100,7 +100,7 @@ test("shows who is typing", async () => {
         await composer(there.page).pressSequentially("Hm");
         return here.page.getByText("Ken is typing").count();
       },
-      { interval: 250 },
+      { intervals: [250] },
     )
     .toBe(1);
   await composer(there.page).fill("");

@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { account, direct, registeredInBrowser } from "../src/accounts.js";
+import { type Account, account, direct, registeredInBrowser } from "../src/accounts.js";
 import {
   button,
   chooseFromMenu,
@@ -15,8 +15,12 @@ import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const url = sharedServer.url;
-const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
+let admin: Account;
+
+test.beforeAll(async () => {
+  admin = await registeredInBrowser(url, sharedServer.admin);
+});
 
 test("an administrator creates, fills, renames and deletes a group", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);

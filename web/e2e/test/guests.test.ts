@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { account, PASSWORD, registeredInBrowser, sendMany } from "../src/accounts.js";
+import { type Account, account, PASSWORD, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   button,
   chooseFromMenu,
@@ -19,8 +19,12 @@ import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const url = sharedServer.url;
-const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
+let admin: Account;
+
+test.beforeAll(async () => {
+  admin = await registeredInBrowser(url, sharedServer.admin);
+});
 
 test("an invited guest is marked, and is offered only what guests may do", async () => {
   const [ann, ken, mei] = await Promise.all([

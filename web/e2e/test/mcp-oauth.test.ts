@@ -17,21 +17,29 @@ let site: Awaited<ReturnType<typeof startAssistantSite>>;
 let callback: string;
 /** A server with a base path and single sign-on, which may download from the site. */
 let nestedUrl: string;
+let close: (() => Promise<unknown>) | undefined;
 
 test.beforeAll(async () => {
   site = await startAssistantSite();
   callback = `${site.url}/callback`;
   const provider = await startIdentityProvider("mika");
-  vi.stubEnv("JDK_JAVA_OPTIONS", site.javaOptions);
-  vi.stubEnv("KODAMA_OPENID_COMPANY_ISSUER", provider.issuer);
-  vi.stubEnv("KODAMA_OPENID_COMPANY_CLIENT_ID", "kodama");
+  const environment = process.env;
+  process.env = {
+    ...environment,
+    JDK_JAVA_OPTIONS: site.javaOptions,
+    KODAMA_OPENID_COMPANY_ISSUER: provider.issuer,
+    KODAMA_OPENID_COMPANY_CLIENT_ID: "kodama",
+  };
   const server = await KodamaServer.start(
     "--http.base-path=/team/chat",
     "--outbound.allowed-networks=127.0.0.1",
-  ).finally(vi.unstubAllEnvs);
+  ).finally(() => {
+    process.env = environment;
+  });
   nestedUrl = `${server.url}/team/chat`;
-  return () => Promise.all([server.close(), provider.close(), site.close()]);
+  close = () => Promise.all([server.close(), provider.close(), site.close()]);
 });
+test.afterAll(() => close?.());
 
 /** Presses a button of the consent page, and returns the query that the assistant receives. */
 async function decide(page: Page, choice: "Allow" | "Deny"): Promise<URLSearchParams> {

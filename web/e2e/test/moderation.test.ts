@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
+import { type Account, account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
   button,
   chooseFromMenu,
@@ -20,8 +20,12 @@ import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const url = sharedServer.url;
-const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
+let admin: Account;
+
+test.beforeAll(async () => {
+  admin = await registeredInBrowser(url, sharedServer.admin);
+});
 
 /** Creates a channel that Ann owns and Ken is in. */
 async function channel() {

@@ -5,19 +5,16 @@ import { chooseForMessage, composer } from "../src/browser.js";
 import { Desktop } from "../src/desktop/desktop.js";
 import { InputMethod, type InputMethodName, startFcitx } from "../src/desktop/input-method.js";
 import { asEditor, type EditorKind, outlineOf, preferEditor } from "../src/editor.js";
-import { missingPrograms } from "../src/executables.js";
+import { skipIfMissing } from "../src/executables.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
 
 const url = sharedServer.url;
-const LONG = {
-  tags: ["long"],
-  skip: missingPrograms("namespaces", "desktop", "fcitx").length > 0,
-};
 const EDITORS: EditorKind[] = ["rich text", "plain text"];
 let desktop: Desktop;
 
 function useDesktopWith(name: InputMethodName): void {
+  skipIfMissing("namespaces", "desktop", "fcitx");
   test.beforeAll(async () => {
     desktop = await Desktop.create(url);
     await startFcitx(desktop, name);
@@ -86,7 +83,7 @@ async function writeNihongo(ime: InputMethod): Promise<void> {
   await ime.press("Return", null);
 }
 
-test.describe("Japanese input with Mozc", LONG, () => {
+test.describe("Japanese input with Mozc", { tag: "@long" }, () => {
   useDesktopWith("mozc");
 
   for (const kind of EDITORS) {
@@ -313,7 +310,7 @@ test.describe("Japanese input with Mozc", LONG, () => {
   });
 });
 
-test.describe("Korean input with Hangul", LONG, () => {
+test.describe("Korean input with Hangul", { tag: "@long" }, () => {
   useDesktopWith("hangul");
 
   for (const kind of EDITORS) {

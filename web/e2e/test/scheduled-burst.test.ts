@@ -43,7 +43,7 @@ test("stores 1,000 messages that are due at once within 5 s", { tag: "@long" }, 
   const start = performance.now();
   await sql("UPDATE scheduled_messages SET send_at = now(), due_at = now()");
   await expect
-    .poll(() => sql("SELECT count(*) FROM messages"), { interval: 200 })
+    .poll(() => sql("SELECT count(*) FROM messages"), { intervals: [200] })
     .toBe(String(USERS));
   const elapsedMs = Math.round(performance.now() - start);
 

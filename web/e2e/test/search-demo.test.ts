@@ -20,7 +20,6 @@ test.beforeAll(async () => {
   server = await KodamaServer.start("--demo");
   const session = new Session({ baseUrl: server.url, store: new MemoryTokenStore() });
   // The server is ready before the demo data is complete and indexed.
-  const patience = { timeout: 60_000, interval: 500 };
   await eventually(() => session.login(AIKO));
   await eventually(async () => {
     for (const [, answer] of ANSWERS) {

@@ -7,8 +7,12 @@ import { expect, onTestFinished, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
 
 const url = sharedServer.url;
-const admin = await registeredInBrowser(url, sharedServer.admin);
 const open = visitors();
+let admin: Account;
+
+test.beforeAll(async () => {
+  admin = await registeredInBrowser(url, sharedServer.admin);
+});
 
 for (const transport of TRANSPORTS) {
   test.describe(`Bolt for JavaScript over ${transport}`, () => {

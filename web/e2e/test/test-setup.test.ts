@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Route } from "@playwright/test";
 import { account } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { releaseContexts } from "../src/contexts.js";
@@ -8,17 +7,19 @@ import { freePort, reserve } from "../src/ports.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, test } from "../src/test.js";
 
-// Vitest imports the files of every tier, but runs no afterAll hook in a file whose tests it skips.
-test("no test file starts a server when it is imported", { tag: "@journey" }, () => {
-  const offenders = readdirSync(import.meta.dirname)
+/** Returns the lines of the test files that match a pattern. */
+function linesMatching(pattern: RegExp): string[] {
+  return readdirSync(import.meta.dirname)
     .filter((name) => name.endsWith(".test.ts"))
-    .filter((name) =>
-      /^(const|let) .*= await [\w.]*start/m.test(
-        readFileSync(join(import.meta.dirname, name), "utf8"),
-      ),
-    );
+    .flatMap((name) => {
+      const source = readFileSync(join(import.meta.dirname, name), "utf8");
+      return (source.match(pattern) ?? []).map((line) => `${name}: ${line}`);
+    });
+}
 
-  expect(offenders).toEqual([]);
+// Playwright imports every file to list its tests, and again in the worker that runs them.
+test("no test file starts a server when it is imported", { tag: "@journey" }, () => {
+  expect(linesMatching(/^((const|let) [^(]*= )?await .*/gm)).toEqual([]);
 });
 
 test("allocated ports cannot be allocated again", { tag: "@journey" }, async () => {
@@ -58,10 +59,13 @@ test("a route intercepts a script that an earlier test has cached", async () => 
   await first.page.goto("/");
   await releaseContexts();
   const { page } = await Visitor.open(sharedServer.url);
-  const intercept = vi.fn((route: Route) => route.continue());
-  await page.route("**/assets/index-*.js", intercept);
+  let isIntercepted = false;
+  await page.route("**/assets/index-*.js", (route) => {
+    isIntercepted = true;
+    return route.continue();
+  });
 
   await page.goto("/");
 
-  await expect.poll(() => intercept).toHaveBeenCalled();
+  await expect.poll(() => isIntercepted).toBe(true);
 });

@@ -5,13 +5,13 @@ import { expect, test } from "../src/test.js";
 import { cuttingProxy, tusUploader } from "../src/tus.js";
 
 const url = sharedServer.url;
-const { ann, roomId, send, expectKept } = await tusUploader(url);
 
 for (const [name, size] of [
   ["empty.txt", 0],
   ["花見の写真 🌸👩‍👩‍👧.bin", 3_000_000],
 ] as const) {
   test(`accepts ${name} from a tus client`, async () => {
+    const { ann, send, expectKept } = await tusUploader(url);
     const bytes = randomBytes(size);
     const { upload, fileId } = send(bytes, name);
     await expectKept(await fileId, bytes);
@@ -25,6 +25,7 @@ for (const [name, size] of [
 }
 
 test("resumes after a pause, also from another client", async () => {
+  const { send, expectKept } = await tusUploader(url);
   const bytes = randomBytes(30_000_000);
   let isPaused = () => {};
   const paused = new Promise<void>((resolve) => {
@@ -49,6 +50,7 @@ test("resumes after a pause, also from another client", async () => {
 });
 
 test("resumes after the connection is cut", async () => {
+  const { roomId, send, expectKept } = await tusUploader(url);
   const bytes = randomBytes(40_000_000);
   let cuts = 0;
   const proxy = await cuttingProxy(url, 12_000_000, () => cuts++);

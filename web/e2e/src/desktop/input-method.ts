@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { expect } from "../test.js";
+import { expect, hasFailed, onTestFinished } from "../test.js";
 import type { Desktop } from "./desktop.js";
 
 /** Mozc types Japanese from romaji. Hangul types Korean on the two-set layout. */
@@ -61,8 +61,12 @@ export class InputMethod {
   /** Focuses the page's window, and waits until the input method serves its focused text field. */
   static async attach(desktop: Desktop, page: Page): Promise<InputMethod> {
     await page.evaluate(trackCompositions);
-    // biome-ignore lint/suspicious/noConsole: the order of events explains most failures
-    onTestFailed(async () => console.log(await page.evaluate(() => composition.events.join("\n"))));
+    onTestFinished(async () => {
+      if (hasFailed()) {
+        // biome-ignore lint/suspicious/noConsole: the order of events explains most failures
+        console.log(await page.evaluate(() => composition.events.join("\n")));
+      }
+    });
     await desktop.focusBrowser(page);
     await expect.poll(() => desktop.run("fcitx5-remote")).toBe("2\n"); // 2 means active.
     return new InputMethod(desktop, page);

@@ -1,6 +1,5 @@
 import { eventually } from "../test.js";
 
-const TIMEOUT_MS = 60_000;
 /** WebDriver's codes for keys without a character. */
 export const KEYS = {
   backspace: "\uE003",

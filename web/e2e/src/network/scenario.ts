@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../accounts.js";
 import { openCaller } from "../calls.js";
+import { closeBrowser } from "../chromium.js";
 import { expect, onTestFinished } from "../test.js";
 import { launchChromium } from "./browsers.js";
 import type { Host } from "./host.js";
@@ -17,7 +18,7 @@ export async function callScenario(url: string) {
   /** Opens the room in a new Chromium. The test fails if a script throws an uncaught error. */
   async function open(user: Account, host: Host): Promise<Page> {
     const browser = await launchChromium(host);
-    onTestFinished(() => browser.close());
+    onTestFinished(() => closeBrowser(browser));
     const { page } = await openCaller(browser, url, user, roomId);
     onTestFinished(async () => expect(await page.pageErrors()).toEqual([]));
     return page;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -24,8 +25,8 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Summarizes the steps of a test run and the JUnit XML reports of Surefire and Vitest. Depends on
- * the JDK only.
+ * Summarizes the steps of a test run and the JUnit XML reports of Surefire, Vitest and Playwright.
+ * Depends on the JDK only.
  */
 public final class TestSummary {
 
@@ -33,6 +34,9 @@ public final class TestSummary {
 
   /** CI keeps only the console output, so the first failures are printed with their trace. */
   private static final int DETAILED_FAILURES = 5;
+
+  /** Repeats the project, file and title of a test before its error. */
+  private static final Pattern PLAYWRIGHT_HEADING = Pattern.compile("^\\s*\\[\\w+] › .*\\R+");
 
   private final Map<String, Double> secondsBySuite = new HashMap<>();
   private final Map<String, Double> setupSecondsBySuite = new HashMap<>();
@@ -93,7 +97,7 @@ public final class TestSummary {
 
   private static String trace(Element test) {
     return elements(test.getElementsByTagName(has(test, "failure") ? "failure" : "error"))
-        .map(Element::getTextContent)
+        .map(failure -> PLAYWRIGHT_HEADING.matcher(failure.getTextContent()).replaceFirst(""))
         .collect(joining("\n"));
   }
 

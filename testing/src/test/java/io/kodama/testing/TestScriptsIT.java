@@ -80,7 +80,7 @@ class TestScriptsIT {
             mkdir -p server/src/test/java/linkpreviews web/e2e/test
             touch server/src/test/java/{linkpreviews/FetchIT,LinkPreviewTest,RoomsIT}.java
             touch web/e2e/test/{link-preview,rooms}.test.ts
-            echo 'describe("link previews", () => {' >web/e2e/test/embeds.test.ts
+            echo 'test.describe("link previews", () => {' >web/e2e/test/embeds.test.ts
             has_tier() { true; }
             matching_files linkpreviews
             """);

@@ -51,6 +51,21 @@ class TestSummaryTest {
   }
 
   @Test
+  void shouldOmitTheHeadingOfAPlaywrightFailure() throws IOException {
+    add(
+        """
+        <testsuite><testcase classname="chat.test.ts" name="sends"><failure>
+          [browser] › chat.test.ts:22:1 › sends ──────
+
+            Error: timeout
+                at chat.test.ts:23:5
+        </failure></testcase></testsuite>
+        """);
+
+    assertThat(printed()).contains("  chat.test.ts sends: Error: timeout");
+  }
+
+  @Test
   void shouldPrintTheCauseOfAFailure() throws IOException {
     add(
         """

@@ -1,0 +1,35 @@
+import { defineConfig } from "@playwright/test";
+import { TIMEOUT_MS } from "./src/chromium.js";
+
+/** The options of the tests, the benchmarks and the screenshots. The timeouts only end what hangs. */
+export const COMMON = defineConfig({
+  tsconfig: "tsconfig.json",
+  outputDir: "target/traces",
+  workers: 1,
+  retries: 0,
+  timeout: 300_000,
+  expect: { timeout: TIMEOUT_MS },
+  reporter: "list",
+  use: { actionTimeout: TIMEOUT_MS, navigationTimeout: TIMEOUT_MS },
+});
+
+const CALLS = "call-*.test.ts";
+
+export default defineConfig(COMMON, {
+  testDir: "test",
+  forbidOnly: true,
+  globalSetup: ["./src/temporary-directory.ts", "./src/shared-server.ts"],
+  reporter: [
+    ["list"],
+    ["junit", { outputFile: "target/surefire-reports/TEST-browser.xml", omitTags: true }],
+  ],
+  use: {
+    trace: { mode: "retain-on-failure", screenshots: false, snapshots: !!process.env["SNAP"] },
+  },
+  projects: [
+    // Media uses CPU time for as long as a test runs, so two calls would slow each other down.
+    { name: "calls", testMatch: CALLS, workers: 1 },
+    // Vitest runs the model, which imports the app's sources and needs no browser.
+    { name: "browser", testIgnore: [CALLS, "model.test.ts"] },
+  ],
+});
