@@ -123,6 +123,14 @@ export class Visitor {
   }
 }
 
+/**
+ * Counts elements once. Use it for what must never appear, or would go away by itself, such as an alert:
+ * `toHaveCount(0)` would wait for that and pass.
+ */
+export function countNow(elements: Locator): Promise<number> {
+  return elements.count();
+}
+
 // Locators for the English UI.
 
 export function sidebar(page: Page) {

@@ -85,7 +85,7 @@ test("an administrator secures a new server and offboards a user, using only the
   provider.signInAs("ben");
   await member.goto(invitation);
   await member.getByRole("button", signIn).waitFor();
-  expect(await member.locator("input[type=password]:visible").count()).toBe(0);
+  await expect(member.locator("input[type=password]:visible")).toHaveCount(0);
   await member.getByRole("button", signIn).click();
   await member.getByLabel("Display name").fill("Ben");
   await member.keyboard.press("Enter");

@@ -72,12 +72,12 @@ test("sends an image and a document to another user, and deletes them", {
   await composer(page).press("ArrowUp");
   const editor = page.getByRole("textbox", { name: "Edit the message" });
   await editor.waitFor();
-  expect(await page.getByRole("button", { name: "Enlarge 花見.png" }).count()).toBe(1);
+  await expect(page.getByRole("button", { name: "Enlarge 花見.png" })).toHaveCount(1);
   await editor.press("Escape");
 
   await ann.api.changes.delete(roomId, 1);
   await shown.waitFor({ state: "detached" });
-  await expect.poll(() => stored.getByRole("listitem").count()).toBe(0);
+  await expect(stored.getByRole("listitem")).toHaveCount(0);
   expect((await ken.api.files.list(roomId)).files).toEqual([]);
   expect([...here.consoleErrors, ...there.consoleErrors]).toEqual([]);
 });
@@ -198,7 +198,7 @@ test("resumes an upload after a reload and sends its message", async () => {
   await message(page, "From the park").waitFor();
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.getByText("Sends when the upload finishes").waitFor({ state: "detached" });
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
 });
 
 test("sends a message once its files are uploaded, whichever room is open", async () => {
@@ -215,7 +215,7 @@ test("sends a message once its files are uploaded, whichever room is open", asyn
   await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
   await page.goBack();
   await message(page, "From the park").waitFor();
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
 });
 
 async function percent(page: Page): Promise<number> {

@@ -91,7 +91,7 @@ test("an image in a block loads through the reader's link, and the toolbar cover
 
   const chart = page.getByRole("img", { name: "Chart" });
   await expectLoaded(chart);
-  expect(await chart.getAttribute("src")).toContain("/files/");
+  await expect.poll(() => chart.getAttribute("src")).toContain("/files/");
   await checkScreen(page, "block-image");
   await button(page, "Second").hover();
   const bar = await page.getByRole("log").getByRole("toolbar").boundingBox();

@@ -4,7 +4,15 @@ import type { AddressInfo } from "node:net";
 import { registeredInBrowser } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { botRoom } from "../src/bot-room.js";
-import { composer, delivery, message, sendMessage, textIn, Visitor } from "../src/browser.js";
+import {
+  composer,
+  countNow,
+  delivery,
+  message,
+  sendMessage,
+  textIn,
+  Visitor,
+} from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
@@ -62,8 +70,8 @@ test("a bot handles slash commands and button presses", async () => {
   await dialog.getByLabel("Usage hint").fill("[where]");
   const found = await violations(page, "a new bot");
   await dialog.getByRole("button", { name: "Add a bot" }).click();
-  expect(await dialog.getByLabel("Token").inputValue()).not.toBe("");
-  expect(await dialog.getByLabel("Signing secret").inputValue()).toMatch(/^whsec_/);
+  await expect(dialog.getByLabel("Token")).not.toHaveValue("");
+  await expect(dialog.getByLabel("Signing secret")).toHaveValue(/^whsec_/);
 
   const bot = (await admin.api.admin.bots.list()).find(({ username }) => username === "builds");
   const memberIds = [bot?.userId ?? ""];
@@ -87,21 +95,21 @@ test("a bot handles slash commands and button presses", async () => {
   await requested.getByRole("button", { name: "Go ahead" }).press("Enter");
   const done = message(page, "Deployed to staging");
   await done.getByRole("status").getByText("Thank you").waitFor();
-  expect(await done.getByRole("group", { name: "Message buttons" }).count()).toBe(0);
+  await expect(done.getByRole("group", { name: "Message buttons" })).toHaveCount(0);
   await done.getByRole("button", { name: "Dismiss" }).click();
   await done.getByText("Thank you").waitFor({ state: "detached" });
 
   await field.fill("/deploy nowhere");
   await field.press("Enter");
   await page.getByRole("alert").getByText("The bot did not respond.").waitFor();
-  expect(await textIn(field)).toBe("/deploy nowhere");
+  await expect.poll(() => textIn(field)).toBe("/deploy nowhere");
   await field.fill("/etc/hosts");
   await field.press("Enter");
   await message(page, "/etc/hosts").waitFor();
 
   await page.reload();
   await done.waitFor();
-  expect(await log.getByText("Where to?").count()).toBe(0);
+  expect(await countNow(log.getByText("Where to?"))).toBe(0);
   expect(found).toEqual([]);
   expect(visitor.consoleErrors).toEqual([]);
 });
@@ -123,7 +131,7 @@ test("a button of an ephemeral message calls the bot, which replaces the message
   await log.getByRole("button", { name: "Go ahead" }).click();
   await log.getByText("Deployed to staging").waitFor();
   await log.getByText("Thank you").waitFor();
-  expect(await log.getByText(/Deploy now|Go ahead/).count()).toBe(0);
+  expect(await countNow(log.getByText(/Deploy now|Go ahead/))).toBe(0);
   expect(visitor.consoleErrors).toEqual([]);
 });
 

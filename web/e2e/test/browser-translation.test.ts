@@ -1,6 +1,7 @@
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
+  countNow,
   details,
   message,
   messages,
@@ -72,7 +73,7 @@ test("keeps working correctly while the browser translates the page", async () =
   await there.page.context().close();
   await sidebar(page).getByRole("link", { name: "Ken" }).click();
   await header.getByText(/^‹(Offline|Last seen)/).waitFor();
-  expect(await messages(page).count()).toBe(2);
-  expect(await page.getByText("Something went wrong").count()).toBe(0);
+  await expect(messages(page)).toHaveCount(2);
+  expect(await countNow(page.getByText("Something went wrong"))).toBe(0);
   expect(here.consoleErrors).toEqual([]);
 });

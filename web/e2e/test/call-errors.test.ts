@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../src/accounts.js";
-import { button, composer, NEW_CONTEXT, Visitor } from "../src/browser.js";
+import { button, composer, countNow, NEW_CONTEXT, Visitor } from "../src/browser.js";
 import { answerCall, callBar, callers, startCall, turnOnCamera } from "../src/calls.js";
 import { sharedBrowser } from "../src/chromium.js";
 import { checkScreen } from "../src/screens.js";
@@ -88,13 +88,13 @@ test("a call continues with a missing microphone or a busy camera", async () => 
   await callBar(page).getByText("Calling…").waitFor();
   await button(page, "Unmute").click();
   await button(page, "Mute").waitFor();
-  expect(await page.getByRole("alert").count()).toBe(0);
+  expect(await countNow(page.getByRole("alert"))).toBe(0);
   await failNextCapture(page, "NotReadableError");
   await turnOnCamera(page);
   await alert(page, "The camera could not be started").waitFor();
   await turnOnCamera(page);
   await button(page, "Turn off camera").waitFor();
-  expect(await page.getByRole("alert").count()).toBe(0);
+  expect(await countNow(page.getByRole("alert"))).toBe(0);
 });
 
 test("a failed connection names the participant", async () => {

@@ -4,6 +4,7 @@ import {
   button,
   closeDialog,
   composer,
+  countNow,
   message,
   sidebar,
   signOut,
@@ -63,7 +64,7 @@ test("a call rings on all devices until it is declined, and can be returned", as
   await expect.poll(() => ringtones(callee)).toEqual([]);
   await caller.getByText("Your call was declined.").waitFor();
   await message(caller, "No answer").waitFor();
-  expect(await button(caller, "Call back").count()).toBe(0);
+  expect(await countNow(button(caller, "Call back"))).toBe(0);
   await phone.getByRole("link", { name: "不在着信" }).waitFor();
 
   await callee.goBack();
@@ -98,7 +99,7 @@ test("a call works by keyboard, and ringing does not interrupt typing", async ()
   await press("Escape", "Tab", "Enter");
   await focused(composer(callee));
   await callBar(caller).waitFor({ state: "detached" });
-  expect(await textIn(composer(callee))).toBe("One moment");
+  await expect.poll(() => textIn(composer(callee))).toBe("One moment");
 });
 
 test("a call rings before its code is downloaded, and its video fits a phone and the full screen", async () => {
@@ -119,7 +120,7 @@ test("a call rings before its code is downloaded, and its video fits a phone and
   await status(caller, "Connected");
   // The second half of a double click on the call button has no effect.
   await button(caller, "Mute").dispatchEvent("click", { detail: 2 });
-  expect(await button(caller, "Unmute").count()).toBe(0);
+  expect(await countNow(button(caller, "Unmute"))).toBe(0);
   await turnOnCamera(caller);
   await shareScreen(caller);
   const screen = callee.getByRole("figure", { name: "Ann Lee’s screen" });
@@ -152,7 +153,7 @@ test("a user joins a channel's call, answers a second call, and signs out", asyn
   await sidebar(callee).getByRole("img", { name: "Ongoing call" }).click();
   const ongoing = callee.getByRole("region", { name: "Ongoing call" });
   await ongoing.getByText("Ann Lee").waitFor();
-  expect(await incomingCall(callee).count()).toBe(0);
+  expect(await countNow(incomingCall(callee))).toBe(0);
   await checkScreen(callee, "call-ongoing");
   await button(ongoing, "Join").click();
   await status(caller, "Connected");

@@ -58,9 +58,9 @@ test("a direct call carries audio, video and a screen, and releases the devices"
   // An address is peer-reflexive if its first packet arrives before its candidate.
   const notRelayed = expect.stringMatching(/^(host|prflx)$/);
   expect(await peerStats(ken)).toMatchObject([{ localType: notRelayed, remoteType: notRelayed }]);
-  expect(
-    await ken.evaluate(() => webrtcProbe.connections[0]?.getConfiguration().iceServers),
-  ).toEqual([]);
+  await expect
+    .poll(() => ken.evaluate(() => webrtcProbe.connections[0]?.getConfiguration().iceServers))
+    .toEqual([]);
 
   await turnOnCamera(ken);
   await expectMedia(ann, "cameraFrames");

@@ -40,7 +40,7 @@ test("an administrator sets and removes the meeting link template", async () => 
   await openAdminPage(page, "Compliance");
   await page.getByText("Meeting link template: https://meet.example.com/{id}").waitFor();
   await openAdminPage(page, "Integrations", "Calls");
-  expect(await field.inputValue()).toBe("https://meet.example.com/{id}");
+  await expect(field).toHaveValue("https://meet.example.com/{id}");
   await save("", "Meeting links are off.");
   expect((await admin.api.server()).meetings).toBeUndefined();
 });
@@ -83,9 +83,9 @@ test("a group that is too large for a call uses a meeting link", async () => {
     expect(await openedBy(page, () => answerCall(page))).toBe(link);
     expect(await liveTracks(page)).toEqual([]);
   }
-  expect(await first.getByRole("link", { name: "Open the meeting" }).getAttribute("href")).toBe(
-    link,
-  );
+  await expect
+    .poll(() => first.getByRole("link", { name: "Open the meeting" }).getAttribute("href"))
+    .toBe(link);
   await checkScreen(first, "call-meeting");
 
   // On a phone, the details panel covers the conversation but not the call bar.

@@ -43,9 +43,9 @@ async function expectResults(page: Page, ...patterns: RegExp[]): Promise<void> {
   await button(page, "Test relay").click();
   const results = page.getByRole("list", { name: "Test results" });
   await results.waitFor({ timeout: 90_000 });
-  expect(await results.getByRole("listitem").allTextContents()).toEqual(
-    patterns.map((pattern) => expect.stringMatching(pattern)),
-  );
+  await expect
+    .poll(() => results.getByRole("listitem").allTextContents())
+    .toEqual(patterns.map((pattern) => expect.stringMatching(pattern)));
 }
 
 test("without a relay, the test explains how to set one up", async () => {

@@ -76,11 +76,13 @@ for (const app of ["closed", "open"] as const) {
 
 test("Decline stops the ringing with no page open, and the missed call notifies", async () => {
   const { worker, caller, receive } = await ring("closed");
-  expect(
-    await worker.evaluate(
-      "registration.getNotifications().then(([first]) => first.actions.map(({ title }) => title))",
-    ),
-  ).toEqual(["Answer", "Decline"]);
+  await expect
+    .poll(() =>
+      worker.evaluate(
+        "registration.getNotifications().then(([first]) => first.actions.map(({ title }) => title))",
+      ),
+    )
+    .toEqual(["Answer", "Decline"]);
 
   await dispatch(worker, "notificationclick", { action: "decline" });
   await caller.getByText("Your call was declined.").waitFor();

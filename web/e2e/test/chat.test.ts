@@ -4,6 +4,7 @@ import WebSocket from "ws";
 import { account, direct } from "../src/accounts.js";
 import {
   composer,
+  countNow,
   delivery,
   jump,
   message,
@@ -35,7 +36,7 @@ test("two users register, find each other and chat", { tag: "@journey" }, async 
   const item = sidebar(ken.page).getByRole("link", { name: `Ann ${run}` });
   await item.getByText("1 unread message").waitFor();
   await expect.poll(() => ken.page.title()).toBe("(1) Inbox · Kodama");
-  expect(await delivery(ann.page, "Good morning!", "acked").count()).toBe(1);
+  await expect(delivery(ann.page, "Good morning!", "acked")).toHaveCount(1);
 
   await item.click();
   await message(ken.page, "Good morning!").waitFor();
@@ -49,8 +50,8 @@ test("two users register, find each other and chat", { tag: "@journey" }, async 
   // Both users see both messages in the same order.
   const names = (visitor: Visitor) =>
     messages(visitor.page).evaluateAll((all) => all.map((item) => item.getAttribute("aria-label")));
-  expect(await names(ann)).toEqual([`Ann ${run}`, `健 ${run}`]);
-  expect(await names(ken)).toEqual([`Ann ${run}`, `健 ${run}`]);
+  await expect.poll(() => names(ann)).toEqual([`Ann ${run}`, `健 ${run}`]);
+  await expect.poll(() => names(ken)).toEqual([`Ann ${run}`, `健 ${run}`]);
 });
 
 test("follows the end of a room during a burst of messages", async () => {
@@ -80,7 +81,7 @@ test("follows the end of a room during a burst of messages", async () => {
 
   // Only messages that were on screen count as read.
   await expect.poll(readSeq).toBe(count + 1);
-  expect(await jump(page).count()).toBe(0);
+  expect(await countNow(jump(page))).toBe(0);
 });
 
 test("shows who is typing", async () => {
@@ -130,8 +131,8 @@ test("keeps three tabs of one user in sync", async () => {
   const contents = async () =>
     (await ann.api.messages(room.roomId)).messages.map((message) => message.content);
   expect(await contents()).toEqual(["From the first tab", "And from the second"]);
-  expect(await messages(first).count()).toBe(2);
-  expect(await messages(second).count()).toBe(2);
+  await expect(messages(first)).toHaveCount(2);
+  await expect(messages(second)).toHaveCount(2);
 
   // Sending marks the room as read.
   await expect.poll(async () => (await ann.api.room(room.roomId)).readSeq).toBe(2);

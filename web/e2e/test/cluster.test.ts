@@ -1,7 +1,15 @@
 import type { Browser, Page } from "@playwright/test";
 import { type Account, account, direct, registeredInBrowser, stored } from "../src/accounts.js";
 import { BoltBot } from "../src/bolt.js";
-import { connectNow, delivery, message, messages, sendMessage, Visitor } from "../src/browser.js";
+import {
+  connectNow,
+  countNow,
+  delivery,
+  message,
+  messages,
+  sendMessage,
+  Visitor,
+} from "../src/browser.js";
 import {
   answerCall,
   CALL_ARGS,
@@ -119,8 +127,8 @@ async function agree(
   const all = await onServer();
   expect(all.filter((text) => text.startsWith("ann"))).toEqual(mine);
   expect(all.filter((text) => text.startsWith("ken"))).toEqual(theirs);
-  expect(await here.shown()).toEqual(all);
-  expect(await there.shown()).toEqual(all);
+  await expect.poll(() => here.shown()).toEqual(all);
+  await expect.poll(() => there.shown()).toEqual(all);
 }
 
 test("serves a Slack bot over Socket Mode", async () => {
@@ -233,7 +241,7 @@ test("delivers a conversation exactly once and in order while each gateway crash
   await here.banner.waitFor({ state: "detached" });
   expect(here.gateway).toBe(second);
   expect(there.gateways.at(-1)).toBe(second);
-  expect(await there.banner.count()).toBe(0);
+  expect(await countNow(there.banner)).toBe(0);
 
   // Then the other crashes. No gateway is left, and the banner stays until one returns.
   await cluster.kill(second);
@@ -251,7 +259,7 @@ test("delivers a conversation exactly once and in order while each gateway crash
     await delivery(there.page, text, "queued").waitFor();
   }
   for (const { banner } of both) {
-    expect(await banner.filter({ hasText: LOST }).count()).toBe(1);
+    expect(await countNow(banner.filter({ hasText: LOST }))).toBe(1);
   }
   expect(await onServer()).toHaveLength(6);
 

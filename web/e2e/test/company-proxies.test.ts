@@ -115,7 +115,7 @@ test("the app works behind a proxy that requires a cookie, and survives its expi
     await page.getByRole("heading", { name: PROXY_SIGN_IN }).waitFor();
     await page.goto(signInPath);
     await delivery(page, `Unsent (${rule})`, "acked").waitFor();
-    expect(await textIn(composer(page))).toBe(`Draft (${rule})`);
+    await expect.poll(() => textIn(composer(page))).toBe(`Draft (${rule})`);
   }
   expect(await stored(ken, roomId)).toEqual([
     "The plan",

@@ -35,7 +35,7 @@ test("the formatting toolbar and polls work by keyboard and fit a phone", async 
   await press("Control+a", "Tab", "Enter");
   await button(page, "Bold").press("ArrowRight");
   await button(page, "Italic").and(page.locator(":focus")).press("Enter");
-  expect(await composer(page).locator("em").textContent()).toBe("Lunch");
+  await expect.poll(() => composer(page).locator("em").textContent()).toBe("Lunch");
 
   await button(page, "Message options").press("Enter");
   await page.locator("[role=menuitem]:focus").waitFor();
@@ -63,5 +63,5 @@ test("editing a rejected poll keeps the text of its options", async () => {
   await closeDialog(page, "Send");
   await button(message(page, "Lunch?"), "Edit").click();
   await expect.poll(() => textIn(composer(page))).toBe("Lunch?\nSoba\nCurry");
-  expect(await composer(page).locator("li").count()).toBe(2);
+  await expect(composer(page).locator("li")).toHaveCount(2);
 });

@@ -49,9 +49,9 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await devtools.send("Input.dispatchKeyEvent", { type: "keyUp", ...enter });
   await devtools.send("Input.insertText", { text: "日本語" });
 
-  expect(await composer(page).getAttribute("data-keys")).toContain("Enter:true");
-  expect(await textIn(composer(page))).toBe("日本語");
-  expect(await messages(page).count()).toBe(0);
+  await expect.poll(() => composer(page).getAttribute("data-keys")).toContain("Enter:true");
+  await expect.poll(() => textIn(composer(page))).toBe("日本語");
+  await expect(messages(page)).toHaveCount(0);
 
   await page.keyboard.type("です");
   // Wait until the next press no longer counts as part of the composition.
@@ -59,7 +59,7 @@ test("does not send on the Enter that commits an IME composition, but on the nex
   await page.keyboard.press("Enter");
 
   await delivery(page, "日本語です", "acked").waitFor();
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
   expect(await stored()).toEqual(["日本語です"]);
 });
 
@@ -72,9 +72,9 @@ test("renders HTML in a message as text", async () => {
   );
 
   await delivery(page, "<img", "acked").waitFor();
-  expect(await messages(page).locator("img").count()).toBe(0);
-  expect(await messages(page).locator("a").count()).toBe(0);
-  expect(await messages(page).locator("strong").textContent()).toBe("bold");
+  await expect(messages(page).locator("img")).toHaveCount(0);
+  await expect(messages(page).locator("a")).toHaveCount(0);
+  await expect.poll(() => messages(page).locator("strong").textContent()).toBe("bold");
   expect(await page.title()).not.toBe("owned");
 });
 
@@ -85,7 +85,7 @@ test("keeps a draft across a reload", async () => {
   await page.reload();
 
   await composer(page).waitFor();
-  expect(await textIn(composer(page))).toBe("まだ書きかけ");
+  await expect.poll(() => textIn(composer(page))).toBe("まだ書きかけ");
   await page.goto("/");
   await sidebar(page)
     .getByRole("link", { name: "Ken" })
@@ -109,12 +109,12 @@ test("continues a draft with its option, poll and file on another device", async
   await other.openSignedIn(ann, new URL(page.url()).pathname);
   await button(other.page, "Remove plan.txt").waitFor();
   await button(other.page, "Discard the poll").click();
-  expect(await other.page.getByLabel("Ask for confirmation").isChecked()).toBe(true);
+  await expect(other.page.getByLabel("Ask for confirmation")).toBeChecked();
   await composer(other.page).press("Enter");
 
   await messages(page).getByText("plan").first().waitFor();
   await button(page, "Remove plan.txt").waitFor({ state: "detached" });
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
   expect(await stored()).toEqual(["Closed on Friday"]);
 });
 
@@ -136,18 +136,18 @@ test("keeps a long draft in one tab while another sends a short message", async 
     await composer(short).pressSequentially(text);
     await composer(short).press("Enter");
     await delivery(short, text, "acked").waitFor();
-    expect(await textIn(composer(short))).toBe("");
+    await expect.poll(() => textIn(composer(short))).toBe("");
   }
 
-  expect(await textIn(composer(long))).toMatch(/^A long draft/);
+  await expect.poll(() => textIn(composer(long))).toMatch(/^A long draft/);
   await long.reload();
   await composer(long).waitFor();
-  expect(await textIn(composer(long))).toMatch(/^A long draft/);
+  await expect.poll(() => textIn(composer(long))).toMatch(/^A long draft/);
   // After its tab closes, the next tab gets the draft.
   await long.close();
   const next = await visitor.tab(path);
   await composer(next).waitFor();
-  expect(await textIn(composer(next))).toMatch(/^A long draft/);
+  await expect.poll(() => textIn(composer(next))).toMatch(/^A long draft/);
   expect(await stored()).toEqual(["ok", "sure"]);
 });
 
@@ -156,7 +156,7 @@ test("clears a draft in one tab when another tab sends it", async () => {
   await composer(writing).fill("On my way");
   const offered = await visitor.tab(new URL(writing.url()).pathname);
   await composer(offered).waitFor();
-  expect(await textIn(composer(offered))).toBe("On my way");
+  await expect.poll(() => textIn(composer(offered))).toBe("On my way");
 
   // The offered draft follows further typing.
   await composer(writing).fill("On my way home");
@@ -171,7 +171,7 @@ test("clears a draft in one tab when another tab sends it", async () => {
   await writing.reload();
   await offered.reload();
   await composer(offered).waitFor();
-  expect(await textIn(composer(offered))).toBe("Soon there");
+  await expect.poll(() => textIn(composer(offered))).toBe("Soon there");
   await composer(writing).press("Enter");
   await delivery(writing, "Soon there", "acked").waitFor();
   await expect.poll(() => textIn(composer(offered))).toBe("");

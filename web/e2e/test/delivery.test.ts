@@ -42,7 +42,7 @@ for (const lost of ["send", "ack"] as const) {
     for (const text of texts) {
       await delivery(page, text, "acked").waitFor();
     }
-    expect(await numberedMessages(visitor)).toEqual(texts);
+    await expect.poll(() => numberedMessages(visitor)).toEqual(texts);
     expect(await stored(ann, roomId)).toEqual(texts);
   });
 }

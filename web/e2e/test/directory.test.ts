@@ -68,7 +68,7 @@ test("an administrator tests LDAP, syncs, and forces a sync that has stopped", a
   await openAdminPage(page, "Users", "User groups");
   await chooseFromMenu(page, "Actions for Sales", "Members");
   await page.getByText("ken sato").waitFor();
-  expect(await button(page, "Remove").count()).toBe(0);
+  await expect(button(page, "Remove")).toHaveCount(0);
   await checkScreen(page, "directory-group");
   await closeDialog(page);
 

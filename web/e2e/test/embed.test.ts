@@ -7,7 +7,7 @@ import { StreamWriter } from "@kodama/client";
 import type { FrameLocator, Route } from "@playwright/test";
 import { account, apiFor, direct, registeredInBrowser, sendMany, stored } from "../src/accounts.js";
 import { botRoom } from "../src/bot-room.js";
-import { NEW_CONTEXT, textIn, Visitor } from "../src/browser.js";
+import { countNow, NEW_CONTEXT, textIn, Visitor } from "../src/browser.js";
 import { API_KEY } from "../src/server.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, test } from "../src/test.js";
@@ -72,7 +72,8 @@ test("two users chat in a widget embedded in another application", async () => {
   await customer.page.keyboard.press("Enter");
   await room.getByRole("log").getByText("ありがとうございます").waitFor();
 
-  expect(await room.getByRole("link", { name: "track it" }).getAttribute("href")).toBe(
+  await expect(room.getByRole("link", { name: "track it" })).toHaveAttribute(
+    "href",
     "https://example.com/4711",
   );
   const reads = seller.requested.filter((address) => /\/rooms\/\d+\/|\/users\?/.test(address));
@@ -154,7 +155,7 @@ test("the widget explains slow mode and keeps the text in the input", async () =
   await input(room).fill("Second");
   await page.keyboard.press("Enter");
   await room.getByText("Slow mode is on. Send this when the countdown ends.").waitFor();
-  expect(await textIn(input(room))).toBe("Second");
+  await expect.poll(() => textIn(input(room))).toBe("Second");
 });
 
 test("the widget shows a forward, votes and confirms in an announcement room", async () => {
@@ -168,7 +169,7 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
   await ann.api.updateRoom(roomId, { postsFrom: "admins" });
   const { room } = await openWidget(roomId, ken.token);
   await room.getByText("Only room admins can post here").waitFor();
-  expect(await room.getByRole("textbox").count()).toBe(0);
+  await expect(room.getByRole("textbox")).toHaveCount(0);
   const poll = { options: ["<b>Sat</b>", "Sun"], multiple: true };
   await ann.api.sendMessage(roomId, {
     clientId: crypto.randomUUID(),
@@ -183,7 +184,7 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
   await room.getByText("1 confirmed").waitFor();
   await ann.api.changes.vote(roomId, 1, [1]);
   await room.getByRole("button", { name: "Sun, 2 votes" }).waitFor();
-  expect(await room.getByRole("button", { pressed: true }).count()).toBe(2);
+  await expect(room.getByRole("button", { pressed: true })).toHaveCount(2);
   await room.getByRole("button", { name: "Confirmed", exact: true }).waitFor();
   await room.getByRole("button", { name: "Sun" }).press("Enter");
   await room
@@ -199,7 +200,7 @@ test("the widget shows a forward, votes and confirms in an announcement room", a
     forward: { roomId, seq: 1 },
   });
   await room.getByRole("blockquote").getByText("When?").waitFor();
-  expect(await room.getByRole("log").getByText("When?").count()).toBe(2);
+  await expect(room.getByRole("log").getByText("When?")).toHaveCount(2);
   await ann.api.putMember(roomId, ken.userId, "admin");
   await room.getByRole("textbox").waitFor();
 });
@@ -253,7 +254,7 @@ test("the widget outlasts outages of the token endpoint, and reports a sign-out"
   endpoint = (route) => route.fulfill({ status: 401 });
   await admin.endSignIn(ken.userId);
   await room.getByText("Sign in to join the conversation.").waitFor();
-  expect(await room.getByRole("textbox").count()).toBe(0);
+  await expect(room.getByRole("textbox")).toHaveCount(0);
 });
 
 test("without a room, the widget lists the user's rooms and reports the unread count", async () => {
@@ -331,5 +332,5 @@ test("the widget replaces the placeholder of a streamed answer with its final te
   writer.append("Run the script.");
   await writer.finish();
   await room.getByRole("log").getByText("Run the script.").waitFor();
-  expect(await room.getByRole("log").getByText("Writing…").count()).toBe(0);
+  expect(await countNow(room.getByRole("log").getByText("Writing…"))).toBe(0);
 });

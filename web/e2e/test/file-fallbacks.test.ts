@@ -54,7 +54,7 @@ test("files that the browser cannot show have a name, a size and a download", as
   const sent = await send(page, files);
 
   await sent.getByText("Cannot be played here").waitFor();
-  expect(await sent.locator("video").isVisible()).toBe(false);
+  await expect(sent.locator("video")).toBeHidden();
   for (const [name, { length }] of Object.entries(files)) {
     const card = sent.getByRole("link", { name: `Download ${name}` });
     await card.getByText(`${length} bytes`).waitFor();

@@ -75,6 +75,6 @@ for (const [name, first] of [
     await page.getByTestId("new-line").waitFor();
     await message(page, "h81").waitFor();
     await composer(page).pressSequentially("tence");
-    expect(await textIn(composer(page))).toBe("half a sentence");
+    await expect.poll(() => textIn(composer(page))).toBe("half a sentence");
   });
 }

@@ -216,5 +216,5 @@ test("shows an event in the web app", async () => {
 
   const shown = message(here.page, "mona opened issue acme/shop#8: Checkout fails @all");
   const link = shown.getByRole("link", { name: "acme/shop#8" });
-  expect(await link.getAttribute("href")).toBe("https://git.test/issues/8");
+  await expect(link).toHaveAttribute("href", "https://git.test/issues/8");
 });

@@ -43,7 +43,7 @@ test("a group message keeps its history private, and is found after the one-to-o
   await messageToolsReady(page);
   await message(page, "Confidential").hover();
   await openMenu(page, () => button(page.getByRole("toolbar"), "More").click());
-  expect(await page.getByRole("menuitem", { name: "Delete" }).count()).toBe(0);
+  await expect(page.getByRole("menuitem", { name: "Delete" })).toHaveCount(0);
   await page.keyboard.press("Escape");
 
   await choose(olga.username);

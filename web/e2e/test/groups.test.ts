@@ -90,7 +90,7 @@ test("@handle and @here count and highlight only for the users that they mention
 
   const mentions = reader.getByRole("list", { name: "Mentions" }).getByRole("listitem");
   await mentions.getByText("@here lunch is ready").waitFor();
-  await expect.poll(() => mentions.count()).toBe(2);
+  await expect(mentions).toHaveCount(2);
   await sidebar(reader).getByRole("link", { name: "Ann mentioned you" }).click();
   await expect.poll(async () => (await ken.api.room(roomId)).unreadMentions ?? 0).toBe(0);
   const highlighted = () =>

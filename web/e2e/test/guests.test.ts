@@ -45,7 +45,7 @@ test("an invited guest is marked, and is offered only what guests may do", async
   await button(host, "Invite").click();
   await host.getByRole("radio", { name: "Guest" }).click();
   await host.getByLabel("Access period").selectOption({ label: "30 days" });
-  expect(await button(host, "Create link").isDisabled()).toBe(true);
+  await expect(button(host, "Create link")).toBeDisabled();
   await checkScreen(host, "guest-invitation");
   await host.getByRole("checkbox", { name: "Launch" }).check();
   await button(host, "Create link").click();
@@ -75,19 +75,21 @@ test("an invited guest is marked, and is offered only what guests may do", async
   await ann.api.putMember(roomId, (await registeredInBrowser(url, username)).userId, "admin");
   await openDetails(guest, "Settings");
   await button(guest, "Banned users").waitFor();
-  expect(await guest.getByRole("button", { name: /Invite|webhook|channel/ }).count()).toBe(0);
+  await expect(guest.getByRole("button", { name: /Invite|webhook|channel/ })).toHaveCount(0);
   await selectDetailsTab(guest, "Members");
   await guest.getByRole("region", { name: "Members" }).waitFor();
-  expect(await button(guest, "Invite").count()).toBe(0);
+  await expect(button(guest, "Invite")).toHaveCount(0);
   await checkScreen(guest, "guest-view");
   await openMenu(guest, () => button(guest, "New conversation").click());
-  expect(await guest.getByRole("menuitem").allTextContents()).toEqual(["New direct message"]);
+  await expect
+    .poll(() => guest.getByRole("menuitem").allTextContents())
+    .toEqual(["New direct message"]);
   await guest.goto("/people");
   await guest.getByText(`@${ann.username}`).waitFor();
-  expect(await guest.getByRole("main").getByRole("button").count()).toBe(2);
+  await expect(guest.getByRole("main").getByRole("button")).toHaveCount(2);
   await openSettings(guest);
   await button(guest, "Blocked users").waitFor();
-  expect(await guest.getByText("Custom emoji").count()).toBe(0);
+  await expect(guest.getByText("Custom emoji")).toHaveCount(0);
   expect(rejected).toEqual([]);
 });
 
@@ -96,7 +98,7 @@ test("an administrator makes a user a guest with an end date", async () => {
   const page = await open(admin, "/manage/users");
   await page.getByRole("searchbox").fill(username);
   const row = page.getByRole("rowheader");
-  await expect.poll(() => row.count()).toBe(1);
+  await expect(row).toHaveCount(1);
   await chooseFromMenu(page, "Actions for Noor", "Guest and end date");
   await page.getByRole("switch", { name: "Guest" }).check();
   await page.getByLabel("End date").fill("2099-03-31");

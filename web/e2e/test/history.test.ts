@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
 import {
+  countNow,
   delivery,
   jump,
   message,
@@ -117,7 +118,7 @@ test("opens at the first unread message and marks only seen messages as read", a
   // The divider stays where reading began, so it scrolls out of view.
   await drag(page, 8_000);
   expect((await numbers(page))[0]).toBeGreaterThan(30);
-  expect(await page.getByTestId("new-line").count()).toBe(0);
+  expect(await countNow(page.getByTestId("new-line"))).toBe(0);
 
   await jump(page).click();
   await message(page, `h${COUNT}`).waitFor();
@@ -386,5 +387,5 @@ test("marks messages as read only in a focused window, and keeps the divider", a
     dispatchEvent(new Event("focus"));
   });
   await expect.poll(async () => (await ken.api.room(roomId)).readSeq).toBeGreaterThan(READ);
-  expect(await page.getByTestId("new-line").textContent()).toBe("30 new");
+  await expect(page.getByTestId("new-line")).toHaveText("30 new");
 });

@@ -68,7 +68,7 @@ test("the holiday data opens with two requests, stays small, and each group is c
   await sidebar(page)
     .getByRole("link", { name: `Inbox ${forUser} new` })
     .waitFor();
-  expect(await page.title()).toContain(`(${forUser})`);
+  await expect.poll(() => page.title()).toContain(`(${forUser})`);
   const channels = page.getByRole("group", { name: "Channels" });
   const marked = page.waitForResponse(/inbox\/read$/);
   await button(channels, "Mark as read").click();
@@ -78,7 +78,7 @@ test("the holiday data opens with two requests, stays small, and each group is c
   // The new name follows the `read` frames, which would hide the rooms again after the undo.
   await ann.api.updateMe({ displayName: "Ann Lee" });
   await sidebar(page).getByText("Ann Lee").waitFor();
-  expect(await page.title()).toContain(`(${forUser})`);
+  await expect.poll(() => page.title()).toContain(`(${forUser})`);
   await page.keyboard.press("z");
   await expect.poll(() => unreadOf(ann)).toEqual(everything);
   expect(await elements(page)).toBeLessThan(MAX_ELEMENTS);
@@ -154,7 +154,7 @@ test("moves, replies, clears, snoozes, mutes and undoes by key", async () => {
   await selected("Garden");
   await message(page, "squeaks").waitFor();
   await page.unrouteAll({ behavior: "ignoreErrors" });
-  expect(await rows(page).count()).toBe(2);
+  await expect(rows(page)).toHaveCount(2);
 
   await page.keyboard.press("h");
   await button(page.getByRole("dialog"), "Snooze").press("Enter");
@@ -181,7 +181,7 @@ test("moves, replies, clears, snoozes, mutes and undoes by key", async () => {
   await openRow(page, "Shed");
   await message(page, "tool").first().waitFor();
   await page.keyboard.type("jem hz");
-  expect(await textIn(composer(page))).toBe("jem hz");
+  await expect.poll(() => textIn(composer(page))).toBe("jem hz");
   expect(visitor.consoleErrors).toEqual([]);
 });
 

@@ -58,7 +58,7 @@ test("Enter only commits Chinese, but also sends Korean and Vietnamese", async (
   await press("Dead", "BracketLeft");
   await compose(["^"]);
   await commit("ê", "KeyE");
-  expect(await textIn(box)).toBe("你好ok嗎ê");
+  await expect.poll(() => textIn(box)).toBe("你好ok嗎ê");
   await box.clear();
 
   for (const [text, steps] of [
@@ -70,7 +70,7 @@ test("Enter only commits Chinese, but also sends Korean and Vietnamese", async (
     const timestamp = Date.now() / 1000;
     await commit(text, "Enter");
     await press("Enter", "Enter", { text: "\r", windowsVirtualKeyCode: 13, timestamp });
-    expect(await textIn(box)).toBe("");
+    await expect.poll(() => textIn(box)).toBe("");
     await delivery(page, text, "acked").waitFor();
   }
   expect(await stored()).toEqual(["한", "việt"]);
@@ -81,7 +81,7 @@ test("completes a mention from an unfinished Korean syllable", async () => {
   await page.keyboard.type("@김");
   await compose(["ㅁ", "미"]);
   await page.getByRole("option").filter({ hasText: peer.username }).click();
-  expect(await textIn(box)).toBe("@김민수 ");
+  await expect.poll(() => textIn(box)).toBe("@김민수 ");
 });
 
 test("shortcuts work on other keyboard layouts, and AltGr types letters", async () => {
@@ -91,7 +91,7 @@ test("shortcuts work on other keyboard layouts, and AltGr types letters", async 
     await press(letter, code, { type: "rawKeyDown", modifiers: ALT_GR });
     await press(letter, code, { type: "char", text: letter });
   }
-  expect(await textIn(box)).toBe("ę@ł");
+  await expect.poll(() => textIn(box)).toBe("ę@ł");
 
   await box.fill("مهم");
   await box.selectText();

@@ -104,14 +104,16 @@ test("sets the badge, marks as read, replies and resubscribes with no page open"
 
   await receive(`@${ann.username} lunch?`);
   await expect.poll(() => worker.evaluate("self.badge")).toBe(1);
-  expect(
-    await worker.evaluate(
-      "registration.getNotifications().then(([first]) => first.actions.map(({ title }) => title))",
-    ),
-  ).toEqual(["Reply", "Mark as read"]);
+  await expect
+    .poll(() =>
+      worker.evaluate(
+        "registration.getNotifications().then(([first]) => first.actions.map(({ title }) => title))",
+      ),
+    )
+    .toEqual(["Reply", "Mark as read"]);
   await dispatch(worker, "notificationclick", { action: "read" });
   expect(await ann.api.room(roomId)).toMatchObject({ unread: 0, readSeq: 1 });
-  expect(await worker.evaluate("self.badge")).toBe(0);
+  await expect.poll(() => worker.evaluate("self.badge")).toBe(0);
 
   service.close();
   service = await PushService.start();
@@ -149,7 +151,7 @@ test("sends a reply exactly once after network failures, and keeps a rejected on
   await page.goto(`/r/${roomId}`);
   await sendMessage(page, "Arrived");
   await expect.poll(contents).toEqual(["In a tunnel", "Weak signal", "Arrived"]);
-  await expect.poll(() => message(page, "Weak signal").count()).toBe(1);
+  await expect(message(page, "Weak signal")).toHaveCount(1);
   await expect.poll(() => shown(worker)).toEqual([]);
 
   await page.goto("about:blank");

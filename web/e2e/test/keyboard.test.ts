@@ -23,7 +23,7 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
   await target.waitFor();
   for (let i = 0; i < MAX_TABS; i++) {
     if (await target.evaluate((element) => element === document.activeElement)) {
-      expect(await isMarked(page), `${target} shows its focus`).toBe(true);
+      await expect.poll(() => isMarked(page), `${target} shows its focus`).toBe(true);
       return;
     }
     await page.keyboard.press(key);
@@ -89,7 +89,7 @@ test("supports all everyday tasks without a mouse", async () => {
   await arrived(dialog.getByLabel("Name", { exact: true }));
   for (let i = 0; i < 12; i++) {
     await keyboard.press("Tab");
-    expect(await focused(dialog)).toBe(true);
+    await expect.poll(() => focused(dialog)).toBe(true);
   }
   await tabTo(page, dialog.getByLabel("Name", { exact: true }));
   await keyboard.type(`${name}-one`);
@@ -124,7 +124,7 @@ test("supports all everyday tasks without a mouse", async () => {
   await keyboard.press("Escape");
   await arrived(composer(page));
   await keyboard.type("x");
-  expect(await textIn(composer(page))).toBe("x");
+  await expect.poll(() => textIn(composer(page))).toBe("x");
   await keyboard.press("Backspace");
   await keyboard.press("Alt+ArrowDown");
   await page.getByRole("heading", { name: `${name}-one` }).waitFor();

@@ -107,10 +107,10 @@ test("Arabic mirrors the layout, and user text keeps its own direction", async (
   await tabs.nth(1).click();
   for (const tag of ["en", "ar"]) {
     await setLanguage(page, tag);
-    expect(await textDirection(message(page, ARABIC).getByText(ARABIC))).toBe("rtl");
-    expect(await textDirection(message(page, ENGLISH).getByText(ENGLISH))).toBe("ltr");
-    expect(await textDirection(page.getByRole("log").locator("code"))).toBe("ltr");
-    expect(await textDirection(page.getByText(`@${ann.username}`))).toBe("ltr");
+    await expect.poll(() => textDirection(message(page, ARABIC).getByText(ARABIC))).toBe("rtl");
+    await expect.poll(() => textDirection(message(page, ENGLISH).getByText(ENGLISH))).toBe("ltr");
+    await expect.poll(() => textDirection(page.getByRole("log").locator("code"))).toBe("ltr");
+    await expect.poll(() => textDirection(page.getByText(`@${ann.username}`))).toBe("ltr");
   }
 
   const main = await box(page.getByRole("main"));
@@ -118,7 +118,7 @@ test("Arabic mirrors the layout, and user text keeps its own direction", async (
   await page.keyboard.press("ArrowLeft");
   await tabs.nth(2).and(page.locator(":focus")).waitFor();
   const icon = page.locator("main .lucide-panel-right");
-  expect(await icon.evaluate((it) => getComputedStyle(it).scale)).toBe("-1 1");
+  await expect.poll(() => icon.evaluate((it) => getComputedStyle(it).scale)).toBe("-1 1");
 
   const title = page.locator("main header [aria-haspopup=menu]").first();
   await title.click();

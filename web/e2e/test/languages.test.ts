@@ -57,9 +57,9 @@ test("keeps the language if another cannot be loaded", async () => {
   await list.selectOption("Deutsch");
 
   await page.getByRole("alert").getByText("Could not load the language").waitFor();
-  await expect.poll(() => list.inputValue()).toBe("en");
+  await expect(list).toHaveValue("en");
   await page.reload();
-  expect(await list.inputValue()).toBe("en");
+  await expect(list).toHaveValue("en");
 });
 
 test("shows the widget in the browser's language and direction", async () => {
@@ -68,5 +68,5 @@ test("shows the widget in the browser's language and direction", async () => {
   await page.goto("/embed/room.html");
 
   await page.getByText(arabic["embedded.connecting"]).waitFor();
-  expect(await page.locator(".kodama > [lang=ar]").getAttribute("dir")).toBe("rtl");
+  await expect(page.locator(".kodama > [lang=ar]")).toHaveAttribute("dir", "rtl");
 });

@@ -106,7 +106,7 @@ test("keeps rooms in their place when they are read, and filters the unread ones
   await sidebar(page).getByRole("link", { name: "Alpha" }).click();
   await message(page, "are you there?").waitFor();
   await sidebar(page).getByText("Ken mentioned you").waitFor({ state: "detached" });
-  expect(await listed(page)).toEqual(["Ken", "Alpha", "Beta", "Zeta"]);
+  await expect.poll(() => listed(page)).toEqual(["Ken", "Alpha", "Beta", "Zeta"]);
   await expect.poll(async () => (await ann.api.room(alpha.roomId)).unread).toBe(0);
   await sidebar(page).getByRole("link", { name: "Beta" }).click();
   await sidebar(page).getByRole("button", { name: "Unread only" }).click();
@@ -124,5 +124,5 @@ test("receives text shared by another app into a conversation", async () => {
   await page.getByRole("link", { name: "Ken" }).tap();
 
   await composer(page).waitFor();
-  expect(await textIn(composer(page))).toBe("Tea\nhttps://example.org/tea");
+  await expect.poll(() => textIn(composer(page))).toBe("Tea\nhttps://example.org/tea");
 });

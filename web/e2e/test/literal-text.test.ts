@@ -55,5 +55,5 @@ test("shows a mention with the display name in lists and search results", async 
 
   const hit = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
   await hit.filter({ hasText: shown }).waitFor();
-  expect(await hit.locator("mark").allTextContents()).toEqual(["acorns"]);
+  await expect.poll(() => hit.locator("mark").allTextContents()).toEqual(["acorns"]);
 });

@@ -67,7 +67,7 @@ test("shows more than 100 price changes per second", { tag: "@long" }, async () 
 test("charts MQTT sensor readings and raises an alarm", async () => {
   skipIfMissing("mosquitto");
   const page = await visit(await start("sensors"));
-  await expect.poll(() => page.locator("polyline").count()).toBe(3);
+  await expect(page.locator("polyline")).toHaveCount(3);
   await page
     .getByText(/🔥 boiler-\d is at 9\d\.\d °C/)
     .first()
@@ -86,7 +86,7 @@ async function openDocument(): Promise<readonly [Page, Page]> {
 test("two users edit one document, also offline", async () => {
   const [page, other] = await openDocument();
   await text(page).fill("桜\n満開");
-  await expect.poll(() => text(other).inputValue()).toBe("桜\n満開");
+  await expect(text(other)).toHaveValue("桜\n満開");
   await other.getByText(/is on line 2/).waitFor();
 
   await other.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
@@ -123,5 +123,5 @@ test("keeps a document's emoji intact and compacts its old changes", async () =>
   expect(Number(new URL((await requested).url()).searchParams.get("after_seq"))).toBeGreaterThan(
     200,
   );
-  await expect.poll(() => text(late).inputValue()).toBe(`🈁${"a".repeat(210)}`);
+  await expect(text(late)).toHaveValue(`🈁${"a".repeat(210)}`);
 });

@@ -118,7 +118,7 @@ test("grants nothing on a denial or an invalid request", async () => {
 
   await page.goto(saved.url.replace("callback", "other"));
   await page.getByText("redirect_uri is not registered").waitFor();
-  expect(await page.getByRole("link").count()).toBe(0);
+  await expect(page.getByRole("link")).toHaveCount(0);
 
   await page.goto(saved.url.replace("method=S256", "method=plain"));
   await page.getByText("PKCE is required").waitFor();

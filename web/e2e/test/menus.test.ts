@@ -1,6 +1,6 @@
 import type { Locator, Page } from "@playwright/test";
 import { account, sendMany } from "../src/accounts.js";
-import { button, composer, message, messageToolsReady, sidebar } from "../src/browser.js";
+import { button, composer, countNow, message, messageToolsReady, sidebar } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
 import { checkScreen } from "../src/screens.js";
 import { sharedServer } from "../src/shared-server.js";
@@ -73,7 +73,7 @@ test("menus and popovers work by touch, and do not open the keyboard", async () 
   const picker = page.getByRole("dialog", { name: "Emoji" });
   await picker.getByLabel("Search emoji").waitFor();
   await expectAnchored(picker, button(page, "Emoji"));
-  expect(await picker.locator(":focus").count()).toBe(0);
+  expect(await countNow(picker.locator(":focus"))).toBe(0);
   await button(page, "Message options").tap();
   await picker.waitFor({ state: "detached" });
   await expectAnchored(menu, button(page, "Message options"));

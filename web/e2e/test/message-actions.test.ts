@@ -110,11 +110,11 @@ test("lets the author edit a message while keeping their draft", { tag: "@journe
   await editor.press("Enter");
 
   await message(theirs, "At ten").getByText("edited").waitFor();
-  expect(await textIn(composer(mine))).toBe("a draft");
-  expect(await message(theirs, "At nine").count()).toBe(0);
+  await expect.poll(() => textIn(composer(mine))).toBe("a draft");
+  await expect(message(theirs, "At nine")).toHaveCount(0);
   await message(mine, "When?").hover();
   await act(mine, "More").click();
-  expect(await mine.getByRole("menuitem", { name: "Edit" }).count()).toBe(0);
+  await expect(mine.getByRole("menuitem", { name: "Edit" })).toHaveCount(0);
 });
 
 test("keeps the attachments when an edit removes the text", async () => {
@@ -135,7 +135,7 @@ test("keeps the attachments when an edit removes the text", async () => {
   await message(theirs, "Here it is").waitFor({ state: "detached" });
   await message(theirs, "plan.txt").getByText("edited").waitFor();
   await message(mine, "plan.txt").getByRole("link", { name: "Download plan.txt" }).waitFor();
-  expect(await mine.getByRole("dialog").count()).toBe(0);
+  await expect(mine.getByRole("dialog")).toHaveCount(0);
   expect(await ann.api.changes.message(roomId, 2)).toMatchObject({ messageType: "file" });
 });
 
@@ -152,13 +152,13 @@ test("deletes a message for all users unless it is undone", async () => {
   await message(mine, "Too early").waitFor();
   await choose(mine, "Not for here", "Delete");
   await message(mine, "Message deleted").waitFor();
-  expect(await message(theirs, "Not for here").count()).toBe(1);
+  await expect(message(theirs, "Not for here")).toHaveCount(1);
   // Leaving the page commits the deletion.
   await mine.context().pages()[0]?.goto("about:blank");
 
   await message(theirs, "Message deleted").waitFor();
-  expect(await message(theirs, "Not for here").count()).toBe(0);
-  expect(await message(theirs, "Too early").count()).toBe(1);
+  await expect(message(theirs, "Not for here")).toHaveCount(0);
+  await expect(message(theirs, "Too early")).toHaveCount(1);
 });
 
 test("shows pinned messages below the title and jumps to them", async () => {
@@ -234,7 +234,7 @@ test("shows offline changes immediately, and to others once they are sent", asyn
   await stopClock(mine);
   await mine.keyboard.press("Delete");
   await message(mine, "Message deleted").getByRole("button", { name: "Undo" }).waitFor();
-  expect(await message(theirs, "On a trian").count()).toBe(1);
+  await expect(message(theirs, "On a trian")).toHaveCount(1);
 
   await mine.context().setOffline(false);
   await message(theirs, "On a train").waitFor();

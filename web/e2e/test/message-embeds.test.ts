@@ -63,7 +63,7 @@ test("an anonymous vote survives other votes and a reload, and reaches a second 
   await button(page, "Monday, 0 votes").click();
   await button(page, "Friday, 0 votes").click();
   await ken.api.changes.vote(roomId, 2, [1]);
-  expect(await ownVote(second, "Friday, 2 votes").getAttribute("title")).toBe("you and Ken");
+  await expect(ownVote(second, "Friday, 2 votes")).toHaveAttribute("title", "you and Ken");
   await chooseForMessage(page, "Where do we eat?", "Close poll");
   await closeDialog(page, "Close poll");
   await second.getByText("1 vote · Anonymous · Closed").waitFor();
@@ -120,7 +120,7 @@ test("a forward copies text and files, and a link shows a message only to its re
   const outsider = await open(ken, target.path);
   await message(outsider, "you do not have access").waitFor();
   await expectLoaded(message(outsider, "Forwarded").locator("blockquote img"));
-  expect(await outsider.getByRole("log").getByText("The new logo").count()).toBe(1);
+  await expect(outsider.getByRole("log").getByText("The new logo")).toHaveCount(1);
 });
 
 test("a due reminder stays on the page until it is opened", async () => {

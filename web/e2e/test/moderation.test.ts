@@ -5,6 +5,7 @@ import {
   chooseFromMenu,
   closeDialog,
   composer,
+  countNow,
   message,
   messageToolsReady,
   NEW_CONTEXT,
@@ -62,7 +63,7 @@ test("a block collapses messages and closes the direct room on all devices", asy
   await closeDialog(page, "Block");
   await sendMany(url, ken, roomId, ["More coins"]);
   await message(page, "Message from a blocked user").nth(1).waitFor();
-  expect(await page.getByText("coins").count()).toBe(0);
+  expect(await countNow(page.getByText("coins"))).toBe(0);
   await button(page, "Show").first().press("Enter");
   await message(page, "Buy my coins").waitFor();
   await checkScreen(page, "block-collapsed");
@@ -87,7 +88,7 @@ test("a block collapses messages and closes the direct room on all devices", asy
   await checkScreen(page, "block-list");
   await button(page, "Unblock").click();
   await page.getByText("No blocked users").waitFor();
-  expect(await textIn(composer(second))).toBe("A draft");
+  await expect.poll(() => textIn(composer(second))).toBe("A draft");
 });
 
 test("a report from a phone reaches an administrator, who deletes the message", async () => {
@@ -136,7 +137,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await member.getByText("you can send again in").waitFor();
   await sendMessage(member, "Second");
   await member.getByRole("alert").getByText("Slow mode is on.").waitFor();
-  expect(await textIn(composer(member))).toBe("Second");
+  await expect.poll(() => textIn(composer(member))).toBe("Second");
   await checkScreen(member, "slow-countdown");
 
   // A fresh page continues the countdown.
@@ -168,7 +169,7 @@ test("the owner turns on slow mode, bans a member and lifts the ban", async () =
   await button(owner, "Lift ban").click();
   await owner.getByText("No banned users").waitFor();
   await button(member, "Join channel").click();
-  expect(await textIn(composer(member))).toBe("Third");
+  await expect.poll(() => textIn(composer(member))).toBe("Third");
 });
 
 test("a blocked word rejects a message and an edit, and both keep their text", async () => {

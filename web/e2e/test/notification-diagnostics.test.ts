@@ -4,7 +4,14 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type Account, account, direct, sendMany } from "../src/accounts.js";
-import { button, chooseForMessage, chooseFromMenu, closeDialog, message } from "../src/browser.js";
+import {
+  button,
+  chooseForMessage,
+  chooseFromMenu,
+  closeDialog,
+  countNow,
+  message,
+} from "../src/browser.js";
 import { PushService } from "../src/push-service.js";
 import { checkScreen, expectLoaded, overflowing } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
@@ -77,7 +84,7 @@ test("explains notifications to the user, and without content to an administrato
   await manage.getByLabel("Message link").fill(`${baseURL}/r/${roomId}/1`);
   await button(manage, "Show").click();
   await manage.getByText("The push service accepted the notification.").waitFor();
-  expect(await manage.getByText("secret").count()).toBe(0);
+  expect(await countNow(manage.getByText("secret"))).toBe(0);
   await checkScreen(manage, "admin-deliveries");
   await closeDialog(manage);
 });
@@ -101,7 +108,7 @@ test("unsubscribes with the link in an email", async () => {
       baseURL,
       viewport: { width: 390, height: 800 },
     });
-    expect(await overflowing(page)).toEqual([]);
+    await expect.poll(() => overflowing(page)).toEqual([]);
     await button(page, action).click();
     await page.getByText(result).waitFor();
     expect(await mio.api.emailNotificationSettings()).toMatchObject({ enabled: false });

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Locator, Page } from "@playwright/test";
 import { type Account, account, direct, registeredInBrowser, sendMany } from "../src/accounts.js";
 import {
+  countNow,
   message,
   openSearch,
   searchField,
@@ -95,7 +96,7 @@ test("shows rooms, lists and messages offline with an expired token, until reten
   await roomLink(page, "Inbox").click();
   await main.getByText(/^Mentions/).click();
   await main.getByText("fleeting question").waitFor();
-  expect(await main.getByRole("alert").count()).toBe(0);
+  expect(await countNow(main.getByRole("alert"))).toBe(0);
   await main.getByText(/^Threads/).click();
   await openRow(page, "fleeting note");
   await page.getByRole("complementary").getByText("fleeting reply").waitFor();

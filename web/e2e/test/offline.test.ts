@@ -67,8 +67,8 @@ test("explains a panel that cannot be loaded, and shows it when the network retu
   await context.setOffline(false);
 
   await details(page).getByRole("heading").first().waitFor();
-  expect(await dialog.count()).toBe(0);
-  expect(await textIn(composer(page))).toBe("Half a thought");
+  await expect(dialog).toHaveCount(0);
+  await expect.poll(() => textIn(composer(page))).toBe("Half a thought");
 });
 
 test("keeps working if the script of the unsent text banner cannot be loaded", async () => {

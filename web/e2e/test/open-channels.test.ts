@@ -34,7 +34,7 @@ test("a channel link opens a preview that follows the channel until it becomes p
     .click();
   await page.getByRole("link", { name: "1 reply" }).click();
   await page.getByRole("complementary").getByText("Hot", { exact: true }).waitFor();
-  expect(await composer(page).count()).toBe(0);
+  await expect(composer(page)).toHaveCount(0);
 
   await api.sendMessage(roomId, { clientId: randomUUID(), content: "Iced", threadSeq: 1 });
   await api.sendMessage(roomId, { clientId: randomUUID(), content: "Matcha" });

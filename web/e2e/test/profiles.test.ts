@@ -32,11 +32,11 @@ test("a profile card creates no room, and the first message does", async () => {
   await button(card, "Message").click();
   await composer(page).fill("Hello");
   await page.reload();
-  expect(await textIn(composer(page))).toBe("Hello");
+  await expect.poll(() => textIn(composer(page))).toBe("Hello");
   expect((await ken.api.rooms()).rooms).toHaveLength(1);
 
   await sendMessage(page, "Hello, Ken");
   await message(page, "Hello, Ken").waitFor();
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
   expect((await ken.api.rooms()).rooms).toHaveLength(2);
 });

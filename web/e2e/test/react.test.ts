@@ -8,6 +8,7 @@ import { type Account, account, apiFor, direct, sendMany, stored } from "../src/
 import { violationsInTheme } from "../src/axe.js";
 import {
   composer,
+  countNow,
   delivery,
   message,
   messages,
@@ -63,7 +64,7 @@ test.describe("the marketplace example", () => {
     await order(buyer.page, 4712).getByText("1 unread").waitFor();
     await order(buyer.page, 4711).click();
     await order(seller.page, 4711).click();
-    expect(await order(seller.page, 4712).count()).toBe(0);
+    expect(await countNow(order(seller.page, 4712))).toBe(0);
     await buyer.page.getByRole("heading", { name: "Buyer · 1 unread" }).waitFor();
 
     await say(buyer.page, "Call me on 090-1234-5678");
@@ -71,7 +72,7 @@ test.describe("the marketplace example", () => {
 
     await message(buyer.page, "€42.00").getByRole("button", { name: "Accept offer" }).click();
     await message(seller.page, "I accept the offer.").waitFor();
-    expect(await message(seller.page, "090").count()).toBe(0);
+    expect(await countNow(message(seller.page, "090"))).toBe(0);
 
     const file = { name: "invoice.txt", mimeType: "text/plain", buffer: Buffer.from("42.00 EUR") };
     await seller.page.locator("input[type=file]").first().setInputFiles(file);
@@ -119,11 +120,9 @@ test.describe("the marketplace example", () => {
     await shop.restartServer();
     await message(buyer.page, "During the crash").waitFor();
 
-    expect(await messages(buyer.page).locator("[data-prose]").allTextContents()).toEqual([
-      "Before",
-      "During the outage",
-      "During the crash",
-    ]);
+    await expect
+      .poll(() => messages(buyer.page).locator("[data-prose]").allTextContents())
+      .toEqual(["Before", "During the outage", "During the crash"]);
   });
 
   test("a sign-out deletes the draft of its user, and not that of another tab's user", async () => {
@@ -261,10 +260,12 @@ test.describe("in a page with styles and shortcuts of its own", () => {
       "rgb(27, 33, 29)",
       "15px",
     ]);
-    expect(await style(pane("First").getByRole("article").first(), "margin-top")).toBe("0px");
-    expect(await style(pane("First").locator("form button").first(), "text-transform")).toBe(
-      "none",
-    );
+    await expect
+      .poll(() => style(pane("First").getByRole("article").first(), "margin-top"))
+      .toBe("0px");
+    await expect
+      .poll(() => style(pane("First").locator("form button").first(), "text-transform"))
+      .toBe("none");
     await sendMany(shop.server.url, ann, first, ["```js\nconst shown = 1;\n```"]);
     await pane("First").locator("code span").getByText("const", { exact: true }).waitFor(); // by the package's worker
     await screenshot(page, "host-page");
@@ -285,9 +286,9 @@ test.describe("in a page with styles and shortcuts of its own", () => {
         document.documentElement.outerHTML.split(">")[0],
       ]);
     const before = await state();
-    expect(await page.getByLabel("Search").evaluate((it) => it === document.activeElement)).toBe(
-      true,
-    );
+    await expect
+      .poll(() => page.getByLabel("Search").evaluate((it) => it === document.activeElement))
+      .toBe(true);
     const isHandled = await page.locator("#page").evaluate((element) => {
       const options = { bubbles: true, cancelable: true };
       const dataTransfer = new DataTransfer();
@@ -313,7 +314,7 @@ test.describe("in a page with styles and shortcuts of its own", () => {
     await page.getByRole("menuitem", { name: "More actions" }).press("ArrowRight");
     await pane("First").getByRole("menuitem", { name: "Report message" }).press("Enter");
     await page.locator(".kodama [role=dialog]").waitFor();
-    expect(await page.getByRole("dialog").count()).toBe(1);
+    await expect(page.getByRole("dialog")).toHaveCount(1);
     await screenshot(page, "host-page-dialog");
     await page.keyboard.press("Escape");
 

@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { type Account, account } from "../src/accounts.js";
 import {
+  countNow,
   message,
   messages,
   messageToolsReady,
@@ -63,7 +64,7 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await ken.api.changes.edit(roomId, 1, "Who has the red key?");
   await message(page, "I have it").getByRole("button", { name: "red key" }).click();
   await message(page, "Line 1").first().waitFor();
-  expect(await quote.count()).toBe(0);
+  await expect(quote).toHaveCount(0);
 
   await navigateTo(message(page, "Who has the red key?").first());
   await page.keyboard.press("t");
@@ -73,7 +74,7 @@ test("quotes and replies in a thread by keyboard, and finds saved messages", {
   await message(page, "Who has the red key?").getByRole("link", { name: "1 reply" }).waitFor();
   await page.keyboard.press("Escape");
   await thread(page).waitFor({ state: "detached" });
-  expect(await message(page, "drawer").count()).toBe(0);
+  expect(await countNow(message(page, "drawer"))).toBe(0);
 
   await navigateTo(message(page, "Line 2").first());
   await page.keyboard.press("s");
@@ -109,7 +110,7 @@ test("shows new mentions and replies, and opens a thread as a page on a phone", 
   await openRow(page, "At noon");
   await thread(page).getByRole("article").filter({ hasText: "Where?" }).waitFor();
   // The inbox is underneath and inert.
-  expect(await page.locator("#main[inert]").count()).toBe(1);
+  await expect(page.locator("#main[inert]")).toHaveCount(1);
   await page.goBack();
   await page.getByRole("radio", { name: "Threads", exact: true }).waitFor();
 });

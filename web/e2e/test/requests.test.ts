@@ -6,6 +6,7 @@ import {
   button,
   chooseFromMenu,
   composer,
+  countNow,
   delivery,
   message,
   messageToolsReady,
@@ -281,6 +282,6 @@ for (const kind of ["unopened", "retained"]) {
     await page.getByRole("radio", { name: "Mentions" }).click();
     const list = page.getByRole("list", { name: "Mentions" });
     await list.getByText("Lunch").waitFor();
-    expect(await list.getByText(/Welcome|roses/).count()).toBe(0);
+    expect(await countNow(list.getByText(/Welcome|roses/))).toBe(0);
   });
 }

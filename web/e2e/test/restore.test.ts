@@ -5,6 +5,7 @@ import {
   chooseForMessage,
   composer,
   connectNow,
+  countNow,
   message,
   NEW_CONTEXT,
   sendMessage,
@@ -54,7 +55,7 @@ test("shows the server's messages and keeps unsent text after a restore", {
 
   await closed.page.goto(`/r/${roomId}`);
   await message(closed.page, "new one").waitFor();
-  expect(await message(closed.page, "lost").count()).toBe(0);
+  expect(await countNow(message(closed.page, "lost"))).toBe(0);
   await expect.poll(kensDrafts).toEqual(["my draft"]);
   await expect.poll(() => storedText(closed.page)).not.toContain("lost");
 
@@ -68,7 +69,7 @@ test("shows the server's messages and keeps unsent text after a restore", {
   await connectNow(open.page);
   await message(open.page, "new one").waitFor();
   expect((await deletion).status()).toBe(404);
-  expect(await message(open.page, "lost").count()).toBe(0);
+  expect(await countNow(message(open.page, "lost"))).toBe(0);
   await expect
     .poll(() => stored(ann, roomId))
     .toEqual(["first", "new one", "new two", "new three", "unsent"]);

@@ -1,5 +1,5 @@
 import { sendMany } from "../src/accounts.js";
-import { composer, jump, message, NEW_CONTEXT, textIn } from "../src/browser.js";
+import { composer, countNow, jump, message, NEW_CONTEXT, textIn } from "../src/browser.js";
 import { createReadRooms, instrument } from "../src/room-change.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, test } from "../src/test.js";
@@ -69,13 +69,13 @@ test("a hidden room reads and announces nothing, and reopens like a new visit", 
   await sendMany(url, writer, other, ["While shown"]);
   await expect.poll(async () => (await reader.api.room(other)).readSeq).toBe(61);
   expect(await reader.api.room(kept)).toMatchObject({ unread: 2, mentions: [{ seq: 62 }] });
-  expect(await hidden.locator("#main, [aria-live], [data-message-input]").count()).toBe(0);
+  await expect(hidden.locator("#main, [aria-live], [data-message-input]")).toHaveCount(0);
   await hidden.locator("article").last().focus();
-  expect(await hidden.locator(":focus").count()).toBe(0);
+  expect(await countNow(hidden.locator(":focus"))).toBe(0);
 
   expect((await open(kept)).mountedRows).toBe(0);
-  expect(await page.getByTestId("new-line").textContent()).toBe("2 new");
-  expect(await textIn(composer(page))).toBe("A draft");
+  await expect(page.getByTestId("new-line")).toHaveText("2 new");
+  await expect.poll(() => textIn(composer(page))).toBe("A draft");
   await expect.poll(unread).toBe(0);
 
   // Back restores the reading position. A click opens the end, without the old divider.
@@ -90,8 +90,8 @@ test("a hidden room reads and announces nothing, and reopens like a new visit", 
   await open(other);
   await open(kept);
   await message(page, "While hidden").waitFor();
-  expect(await jump(page).count()).toBe(0);
-  expect(await page.getByTestId("new-line").count()).toBe(0);
+  expect(await countNow(jump(page))).toBe(0);
+  expect(await countNow(page.getByTestId("new-line"))).toBe(0);
 
   await writer.api.removeMember(other, reader.userId);
   await hidden.waitFor({ state: "detached" });

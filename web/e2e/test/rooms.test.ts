@@ -73,7 +73,7 @@ test("an owner manages a group, and each member sees the changes", async () => {
   await dialog.getByRole("button", { name: "Save" }).click();
   await there.page.getByRole("heading", { name: "Coffee", level: 1 }).waitFor();
   await openDetails(there.page);
-  expect(await details(there.page).getByRole("button", { name: "Rename" }).count()).toBe(0);
+  await expect(details(there.page).getByRole("button", { name: "Rename" })).toHaveCount(0);
   await act(page, "Ken", "Make admin");
   await details(there.page).getByRole("button", { name: "Rename" }).waitFor();
   await act(page, "Ken", "Remove admin role");
@@ -88,7 +88,7 @@ test("an owner manages a group, and each member sees the changes", async () => {
   await details(page).getByText(`@${ken.username}`).waitFor({ state: "detached" });
   await sendMessage(page, "Only for two");
   await message(page, "Only for two").waitFor();
-  expect(await messages(there.page).count()).toBe(0);
+  await expect(messages(there.page)).toHaveCount(0);
 });
 
 test("any user can find, preview, join and leave a channel", async () => {
@@ -104,7 +104,7 @@ test("any user can find, preview, join and leave a channel", async () => {
   // Open the channel by URL before joining.
   await page.getByRole("main").getByRole("button", { name: "Join" }).waitFor();
   await message(page, "Welcome to all").waitFor();
-  expect(await composer(page).count()).toBe(0);
+  await expect(composer(page)).toHaveCount(0);
   await page.goto("/");
   await page.getByRole("button", { name: "New conversation" }).click();
   await page.getByRole("menuitem", { name: "Browse channels" }).click();

@@ -230,7 +230,7 @@ test("shows either the list or the conversation on a phone", { tag: "@journey" }
   const { page } = visitor;
   await visitor.openSignedIn(await account(url, "Ann"));
   await startDirect(page, ken.username);
-  expect(await sidebar(page).isVisible()).toBe(false);
+  await expect(sidebar(page)).toBeHidden();
   await page.getByRole("textbox").tap();
   await sendMessage(page, "From a phone");
   await message(page, "From a phone").waitFor();
@@ -266,10 +266,10 @@ test("uses Japanese if the browser does", { tag: "@journey" }, async () => {
   await page.goto("/");
 
   await page.getByRole("button", { name: "ログイン" }).waitFor();
-  expect(await page.locator("html").getAttribute("lang")).toBe("ja");
+  await expect(page.locator("html")).toHaveAttribute("lang", "ja");
   await page.getByRole("combobox", { name: "言語" }).selectOption("English");
   await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
-  expect(await page.locator("html").getAttribute("lang")).toBe("en");
+  await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await page.reload();
   await page.getByRole("button", { name: "Sign in", exact: true }).waitFor();
 });

@@ -50,6 +50,6 @@ test("from:me finds one's own messages, not those of Mei", async () => {
   await button(page, "From me").click();
   await rows(page).first().waitFor();
 
-  expect(await searchField(page).inputValue()).toBe("from:me ");
-  expect(await rows(page).filter({ hasNotText: "Aiko Mori" }).count()).toBe(0);
+  await expect(searchField(page)).toHaveValue("from:me ");
+  await expect(rows(page).filter({ hasNotText: "Aiko Mori" })).toHaveCount(0);
 });

@@ -22,12 +22,12 @@ test("searches pasted multi-line text of any length, with US time formats", asyn
 
   await searchField(page).fill(command);
   await hits.locator("mark").getByText("tar -xzf seeds.tgz error in: seeds -v").waitFor();
-  expect(await filters.getByRole("button", { pressed: true }).count()).toBe(0);
-  expect(await hits.locator("time").getAttribute("title")).toMatch(/ \d+, \d{4}.*\s[AP]M$/u);
+  await expect(filters.getByRole("button", { pressed: true })).toHaveCount(0);
+  await expect(hits.locator("time")).toHaveAttribute("title", / \d+, \d{4}.*\s[AP]M$/u);
 
   await searchField(page).fill(log);
   await page.getByText("Only its first 1,000 characters").waitFor();
   await hits.locator("mark").getByText("cc -o step0 failed").waitFor();
-  expect(await searchField(page).inputValue()).toHaveLength(log.length);
+  await expect.poll(() => searchField(page).inputValue()).toHaveLength(log.length);
   expect(visitor.consoleErrors).toEqual([]);
 });

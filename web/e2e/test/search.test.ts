@@ -42,17 +42,17 @@ test("searches a conversation in Japanese, opens a result and returns", {
   const hits = page.getByRole("region", { name: "メッセージ" }).getByRole("listitem");
 
   await page.getByRole("button", { name: "この会話を検索" }).click();
-  await expect.poll(() => hits.count()).toBe(3);
+  await expect(hits).toHaveCount(3);
   await page.keyboard.type("花見");
-  await expect.poll(() => hits.count()).toBe(2);
-  expect(await hits.locator("mark").allTextContents()).toEqual(["花見", "花見"]);
-  expect(await hits.first().textContent()).toContain("…");
-  expect(await hits.first().getByText("川の東側").isVisible()).toBe(true);
+  await expect(hits).toHaveCount(2);
+  await expect.poll(() => hits.locator("mark").allTextContents()).toEqual(["花見", "花見"]);
+  await expect.poll(() => hits.first().textContent()).toContain("…");
+  await expect(hits.first().getByText("川の東側")).toBeVisible();
 
   // Selecting a filter chip writes its syntax into the field.
   await page.getByRole("button", { name: "送信者" }).click();
   await page.getByRole("button", { name: "Ken Mori" }).click();
-  expect(await searchField(page).inputValue()).toMatch(/ 花見 from:u[a-z0-9]+ $/);
+  await expect(searchField(page)).toHaveValue(/ 花見 from:u[a-z0-9]+ $/);
   await page.getByRole("button", { name: "Ken Moriさんから", pressed: true }).waitFor();
   await page.getByText("メッセージ 2件").first().waitFor();
 
@@ -61,8 +61,8 @@ test("searches a conversation in Japanese, opens a result and returns", {
   expect(new URL(page.url()).pathname).toBe(`/search/r/${roomId}/1`);
   await page.goBack();
   await page.getByRole("log").waitFor({ state: "hidden" });
-  await expect.poll(() => hits.count()).toBe(2);
-  expect(await searchField(page).inputValue()).toContain(`from:${ken.username}`);
+  await expect(hits).toHaveCount(2);
+  await expect.poll(() => searchField(page).inputValue()).toContain(`from:${ken.username}`);
 
   // The query stays in the recent searches until it is removed.
   await page.getByRole("button", { name: "検索キーワードを消す" }).click();
@@ -81,7 +81,7 @@ test("is a separate page with infinite scrolling on a phone", { tag: "@journey" 
   const hits = page.getByRole("region", { name: "Messages" }).getByRole("listitem");
 
   await openSearch(page);
-  expect(await sidebar(page).isVisible()).toBe(false);
+  await expect(sidebar(page)).toBeHidden();
   await searchField(page).fill(word);
   await hits.first().getByText("number 70").waitFor();
   await page.getByRole("region", { name: "People and conversations" }).getByText("Trip").waitFor();
@@ -96,7 +96,7 @@ test("is a separate page with infinite scrolling on a phone", { tag: "@journey" 
 
   // Back returns to the same position in the results, and then to the room list.
   await page.getByRole("link", { name: "Back to search" }).tap();
-  await expect.poll(() => hits.count()).toBe(70);
+  await expect(hits).toHaveCount(70);
   await requested.waitFor();
   const { y = -1 } = (await requested.boundingBox()) ?? {};
   expect(y > 0 && y < PHONE.viewport.height).toBe(true);
@@ -150,8 +150,8 @@ test("shows ten results with ten keys, and keeps the search in the URL", async (
   await page.goBack();
   for (const tab of [page, await visitor.tab(link)]) {
     await tab.getByRole("radio", { name: "Files", checked: true }).waitFor();
-    expect(await searchField(tab).inputValue()).toBe(`${word} 7`);
-    expect(await tab.getByRole("combobox", { name: "Sort by" }).inputValue()).toBe("best");
+    await expect(searchField(tab)).toHaveValue(`${word} 7`);
+    await expect(tab.getByRole("combobox", { name: "Sort by" })).toHaveValue("best");
   }
   expect(visitor.consoleErrors).toEqual([]);
 });

@@ -7,6 +7,7 @@ import {
   button,
   composer,
   connectNow,
+  countNow,
   delivery,
   message,
   numberedMessages,
@@ -55,7 +56,9 @@ test("an abandoned streaming answer is marked, and its bot can finish it across 
   writer.append("First, build the");
   const abandoned = message(page, "The bot did not finish this answer.");
   await abandoned.waitFor();
-  expect(await abandoned.textContent()).toContain((await bot.bots.stream(roomId, 2)).text);
+  await expect
+    .poll(() => abandoned.textContent())
+    .toContain((await bot.bots.stream(roomId, 2)).text);
   await checkScreen(page, "stream-abandoned");
 
   await server.kill();
@@ -64,7 +67,7 @@ test("an abandoned streaming answer is marked, and its bot can finish it across 
   await writer.finish();
   await connectNow(page);
   await message(page, "First, build the package.").waitFor();
-  expect(await abandoned.count()).toBe(0);
+  expect(await countNow(abandoned)).toBe(0);
 });
 
 test("sends messages written during a server outage exactly once and in order", async () => {
@@ -88,7 +91,7 @@ test("sends messages written during a server outage exactly once and in order", 
     await sendMessage(here.page, text);
     await delivery(here.page, text, "queued").waitFor();
   }
-  expect(await textIn(composer(here.page))).toBe("");
+  await expect.poll(() => textIn(composer(here.page))).toBe("");
 
   await server.run(ALLOW_LOOPBACK);
   for (const { page } of [here, there]) {
@@ -101,8 +104,8 @@ test("sends messages written during a server outage exactly once and in order", 
     await message(there.page, text).waitFor();
   }
   await banner.filter({ hasText: "Connection lost" }).waitFor({ state: "detached" });
-  expect(await numberedMessages(here)).toEqual(all);
-  expect(await numberedMessages(there)).toEqual(all);
+  await expect.poll(() => numberedMessages(here)).toEqual(all);
+  await expect.poll(() => numberedMessages(there)).toEqual(all);
   expect(await stored(ann, roomId)).toEqual(all);
 });
 

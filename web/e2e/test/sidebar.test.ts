@@ -101,7 +101,7 @@ test("the focus stays in the sidebar when a section is moved, renamed and delete
   await checkScreen(await open(ann, "/", { viewport: { width: 390, height: 800 } }), "sidebar");
   await choose("Work", "Delete section");
   await button(page, "Actions for Work").waitFor({ state: "detached" });
-  expect(await focused.count()).toBe(1);
+  await expect(focused).toHaveCount(1);
   await sidebar(page).getByRole("link", { name: "Launch" }).waitFor();
 });
 
@@ -136,7 +136,7 @@ test("Ctrl+K returns to the previous room and leads to the search", async () => 
   await page.keyboard.press("Control+k");
   await page.keyboard.type("no such name\n");
   await switcher(page).waitFor({ state: "detached" });
-  expect(await searchField(page).inputValue()).toBe("no such name");
+  await expect(searchField(page)).toHaveValue("no such name");
 });
 
 test("a phone leaves a room by a long press, and keeps the tab bar on all tabs", async () => {
@@ -153,7 +153,8 @@ test("a phone leaves a room by a long press, and keeps the tab bar on all tabs",
     await tabBar(page).locator("[aria-current]", { hasText: name }).waitFor();
   }
   // The test servers have no manual. The site's own tests check that this page exists.
-  expect(await page.getByRole("link", { name: "User guide" }).getAttribute("href")).toBe(
+  await expect(page.getByRole("link", { name: "User guide" })).toHaveAttribute(
+    "href",
     "/manual/user/getting-started.html",
   );
 });

@@ -65,7 +65,9 @@ test("an existing team moves to single sign-on, and each person keeps one accoun
   await button(page, "Save").first().click();
   const dialog = page.getByRole("dialog");
   await dialog.getByText("1 user will be linked").waitFor();
-  expect(await dialog.getByRole("listitem").allTextContents()).toEqual([`Cho@${cho.username}`]);
+  await expect
+    .poll(() => dialog.getByRole("listitem").allTextContents())
+    .toEqual([`Cho@${cho.username}`]);
   await checkScreen(page, "sso-affected-users");
   expect((await ada.api.server()).signIn?.ssoOnly).toBeFalsy();
   await button(dialog, "Save anyway").click();

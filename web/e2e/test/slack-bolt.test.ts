@@ -122,7 +122,7 @@ test("keeps the input of a modal from the Home tab until the bot accepts it", as
   await button(dialog, "Keep editing").click();
   await summary.press("Enter");
   await dialog.getByText("Describe what happened.").waitFor();
-  expect(await summary.inputValue()).toBe("Disk");
+  await expect(summary).toHaveValue("Disk");
   await checkScreen(page, "bot-modal");
   await summary.fill("Disk full");
   await button(dialog, "Report").click();

@@ -1,7 +1,7 @@
 import { StreamWriter } from "@kodama/client";
 import type { Locator, Page } from "@playwright/test";
 import { botRoom } from "../src/bot-room.js";
-import { button, jump, message, openSettings, sidebar } from "../src/browser.js";
+import { button, countNow, jump, message, openSettings, sidebar } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { expect, test } from "../src/test.js";
 import { visitors } from "../src/visitors.js";
@@ -26,7 +26,7 @@ test("an answer grows as Markdown, also for a late reader, and is announced once
   await expect
     .poll(() => bot.bots.setStatus(roomId, { text: "is thinking…" }).then(() => status.count()))
     .toBe(1);
-  expect(await page.getByText("is typing").count()).toBe(0);
+  expect(await countNow(page.getByText("is typing"))).toBe(0);
   await checkScreen(page, "bot-status");
 
   const writer = await StreamWriter.start(bot, roomId);
@@ -54,11 +54,11 @@ test("an answer grows as Markdown, also for a late reader, and is announced once
   await message(late, "all.").waitFor();
   await expect.poll(() => late.getByRole("log").evaluate((list) => list.scrollTop)).toBe(300);
 
-  expect(await announced(page, "Helper").count()).toBe(0);
+  expect(await countNow(announced(page, "Helper"))).toBe(0);
   await writer.finish();
   await announced(page, "That is all.").waitFor();
   await page.getByText("Writing…").first().waitFor({ state: "detached" });
-  expect(await announced(page, "Helper").count()).toBe(1);
+  expect(await countNow(announced(page, "Helper"))).toBe(1);
   expect(await message(page, "server 50").textContent()).not.toContain("edited");
   await expect.poll(() => below(log)).toBeLessThan(2);
 });
@@ -83,8 +83,8 @@ test("a thread follows a growing answer, and shows its own ephemeral messages", 
     threadSeq: 1,
   });
   await thread.getByText("Ask Ben").waitFor();
-  expect(await page.getByRole("log").getByText("Ask Ben").count()).toBe(1);
-  expect(await announced(page, "Ask Ben").count()).toBe(1);
+  await expect(page.getByRole("log").getByText("Ask Ben")).toHaveCount(1);
+  expect(await countNow(announced(page, "Ask Ben"))).toBe(1);
   await checkScreen(page, "stream-thread");
   await button(thread, "Dismiss").click();
   await thread.getByText("Ask Ben").waitFor({ state: "detached" });

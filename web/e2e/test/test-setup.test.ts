@@ -22,6 +22,16 @@ test("no test file starts a server when it is imported", { tag: "@journey" }, ()
   expect(linesMatching(/^((const|let) [^(]*= )?await .*/gm)).toEqual([]);
 });
 
+test("assertions about an element's state wait for it", { tag: "@journey" }, () => {
+  const read =
+    "count|is(Visible|Hidden|Checked|Disabled|Enabled)|(text|inner|all|input)(Text|Content|Value)\\w*|getAttribute";
+  const once = new RegExp(
+    `expect\\(\\s*await [^;]*\\.(${read})\\([^()]*\\),?\\s*\\)\\.to(Be|Equal|Contain|Match)\\(`,
+    "g",
+  );
+  expect(linesMatching(once)).toEqual([]);
+});
+
 test("allocated ports cannot be allocated again", { tag: "@journey" }, async () => {
   const base = await freePort([0, 10]);
   expect([await reserve(base), await reserve(base + 10)]).toEqual([false, false]);

@@ -30,7 +30,7 @@ test("copies messages as they were typed", async () => {
     await page.keyboard.press("Enter");
   }
   await storedMessage(page, "2*3*4").waitFor();
-  await expect.poll(() => messages(page).locator("table").count()).toBe(1);
+  await expect(messages(page).locator("table")).toHaveCount(1);
 
   await page.evaluate(() => {
     const [first, ...rest] = document.querySelectorAll("[role=log] article");
@@ -38,7 +38,9 @@ test("copies messages as they were typed", async () => {
   });
   await page.keyboard.press("Control+C");
 
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(typed.join("\n"));
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toBe(typed.join("\n"));
 });
 
 test("autocompletes mentions by part of a name, and emoji by shortcode", async () => {
@@ -52,7 +54,7 @@ test("autocompletes mentions by part of a name, and emoji by shortcode", async (
   await composer(page).pressSequentially(":tada:");
   await expect.poll(() => textIn(composer(page))).toBe("はい@佐藤 はる ok 👏🎉");
   await page.keyboard.press("Backspace");
-  expect(await textIn(composer(page))).toContain(":tada:");
+  await expect.poll(() => textIn(composer(page))).toContain(":tada:");
   await page.keyboard.press("Control+Enter");
   await delivery(page, "👏", "acked").waitFor();
   expect(await stored()).toEqual([expect.stringContaining(`はい@${haru.username} ok 👏`)]);

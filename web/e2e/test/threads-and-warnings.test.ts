@@ -146,7 +146,7 @@ test("warns the sender about users that a message does not reach", async () => {
   await reply(page, "Who else?").waitFor();
   await page.keyboard.press("Enter");
   await thread(page).getByRole("note").filter({ hasText: "is deactivated" }).waitFor();
-  expect(await warning.count()).toBe(1);
+  await expect(warning).toHaveCount(1);
 
   await sidebar(page)
     .getByRole("link", { name: `Ken (@${namesake.username})` })

@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import { type Account, account, direct } from "../src/accounts.js";
 import {
   composer,
+  countNow,
   delivery,
   jump,
   message,
@@ -65,7 +66,7 @@ test("uses a column layout in groups and bubbles in direct rooms", async () => {
   const column = await box(page, "hello");
   const mine = await box(page, "so be it");
   expect(mine.left).toBe(column.left);
-  expect(await box(page, "شكرا")).toMatchObject({ dir: "rtl", left: column.left });
+  await expect.poll(() => box(page, "شكرا")).toMatchObject({ dir: "rtl", left: column.left });
   expect((await box(page, "ありがとう")).lang).toBe("ja");
 
   await page.goto(`/r/${roomId}`);
@@ -99,8 +100,8 @@ test("shows each reader once, at the last message they read", async () => {
   await message(page, "two")
     .getByRole("button", { name: /^(Ken and Mei|Mei and Ken) have/ })
     .click();
-  expect(await page.getByRole("dialog").getByRole("listitem").count()).toBe(2);
-  expect(await message(page, "one").getByRole("button", { name: "read up to here" }).count()).toBe(
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveCount(2);
+  await expect(message(page, "one").getByRole("button", { name: "read up to here" })).toHaveCount(
     0,
   );
 });
@@ -114,7 +115,7 @@ test("shows membership events between messages, without a request of their own",
   const { page } = visitor;
   const log = page.getByRole("log");
   await log.getByText("Mei joined, invited by Ann").waitFor();
-  expect(await log.textContent()).toMatch(/before.*Mei joined.*after/);
+  await expect.poll(() => log.textContent()).toMatch(/before.*Mei joined.*after/);
   const requested = (path: string) =>
     visitor.requested.filter((address) => new URL(address).pathname.endsWith(path)).length;
   expect(requested("/events")).toBe(0);
@@ -133,14 +134,15 @@ test("shows a waiting label while there is no ack, and recovers silently", {
   const { page } = await signedIn(ann, `/r/${roomId}`, WITH_SERVICE_WORKER);
   await sendMessage(page, "with an answer");
   await delivery(page, "with an answer", "acked").waitFor();
-  expect(await messages(page).getByText("Waiting", { exact: true }).isVisible()).toBe(false);
+  const waiting = messages(page).getByText("Waiting", { exact: true });
+  expect(await countNow(waiting.filter({ visible: true }))).toBe(0);
 
   await page.context().setOffline(true);
   await sendMessage(page, "into the void");
   await message(page, "into the void").getByText("Waiting", { exact: true }).waitFor();
   await page.context().setOffline(false);
   await delivery(page, "into the void", "acked").waitFor();
-  expect(await message(page, "into the void").getByText("Waiting", { exact: true }).count()).toBe(
+  expect(await countNow(message(page, "into the void").getByText("Waiting", { exact: true }))).toBe(
     0,
   );
 });
@@ -156,21 +158,21 @@ test("moves between messages with the arrow keys", async () => {
   await page.getByRole("log").focus();
   const focused = () => page.locator("article:focus").textContent();
   await page.keyboard.press("ArrowUp");
-  expect(await focused()).toContain("line 40.");
+  await expect.poll(() => focused()).toContain("line 40.");
   for (let i = 39; i > 5; i--) {
     await page.keyboard.press("ArrowUp");
     await expect.poll(focused).toContain(`line ${i}.`);
   }
-  expect(await message(page, "line 6.").isVisible()).toBe(true);
+  await expect(message(page, "line 6.")).toBeVisible();
   await page.keyboard.press("ArrowDown");
-  expect(await focused()).toContain("line 7.");
+  await expect.poll(() => focused()).toContain("line 7.");
 
   // This also works from the composer and back.
   await jump(page).click();
-  await expect.poll(() => message(page, "line 40.").isVisible()).toBe(true);
+  await expect(message(page, "line 40.")).toBeVisible();
   await composer(page).focus();
   await page.keyboard.press("Shift+Tab");
-  expect(await focused()).toContain("line 40.");
+  await expect.poll(() => focused()).toContain("line 40.");
   await messageToolsReady(page);
   await page.keyboard.press("q");
   await expect.poll(() => composer(page).evaluate((field) => field.matches(":focus"))).toBe(true);
@@ -194,7 +196,7 @@ test("prints all loaded messages of a conversation", async () => {
   expect(await messages(page).count()).toBeLessThan(40);
 
   await page.emulateMedia({ media: "print" });
-  await expect.poll(() => messages(page).count()).toBe(40);
+  await expect(messages(page)).toHaveCount(40);
   const [first, last, log] = await Promise.all(
     [message(page, "Point 1,"), message(page, "Point 40,"), page.getByRole("log")].map((part) =>
       part.evaluate((element) => element.getBoundingClientRect().toJSON()),
@@ -206,5 +208,5 @@ test("prints all loaded messages of a conversation", async () => {
 
   await page.emulateMedia({ media: "screen" });
   await expect.poll(() => messages(page).count()).toBeLessThan(40);
-  await expect.poll(() => message(page, "Point 40,").isVisible()).toBe(true);
+  await expect(message(page, "Point 40,")).toBeVisible();
 });

@@ -47,7 +47,7 @@ test("typing after a link or a click goes to the nearest composer", async () => 
   await keyboard.press("Shift+Tab");
   await message(page, "Second").getByText("Second").click();
   await keyboard.type(SENTENCE);
-  expect(await textIn(composer(page))).toBe(`1 ${SENTENCE}`);
+  await expect.poll(() => textIn(composer(page))).toBe(`1 ${SENTENCE}`);
 
   await message(page, "Second").getByText("Second").click();
   await keyboard.press("ArrowUp");
@@ -57,7 +57,7 @@ test("typing after a link or a click goes to the nearest composer", async () => 
   await reply.and(page.locator(":focus")).waitFor();
   await thread.getByRole("article").getByText("First").click();
   await keyboard.type(SENTENCE);
-  expect(await textIn(reply)).toBe(SENTENCE);
+  await expect.poll(() => textIn(reply)).toBe(SENTENCE);
 
   // An IME needs the focus before its first key.
   const devtools = await page.context().newCDPSession(page);
@@ -66,11 +66,11 @@ test("typing after a link or a click goes to the nearest composer", async () => 
     await keyboard.insertText(text);
     await thread.getByRole("article").getByText("First").click();
   }
-  expect(await textIn(reply)).toBe(`${SENTENCE}はい`);
-  expect(await page.getByRole("log").getByRole("button", { pressed: true }).count()).toBe(0);
+  await expect.poll(() => textIn(reply)).toBe(`${SENTENCE}はい`);
+  await expect(page.getByRole("log").getByRole("button", { pressed: true })).toHaveCount(0);
 
   await reply.fill("@ken أولا راجع ملف README ثم أخبرني أخيرا!");
-  expect(await directionOf(reply)).toBe("rtl");
+  await expect.poll(() => directionOf(reply)).toBe("rtl");
 });
 
 test("the inbox shows matched keywords, and typing after a click starts a reply", async () => {
@@ -80,7 +80,7 @@ test("the inbox shows matched keywords, and typing after a click starts a reply"
   await expect.poll(() => page.locator("mark").allTextContents()).toEqual(["INVOICE"]);
   await page.locator("mark").click();
   await page.keyboard.type(`each ${SENTENCE}`);
-  expect(await textIn(composer(page))).toBe(`each ${SENTENCE}`);
+  await expect.poll(() => textIn(composer(page))).toBe(`each ${SENTENCE}`);
   await checkScreen(page, "keywords");
 });
 
@@ -103,7 +103,7 @@ test("unsaved settings keep Save in view, and survive a link, Back and a reload"
   const warning = page.waitForEvent("dialog").then((dialog) => dialog.dismiss());
   await page.evaluate(() => void setTimeout(() => location.reload()));
   await warning;
-  expect(await page.getByLabel("Team name").inputValue()).toBe("Unsaved");
+  await expect(page.getByLabel("Team name")).toHaveValue("Unsaved");
   expect(page.url()).toMatch(/server$/);
 
   await page.evaluate(() => history.back());

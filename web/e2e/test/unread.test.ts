@@ -134,7 +134,7 @@ test("nothing is read behind a modal dialog", async () => {
       await new Promise(requestAnimationFrame);
     }
   });
-  expect(await page.title()).toMatch(/^\(1\)/);
+  await expect.poll(() => page.title()).toMatch(/^\(1\)/);
   expect(await ann.api.room(roomId)).toMatchObject({ unread: 1, unreadMentions: 1 });
 
   await page.getByRole("dialog").getByRole("button", { name: "Close" }).click();

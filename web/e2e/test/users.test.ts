@@ -56,7 +56,7 @@ test("admits a user by invitation and rejects registration without one", async (
 
   await page.goto("/register");
   await page.getByText("Ask a member for an invite link").waitFor();
-  expect(await page.getByLabel("Username").count()).toBe(0);
+  await expect(page.getByLabel("Username")).toHaveCount(0);
 
   await page.goto(`/invite/${code}`);
   await page.getByRole("heading", { name: "Ada invited you to Morino" }).waitFor();

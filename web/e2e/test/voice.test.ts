@@ -145,9 +145,9 @@ test("Chromium and Firefox play and seek in each other's recordings", {
     const [{ durationMs = 0, size, seq, userId }] = (await sent()) as [SentFile];
     const seconds = expect.closeTo(durationMs / 1000, 1);
     expect((size / durationMs) * 5 * 60_000, "bytes in five minutes").toBeLessThan(1_500_000);
-    expect(
-      await recorder.evaluate(() => webrtcProbe.tracks.map((track) => track.readyState)),
-    ).toEqual(["ended"]);
+    await expect
+      .poll(() => recorder.evaluate(() => webrtcProbe.tracks.map((track) => track.readyState)))
+      .toEqual(["ended"]);
 
     await expect
       .poll(() => player.evaluate(playback))

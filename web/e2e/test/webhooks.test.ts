@@ -58,7 +58,7 @@ for (const resource of ["retention", "webhooks", "outgoing-webhooks"]) {
     await openDetails(page, "Settings");
     await expect.poll(() => held).not.toHaveLength(0);
     const remove = details(page).getByRole("button", { name: "Delete" });
-    expect(await remove.isVisible()).toBe(false);
+    await expect(remove).toBeHidden();
 
     await held[0]?.continue();
     await remove.waitFor();

@@ -59,7 +59,7 @@ test("writes formatting, chips, a list and code, and an edit that changes nothin
   await page.keyboard.press("Enter");
   await page.keyboard.press("Shift+Enter");
   await page.keyboard.type("- rake\nhoe\n\n```sh\nls *.txt\n```docs");
-  expect(await textIn(box)).toBe(`Hi @Ken see #${name} \nrake\nhoe\nls *.txt\ndocs`);
+  await expect.poll(() => textIn(box)).toBe(`Hi @Ken see #${name} \nrake\nhoe\nls *.txt\ndocs`);
   await page.keyboard.press("Shift+Home");
   await page.keyboard.press("Control+k");
   await page.getByLabel("Link address").fill("example.com");
@@ -96,7 +96,7 @@ test("a rich paste loads nothing, and can be undone or turned into text", async 
     <span style="font-weight:700;background:url(/pasted.png)">Dig</span> now`;
   await box.fill("Typed ");
   await paste(box, "Dig now", html);
-  expect(await box.locator("strong").textContent()).toBe("Dig");
+  await expect.poll(() => box.locator("strong").textContent()).toBe("Dig");
   await button(page, "Paste as text instead").click();
   expect([await textIn(box), await box.locator("strong").count()]).toEqual(["Typed Dig now", 0]);
 
@@ -121,17 +121,17 @@ test("formats Japanese text during an IME composition, and undo reverts a shortc
     selectionEnd: 2,
   });
   await button(page, "Block quote").click();
-  expect(await box.locator("blockquote").textContent()).toBe("これは大事");
+  await expect.poll(() => box.locator("blockquote").textContent()).toBe("これは大事");
 
   await box.press("Shift+ArrowLeft");
   await box.press("Shift+ArrowLeft");
   await box.press("Control+b");
-  expect(await box.locator("strong").textContent()).toBe("大事");
+  await expect.poll(() => box.locator("strong").textContent()).toBe("大事");
   await box.press("Control+z");
-  expect(await box.locator("strong").count()).toBe(0);
+  await expect(box.locator("strong")).toHaveCount(0);
   await box.press("Control+i");
   await button(page, "Send").click();
-  expect(await message(page, "大事").locator("em").textContent()).toBe("大事");
+  await expect.poll(() => message(page, "大事").locator("em").textContent()).toBe("大事");
 });
 
 test("the text area works until the editor has loaded, and hands over its text and caret", async () => {
@@ -173,7 +173,7 @@ test("schedules a file for the recipient's working hours, then edits, moves and 
   await page.getByRole("radio", { name: "When they start work", checked: true }).waitFor();
   expect(await violations(page, "send later")).toEqual([]);
   await closeDialog(page, "Schedule");
-  expect(await textIn(composer(page))).toBe("");
+  await expect.poll(() => textIn(composer(page))).toBe("");
   expect(await waiting()).toMatchObject([
     { sendAt: expect.stringContaining("T09:00"), fileIds: [expect.any(String)] },
   ]);
