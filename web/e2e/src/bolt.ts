@@ -117,6 +117,6 @@ export class BotRoom {
     const expected = expect.objectContaining(fields);
     const history = async () => (await this.#user.api.messages(this.id)).messages;
     await expect.poll(history).toContainEqual(expected);
-    return (await history()).find((message) => expected.asymmetricMatch(message)) as Message;
+    return (await history()).find((message) => expected["asymmetricMatch"](message)) as Message;
   }
 }

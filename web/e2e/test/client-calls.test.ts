@@ -82,7 +82,7 @@ test("the client declines, joins anyway and exchanges signals", async () => {
   await expect
     .poll(() => received)
     .toEqual(sent.map((data) => ({ callId, from: sessionId, data })));
-  await expect.poll(current).toMatchObject(await ann.api.calls.get(roomId));
+  await expect.poll(current).toMatchObject({ ...(await ann.api.calls.get(roomId)) });
 
   await ann.api.calls.leave(roomId, caller.sessionId);
   await bob.api.calls.leave(roomId, sessionId);

@@ -31,7 +31,7 @@ async function setUp() {
   const { roomId } = await ken.api.createRoom({ roomType: "group", name: "Garden", memberIds });
   const send = (content: string, placement = {}) =>
     ken.api.sendMessage(roomId, { clientId: randomUUID(), content, ...placement });
-  const expectRoom = (state: object) =>
+  const expectRoom = (state: Record<string, unknown>) =>
     expect.poll(() => ann.api.room(roomId)).toMatchObject(state);
   return { ann, roomId, send, expectRoom };
 }
