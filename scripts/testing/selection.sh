@@ -67,6 +67,11 @@ queue_selection() {
   {
     [ -z "$unit_files" ] || suite web-unit web-build - 0 web_tests $unit_files $web_tags
     [ -z "$model_files" ] || suite web-model "$built" - 0 model_tests $web_tags
-    [ -z "$browser_files" ] || suite browser "$built" cluster 0 browser_tests $browser_files $browser_tags --pass-with-no-tests
+    [ -n "$browser_files" ] || return 0
+    if $slow; then
+      suite browser-slow "$built" cluster 0 slow_browser_tests $browser_files
+    else
+      suite browser "$built" cluster 0 browser_tests $browser_files $browser_tags --pass-with-no-tests
+    fi
   }
 }

@@ -20,7 +20,7 @@ create_scratch_directory() {
 
 temporary_directory() { # temporary_directory STEP: clusters, fault injection and benchmarks use the disk
   case $1 in
-    server-integration* | server-features* | server-platform* | server-remote* | server-system* | browser-journeys* | browser-system* | web-model*) echo "$scratch" ;;
+    server-integration* | server-features* | server-platform* | server-remote* | server-system* | browser-journeys* | browser-system* | browser-slow* | web-model*) echo "$scratch" ;;
     *) echo "${TMPDIR:-/tmp}" ;;
   esac
 }
@@ -116,7 +116,7 @@ suite() {
   [ "$2" != aot-cache ] || runner=(with_aot_cache "$5")
   case $5 in
     web_tests | model_tests) has node || return 0 ;;
-    browser_tests) has node && has chromium || return 0 ;;
+    browser_tests | slow_browser_tests) has node && has chromium || return 0 ;;
   esac
   [ "$lock" != - ] || lock=$1
   for ((run = 1; run <= repeat; run++)); do
@@ -157,4 +157,26 @@ browser_tests() { # browser_tests STEP PLAYWRIGHT_ARGUMENT…
   local traces=$PWD/$logs/traces/$1
   cd web && TMPDIR=$(temporary_directory "$1") TEST_DATA_TEMPLATE=$data_template PLAYWRIGHT_JUNIT_OUTPUT_FILE=$PWD/target/surefire-reports/TEST-$1.xml \
     node_modules/.bin/playwright test --config=e2e "--output=$traces" "${@:2}"
+}
+
+# Without --slow=SEED, the commit determines the seed, and each repetition takes the next one.
+slow_seed() { # slow_seed STEP
+  local commit run=${1##*[!0-9]}
+  commit=$(git rev-parse --short=7 HEAD 2>/dev/null) || commit=0
+  echo "${seed:-$((16#${commit:0:7} % 100000 + ${run:-1}))}"
+}
+
+# The long tests have speed budgets, which slow mode would exceed.
+slow_browser_tests() { # slow_browser_tests STEP FILE…
+  local step_seed
+  step_seed=$(slow_seed "$1")
+  echo "Slow mode with seed $step_seed"
+  TEST_SLOW_SEED=$step_seed browser_tests "$@" --grep-invert=@long --pass-with-no-tests
+}
+
+# Prints the browser test files that differ from origin's default branch, relative to web. Prints none if there is no such branch.
+changed_browser_files() {
+  local base files=('web/e2e/test/*.test.ts' ':!web/e2e/test/model.test.ts')
+  base=$(git merge-base HEAD origin/HEAD 2>/dev/null) || return 0
+  { git diff --name-only --diff-filter=d "$base" -- "${files[@]}" && git ls-files --others --exclude-standard -- "${files[@]}"; } | sed 's|^web/||'
 }

@@ -45,6 +45,22 @@ queue_default_tier() {
   suite web-model "$servers" - 25 model_tests --tagsFilter=journey
 }
 
+# The time of a run with the system tier is limited, so it leaves out a change to many files, such as a renamed helper.
+max_slow_files=5
+
+queue_changed_browser_tests() {
+  # shellcheck disable=SC2046  # no path contains a space
+  set -- $(changed_browser_files)
+  [ $# != 0 ] || return 0
+  if has_tier system && [ $# -gt $max_slow_files ]; then
+    echo "Slow mode is left out, because more than $max_slow_files browser test files have changed. To run it: ./kodama test --slow"
+    return
+  fi
+  # The default tier has not looked for the programs that these tests may need.
+  has_tier system || MISSING_PROGRAMS+=$(scripts/programs missing redis rabbitmq nginx caddy mosquitto slapd namespaces coturn firefox webkit | sed 's/^./ &/')
+  suite browser-slow "$servers" cluster 0 slow_browser_tests "$@"
+}
+
 queue_system_tier() {
   local single=(-Psystem-tier '-Dtests.included=system & !cluster')
   # System tests often wait for a process or a timeout, so three run at a time. The first suite runs two of them.
@@ -84,6 +100,7 @@ queue_long_tier() { # the speed budgets need an idle machine
 queue_tiers() {
   queue_builds_and_linters
   ! has_tier default || queue_default_tier
+  ! has_tier default || queue_changed_browser_tests
   if has_tier system; then queue_system_tier; else queue_package_check; fi
   ! has_tier long || queue_long_tier
 }

@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from "@playwright/test";
 import { PASSWORD } from "./accounts.js";
 import { sharedBrowser } from "./chromium.js";
-import { BLANK_PATH, type ContextOptions, openPage } from "./contexts.js";
+import { BLANK_PATH, type ContextOptions, openPage, openTab } from "./contexts.js";
 import { type Credentials, createSession, storeSession } from "./sessions.js";
 
 /** Context options for tests that need an empty HTTP cache, go offline or control the clock. */
@@ -74,7 +74,7 @@ export class Visitor {
 
   /** Opens another tab in the same context. */
   async tab(path: string): Promise<Page> {
-    const page = await this.page.context().newPage();
+    const page = await openTab(this.page.context());
     await page.goto(path);
     return page;
   }

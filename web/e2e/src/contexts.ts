@@ -1,9 +1,16 @@
 // Creates browser contexts, and reuses them between tests. In a reused context, the renderer process
 // is running and the app's scripts are compiled, which saves a third of a page load's CPU time.
 
-import type { Browser, BrowserContext, BrowserContextOptions, Page } from "@playwright/test";
+import {
+  type Browser,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type Page,
+  test,
+} from "@playwright/test";
 import { watchForBareText } from "../../testing/bare-text.js";
 import { sharedContexts } from "./chromium.js";
+import { SLOW_SEED, slowDown } from "./slow-mode.js";
 
 export interface ContextOptions extends BrowserContextOptions {
   readonly initScripts?: readonly (() => void)[];
@@ -28,6 +35,7 @@ interface PooledContext {
 let idle: PooledContext[] = [];
 const inUse: PooledContext[] = [];
 let unpooled: BrowserContext[] = [];
+let slowedPages = 0;
 
 /** Opens a page in a context that has no cookies and no storage, but may have a warm HTTP cache. */
 export async function openPage(
@@ -38,7 +46,7 @@ export async function openPage(
   if (isNew) {
     const context = await newContext(browser, url, options);
     unpooled.push(context);
-    return context.newPage();
+    return openTab(context);
   }
   const key = JSON.stringify([url, options, options.initScripts?.map(String)]);
   const found = idle.find((pooled) => pooled.browser === browser && pooled.key === key);
@@ -56,6 +64,18 @@ export async function openPage(
     }, BLANK_PATH),
   ]);
   await page.waitForLoadState();
+  return applySlowMode(page);
+}
+
+/** Opens another page in a context. */
+export async function openTab(context: BrowserContext): Promise<Page> {
+  return applySlowMode(await context.newPage());
+}
+
+async function applySlowMode(page: Page): Promise<Page> {
+  if (SLOW_SEED) {
+    await slowDown(page, `${SLOW_SEED} ${test.info().title} ${slowedPages++}`);
+  }
   return page;
 }
 
@@ -70,6 +90,7 @@ export function testPages(): Page[] {
 /** Closes the pages of a test, and the contexts that will not be reused. */
 export async function releaseContexts(): Promise<void> {
   unpooled = [];
+  slowedPages = 0;
   idle = [...inUse.splice(0), ...idle]
     .filter(({ opener }) => !opener.isClosed())
     .slice(0, MAX_IDLE);

@@ -1,9 +1,11 @@
 // Playwright Test with this suite's defaults. Tests import `test` and `expect` from here.
 
+import { basename } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect as baseExpect, test as baseTest, type TestInfo } from "@playwright/test";
 import { TIMEOUT_MS } from "./chromium.js";
 import { releaseContexts, testPages } from "./contexts.js";
+import { SLOW_SEED } from "./slow-mode.js";
 
 const POLL_INTERVAL_MS = 50;
 
@@ -19,6 +21,11 @@ export const test = baseTest.extend<{ cleanUp: undefined }>({
       }
       // A page that stays open keeps rendering and reconnecting during later tests.
       const errors = await runAll([releaseContexts, ...cleanups.splice(0).reverse()]);
+      if (SLOW_SEED && (hasFailed(info) || errors.length > 0)) {
+        const command = `./kodama test --slow=${SLOW_SEED} e2e/test/${basename(info.file)}`;
+        const message = `The test failed in slow mode with seed ${SLOW_SEED}. To repeat it: ${command}`;
+        throw new Error(message, errors.length > 0 ? { cause: errors[0] } : {});
+      }
       if (errors.length > 0) {
         throw errors[0];
       }

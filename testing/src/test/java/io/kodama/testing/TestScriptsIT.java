@@ -114,6 +114,36 @@ class TestScriptsIT {
         .containsExactly("no upstream", ".*/(a|b|d)/[^/]*", ".*/(c)/[^/]*", "new configuration");
   }
 
+  @Test
+  void shouldRunChangedBrowserTestsInSlowModeUnlessTheSystemTierHasTooMany() throws Exception {
+    List<String> output =
+        run(
+            """
+            export GIT_CONFIG_GLOBAL=/dev/null
+            commit() { git add . && git -c user.name=Test -c user.email=test@example.com commit -qm test; }
+            git init -q -b main && mkdir -p scripts web/e2e/test && echo : >scripts/programs && chmod +x scripts/programs
+            for name in edited deleted same model; do echo $name >web/e2e/test/$name.test.ts; done && commit
+            has_tier() { [ "$1" = "$tier" ]; }
+            suite() { echo "$# ${*:6:3}"; }
+            tier=system && queue_changed_browser_tests
+            git clone -q . clone && cd clone && queue_changed_browser_tests
+            (cd web/e2e/test && rm deleted.test.ts && echo | tee {edited,model,new}.test.ts >helper.ts)
+            queue_changed_browser_tests
+            touch web/e2e/test/{x1,x2,x3,x4}.test.ts && queue_changed_browser_tests | cut -d, -f1
+            tier=default && queue_changed_browser_tests | cut -c1-2
+            """);
+
+    assertThat(output)
+        .containsExactly(
+            "7 e2e/test/edited.test.ts e2e/test/new.test.ts", "Slow mode is left out", "11");
+  }
+
+  @Test
+  void shouldGiveEachRepetitionAnotherSeedUnlessOneIsNamed() throws Exception {
+    assertThat(run("slow_seed slow; slow_seed slow-2; seed=42; slow_seed slow-2"))
+        .containsExactly("1", "2", "42");
+  }
+
   private List<String> run(String script) throws Exception {
     String setup = "set -euo pipefail; logs=.; for file in \"$0\"/*.sh; do . \"$file\"; done\n";
     Process bash =

@@ -1,0 +1,76 @@
+// Slow mode makes races appear on an idle machine: it delays responses and WebSocket frames, and
+// throttles the CPU. The seed fixes the delays, but not how the machine schedules its processes.
+
+import { createHash } from "node:crypto";
+import { setTimeout as pause } from "node:timers/promises";
+import type { Page } from "@playwright/test";
+
+/** Undefined unless the run is in slow mode. */
+export const SLOW_SEED = process.env["TEST_SLOW_SEED"] || undefined;
+
+const MAX_DELAY_MS = 400;
+const CPU_SLOWDOWN = 2;
+/** The delays of a connection's frames repeat after this many. */
+const FRAME_DELAYS = 61;
+const DELAYED_TYPES = ["Fetch", "XHR", "Script", "Image"] as const;
+
+/** Returns the delay of an event. Most are short, so that the few long ones are overtaken. */
+export function delayMs(seed: string, event: string): number {
+  const fraction =
+    createHash("sha256").update(`${seed} ${event}`).digest().readUInt32BE() / 2 ** 32;
+  return Math.round(MAX_DELAY_MS * fraction ** 3);
+}
+
+/**
+ * Slows a page from its next navigation on. Responses that a service worker fetches are not delayed.
+ *
+ * @param seed should differ between the pages of a test
+ */
+export async function slowDown(page: Page, seed: string): Promise<void> {
+  const frameDelays = Array.from({ length: FRAME_DELAYS }, (_, n) => delayMs(seed, `frame ${n}`));
+  await page.addInitScript(delayFrames, frameDelays);
+
+  // Unlike `page.route`, a separate session keeps the HTTP cache and a test's own routes working.
+  const devtools = await page.context().newCDPSession(page);
+  const counts = new Map<string, number>();
+  devtools.on("Fetch.requestPaused", async ({ requestId, request }) => {
+    // IDs differ between runs.
+    const route = `${request.method} ${new URL(request.url).pathname.replace(/[^/]{20,}/g, "*")}`;
+    const count = (counts.get(route) ?? 0) + 1;
+    counts.set(route, count);
+    await pause(delayMs(seed, `${route} ${count}`));
+    // The page may have closed, or cancelled the request.
+    await devtools.send("Fetch.continueRequest", { requestId }).catch(() => undefined);
+  });
+  await devtools.send("Fetch.enable", {
+    patterns: DELAYED_TYPES.map((resourceType) => ({ resourceType, requestStage: "Response" as const })),
+  });
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+}
+
+/** Delays the incoming frames and the end of each WebSocket, in order. Runs in the page. */
+function delayFrames(delays: readonly number[]): void {
+  const { setTimeout } = globalThis; // A test may replace the clock later.
+  const wait = (ms = 0) => new Promise((resolve) => setTimeout(resolve, ms));
+  let count = 0;
+  globalThis.WebSocket = class extends WebSocket {
+    constructor(url: string | URL, protocols?: string | string[]) {
+      super(url, protocols);
+      let previous: Promise<unknown> = Promise.resolve();
+      const hold = (event: Event, copy: () => Event) => {
+        if (event.isTrusted) {
+          event.stopImmediatePropagation();
+          const due = wait(delays[count++ % delays.length]);
+          // As in a browser, each event has a task of its own.
+          previous = Promise.all([previous, due])
+            .then(() => wait())
+            .then(() => this.dispatchEvent(copy()));
+        }
+      };
+      this.addEventListener("message", (event) =>
+        hold(event, () => new MessageEvent("message", { data: event.data })),
+      );
+      this.addEventListener("close", (event) => hold(event, () => new CloseEvent("close", event)));
+    }
+  };
+}

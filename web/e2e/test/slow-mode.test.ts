@@ -1,0 +1,67 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { WebSocketServer } from "ws";
+import { sharedBrowser } from "../src/chromium.js";
+import { delayMs, slowDown } from "../src/slow-mode.js";
+import { expect, onTestFinished, test } from "../src/test.js";
+
+const NUMBERS = Array.from({ length: 100 }, (_, n) => String(n));
+
+/** Opens a slowed page of a server that sends each WebSocket the numbers and then closes it. */
+async function openSlowPage() {
+  const server = createServer((_, response) => response.end("ok"));
+  new WebSocketServer({ server }).on("connection", (socket) => {
+    for (const number of NUMBERS) {
+      socket.send(number);
+    }
+    socket.close(4000);
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close());
+  const page = await (await sharedBrowser()).newPage();
+  await slowDown(page, "1");
+  await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+  return page;
+}
+
+test("the seed fixes the delays", () => {
+  const delays = (seed: string) => NUMBERS.map((event) => delayMs(seed, event));
+
+  expect(delays("1")).toEqual(delays("1"));
+  expect(delays("1")).not.toEqual(delays("2"));
+});
+
+test("delayed frames keep their order, and arrive before the close event", async () => {
+  const page = await openSlowPage();
+
+  const received = await page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const events: string[] = [];
+        const socket = new WebSocket(`ws://${location.host}/`);
+        // The browser's own events are trusted, and their delayed copies are not.
+        socket.onmessage = ({ data, isTrusted }) => events.push(isTrusted ? "not delayed" : data);
+        socket.onclose = ({ code }) => resolve([...events, code]);
+      }),
+  );
+
+  expect(received).toEqual([...NUMBERS, 4000]);
+});
+
+test("a delayed response is overtaken by a later one", async () => {
+  const page = await openSlowPage();
+  const delayOf = (name: string) => delayMs("1", `GET /${name} 1`);
+  const slowest = NUMBERS.toSorted((a, b) => delayOf(b) - delayOf(a))[0];
+  // Without a delay, the first response would precede a chain of two that starts after it.
+  const isOvertaken = () =>
+    page.evaluate(async (name) => {
+      const first = fetch(`/${name}`).then(() => false);
+      const chain = fetch("/a")
+        .then(() => fetch("/b"))
+        .then(() => true);
+      return Promise.race([first, chain]);
+    }, slowest);
+
+  await expect.poll(isOvertaken).toBe(true);
+});
