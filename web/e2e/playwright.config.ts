@@ -1,5 +1,6 @@
 import { defineConfig } from "@playwright/test";
 import { TIMEOUT_MS } from "./src/chromium.js";
+import { SLOW_SEED } from "./src/slow-mode.js";
 
 /** The options of the tests, the benchmarks and the screenshots. The timeouts only end what hangs. */
 export const COMMON = defineConfig({
@@ -24,7 +25,8 @@ export default defineConfig(COMMON, {
     ["junit", { outputFile: "target/surefire-reports/TEST-browser.xml", omitTags: true }],
   ],
   use: {
-    trace: { mode: "retain-on-failure", screenshots: false, snapshots: !!process.env["SNAP"] },
+    // Snapshots of the DOM and the network cost CPU time in each test that passes.
+    trace: { mode: "retain-on-failure", screenshots: false, snapshots: SLOW_SEED !== undefined },
   },
   projects: [
     // Media uses CPU time for as long as a test runs, so two calls would slow each other down.

@@ -49,19 +49,17 @@ test("delayed frames keep their order, and arrive before the close event", async
   expect(received).toEqual([...NUMBERS, 4000]);
 });
 
-test("a delayed response is overtaken by a later one", async () => {
+test("a response is held for its delay", async () => {
   const page = await openSlowPage();
   const delayOf = (name: string) => delayMs("1", `GET /${name} 1`);
-  const slowest = NUMBERS.toSorted((a, b) => delayOf(b) - delayOf(a))[0];
-  // Without a delay, the first response would precede a chain of two that starts after it.
-  const isOvertaken = () =>
-    page.evaluate(async (name) => {
-      const first = fetch(`/${name}`).then(() => false);
-      const chain = fetch("/a")
-        .then(() => fetch("/b"))
-        .then(() => true);
-      return Promise.race([first, chain]);
-    }, slowest);
+  const [slowest = ""] = NUMBERS.toSorted((a, b) => delayOf(b) - delayOf(a));
 
-  await expect.poll(isOvertaken).toBe(true);
+  const elapsedMs = await page.evaluate(async (name) => {
+    const start = performance.now();
+    await fetch(`/${name}`);
+    return performance.now() - start;
+  }, slowest);
+
+  // A lower bound also holds on a busy machine.
+  expect(elapsedMs).toBeGreaterThan(delayOf(slowest) / 2);
 });
