@@ -12,7 +12,6 @@ const MAX_DELAY_MS = 400;
 const CPU_SLOWDOWN = 2;
 /** The delays of a connection's frames repeat after this many. */
 const FRAME_DELAYS = 61;
-const DELAYED_TYPES = ["Fetch", "XHR", "Script", "Image"] as const;
 
 /** Returns the delay of an event. Most are short, so that the few long ones are overtaken. */
 export function delayMs(seed: string, event: string): number {
@@ -42,9 +41,7 @@ export async function slowDown(page: Page, seed: string): Promise<void> {
     // The page may have closed, or cancelled the request.
     await devtools.send("Fetch.continueRequest", { requestId }).catch(() => undefined);
   });
-  await devtools.send("Fetch.enable", {
-    patterns: DELAYED_TYPES.map((resourceType) => ({ resourceType, requestStage: "Response" as const })),
-  });
+  await devtools.send("Fetch.enable", { patterns: [{ requestStage: "Response" }] });
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
 }
 
