@@ -2,9 +2,12 @@ package io.kodama.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.api.model.NewUsers;
+import io.kodama.api.model.NewUsersUsersInner;
+import io.kodama.api.model.PersonChange;
 import io.kodama.app.Server;
+import io.kodama.app.TestAdmin;
 import io.kodama.app.TestServers;
-import io.kodama.client.http.AdminApi;
 import io.kodama.client.http.KodamaApi;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,20 +47,26 @@ class ConfiguredAdminsIT {
     try (Server server = TestServers.start(data, LISTED)) {
       assertThat(admins(config)).contains("early", "leaver");
       KodamaApi api = TestServers.api(server);
-      AdminApi admin = api.as(root).admin();
-      admin.removePerson(leaver, false);
+      TestAdmin admin = TestAdmin.at(server, root);
+      admin.call(
+          client -> {
+            client.removePerson(leaver, "keep");
+            return true;
+          });
       api.register("leaver", PASSWORD, null);
       api.register("stranger", PASSWORD, null);
       api.register("member", PASSWORD, null);
-      api.as(KEY).admin().createUser("customer", "customer@kodama.example");
-      admin.createUser("by-admin", "admin@kodama.example");
+      createUser(TestAdmin.at(server, KEY), "customer", "customer@kodama.example");
+      createUser(admin, "by-admin", "admin@kodama.example");
       CommandResult.of(config, "user", "create", "by-command").success();
     }
 
     // Like an API server that has not received the list yet.
     try (Server server = TestServers.start(data, Map.of("auth.admins", "root"))) {
       KodamaApi api = TestServers.api(server);
-      api.as(root).admin().changeUsername(api.login("member", PASSWORD).user().userId(), "renamed");
+      String member = api.login("member", PASSWORD).user().userId();
+      TestAdmin.at(server, root)
+          .call(client -> client.changePerson(member, new PersonChange().username("renamed")));
     }
 
     try (Server _ = TestServers.start(data, LISTED)) {
@@ -65,6 +74,11 @@ class ConfiguredAdminsIT {
           .contains("early", "by-command", "by-admin")
           .doesNotContain("leaver", "stranger", "renamed", "customer");
     }
+  }
+
+  private static void createUser(TestAdmin admin, String username, String email) {
+    var user = new NewUsersUsersInner().username(username).email(email);
+    admin.call(client -> client.createUsers(new NewUsers().addUsersItem(user)));
   }
 
   private static String admins(Path config) {
