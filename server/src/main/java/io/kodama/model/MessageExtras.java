@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,169 +120,93 @@ public record MessageExtras(
         || (!links.isEmpty() && links.stream().anyMatch(link -> link.imageUrl() != null));
   }
 
-  public MessageExtras withGroupMentions(List<GroupMention> mentions) {
-    return new MessageExtras(
-        mentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+  /** Returns the total length of the JSON texts, which are the only large properties. */
+  public int jsonLength() {
+    return length(source) + length(blocks) + length(data);
+  }
+
+  private static int length(@Nullable String text) {
+    return text == null ? 0 : text.length();
+  }
+
+  public MessageExtras withGroupMentions(List<GroupMention> value) {
+    return with(copy -> copy.groupMentions = value);
   }
 
   public MessageExtras withPoll(@Nullable Poll value) {
-    return new MessageExtras(
-        groupMentions,
-        value,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.poll = value);
   }
 
   public MessageExtras withConfirmations(@Nullable Confirmations value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        value,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.confirmations = value);
   }
 
   public MessageExtras withForwarded(@Nullable Forwarded value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        value,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.forwarded = value);
   }
 
   public MessageExtras withLinks(List<Link> value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        value,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.links = value);
   }
 
   public MessageExtras withLinksRemoved() {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        List.of(),
-        true,
-        call,
-        stream,
-        source,
-        blocks,
-        data);
+    return withLinks(List.of()).with(copy -> copy.linksRemoved = true);
   }
 
   public MessageExtras withCall(@Nullable Call value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        value,
-        stream,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.call = value);
   }
 
   public MessageExtras withStream(@Nullable StreamState value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        value,
-        source,
-        blocks,
-        data);
+    return with(copy -> copy.stream = value);
   }
 
   public MessageExtras withSource(@Nullable String value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        value,
-        blocks,
-        data);
+    return with(copy -> copy.source = value);
   }
 
   public MessageExtras withBlocks(@Nullable String value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        value,
-        data);
+    return with(copy -> copy.blocks = value);
   }
 
   public MessageExtras withData(@Nullable String value) {
-    return new MessageExtras(
-        groupMentions,
-        poll,
-        confirmations,
-        forwarded,
-        links,
-        linksRemoved,
-        call,
-        stream,
-        source,
-        blocks,
-        value);
+    return with(copy -> copy.data = value);
+  }
+
+  private MessageExtras with(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  /** A mutable copy of the enclosing extras. */
+  private final class Builder {
+    List<GroupMention> groupMentions = groupMentions();
+    @Nullable Poll poll = poll();
+    @Nullable Confirmations confirmations = confirmations();
+    @Nullable Forwarded forwarded = forwarded();
+    List<Link> links = links();
+    boolean linksRemoved = linksRemoved();
+    @Nullable Call call = call();
+    @Nullable StreamState stream = stream();
+    @Nullable String source = source();
+    @Nullable String blocks = blocks();
+    @Nullable String data = data();
+
+    MessageExtras build() {
+      return new MessageExtras(
+          groupMentions,
+          poll,
+          confirmations,
+          forwarded,
+          links,
+          linksRemoved,
+          call,
+          stream,
+          source,
+          blocks,
+          data);
+    }
   }
 
   /**

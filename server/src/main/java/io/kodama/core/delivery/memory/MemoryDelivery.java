@@ -8,7 +8,6 @@ import io.kodama.core.delivery.RoomChange;
 import io.kodama.core.delivery.RoomSignal;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.model.Message;
-import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,17 +100,7 @@ public final class MemoryDelivery implements Delivery, DeliveryInbox {
   }
 
   private static long estimateBytes(Message message) {
-    MessageExtras extras = message.extras();
-    return HINT_OVERHEAD_BYTES
-        + 2L
-            * (message.content().length()
-                + length(extras.source())
-                + length(extras.blocks())
-                + length(extras.data()));
-  }
-
-  private static int length(@Nullable String text) {
-    return text == null ? 0 : text.length();
+    return HINT_OVERHEAD_BYTES + 2L * (message.content().length() + message.extras().jsonLength());
   }
 
   @Override
