@@ -39,11 +39,15 @@ import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.threads.ThreadsFeature;
 import io.kodama.feature.usage.UsageFeature;
 import io.kodama.feature.users.UsersFeature;
+import io.kodama.platform.version.GatedFeature;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The list of all features. Each is listed after the features that it depends on. */
 public final class Features {
+
+  /** Everything that waits for the end of a rolling upgrade. */
+  public static final List<GatedFeature> GATES = List.of();
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;

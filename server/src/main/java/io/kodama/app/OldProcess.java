@@ -51,7 +51,7 @@ public record OldProcess(Release release, String source) {
   public static String describe(List<OldProcess> processes) {
     ClusterVersions versions = new ClusterVersions();
     versions.setOldest(oldest(processes));
-    List<String> waiting = versions.waitingFeatures();
+    List<String> waiting = versions.waitingFeatures(Features.GATES);
     return processes.isEmpty()
         ? "All processes run " + Release.CURRENT + " or later, and all features are on."
         : "Not upgraded yet: %s. Waiting features: %s."

@@ -67,7 +67,7 @@ final class VersionMonitor {
         new VersionMonitor(versions, () -> OldProcess.fromSessions(database), () -> read(registry));
     monitor.runOnce();
     metrics.register(OLDEST, () -> versions.oldest().number());
-    metrics.register(WAITING, () -> versions.waitingFeatures().size());
+    metrics.register(WAITING, () -> versions.waitingFeatures(Features.GATES).size());
     jobs.schedule(JOB, monitor::runOnce);
   }
 

@@ -5,6 +5,7 @@ import io.kodama.core.auth.ApiKeyService;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.EndpointTable.Match;
 import io.kodama.platform.version.ClusterVersions;
+import io.kodama.platform.version.GatedFeature;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -161,8 +162,20 @@ public final class Api {
     routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
     return routes.endpoints().stream()
         .map(authentication::guardAccount)
-        .map(endpoint -> ReadOnlyFields.guard(endpoint, currentValues))
-        .map(endpoint -> GatedRoutes.guard(base, endpoint, versions));
+        .map(this::guardFields)
+        .map(this::guardVersion);
+  }
+
+  private Endpoint guardFields(Endpoint endpoint) {
+    ReadOnlyFields fields = endpoint.readOnlyFields();
+    return fields == null
+        ? endpoint
+        : endpoint.checking(request -> fields.check(request, endpoint.path(), currentValues));
+  }
+
+  private Endpoint guardVersion(Endpoint endpoint) {
+    GatedFeature gate = endpoint.gate();
+    return gate == null ? endpoint : endpoint.checking(_ -> versions.require(gate));
   }
 
   /** Returns the audit declarations of all protocols, by operation. */

@@ -34,10 +34,15 @@ public final class CurrentValues {
       String path, String field, BiPredicate<ApiRequest, JsonNode> isUnchanged) {}
 
   void add(Routes routes) {
-    readers.putAll(routes.readers());
-    routes.endpoints().stream()
-        .filter(endpoint -> endpoint.method().equals("GET"))
-        .forEach(endpoint -> readers.putIfAbsent(endpoint.path(), endpoint.handler()));
+    for (Endpoint endpoint : routes.endpoints()) {
+      ReadOnlyFields fields = endpoint.readOnlyFields();
+      Endpoint.Handler reader = fields == null ? null : fields.reader();
+      if (reader != null) {
+        readers.put(endpoint.path(), reader);
+      } else if (endpoint.method().equals("GET")) {
+        readers.putIfAbsent(endpoint.path(), endpoint.handler());
+      }
+    }
     routes.comparisons().forEach(one -> comparisons.put(one.path() + " " + one.field(), one));
   }
 

@@ -5,8 +5,10 @@ import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.Permission.Callers;
+import io.kodama.platform.version.GatedFeature;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxBody the maximum body size in bytes
  * @param deprecatedPath a former path of the operation that is still served, or null
  * @param audit null until it is declared. {@link Api} serves no endpoint without a declaration.
+ * @param gate the feature that must be on, or null
  */
 public record Endpoint(
     String method,
@@ -24,7 +27,9 @@ public record Endpoint(
     int maxBody,
     Handler handler,
     @Nullable String deprecatedPath,
-    @Nullable AuditDeclaration audit) {
+    @Nullable AuditDeclaration audit,
+    @Nullable GatedFeature gate,
+    @Nullable ReadOnlyFields readOnlyFields) {
 
   /**
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
@@ -47,12 +52,15 @@ public record Endpoint(
         maxBody,
         handler,
         null,
-        method.equals("GET") || method.equals("HEAD") ? Exemption.READ_ONLY : null);
+        method.equals("GET") || method.equals("HEAD") ? Exemption.READ_ONLY : null,
+        null,
+        null);
   }
 
   /** Returns a copy that is also served at a deprecated path with the same parameter names. */
   public Endpoint alsoAt(String deprecatedPath) {
-    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath, audit);
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, readOnlyFields);
   }
 
   /** Returns a copy that declares every action that the handler can write to the audit log. */
@@ -65,12 +73,47 @@ public record Endpoint(
     return declaring(reason);
   }
 
-  Endpoint withHandler(Handler other) {
-    return new Endpoint(method, path, permission, maxBody, other, deprecatedPath, audit);
+  /** Returns a copy that rejects all requests until every process supports the feature. */
+  public Endpoint gated(GatedFeature feature) {
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, audit, feature, readOnlyFields);
+  }
+
+  /** Returns a copy that rejects a change of these fields, which are separated by spaces. */
+  public Endpoint readOnly(String fields) {
+    return readOnly(ReadOnlyFields.inUpdate(fields));
+  }
+
+  public Endpoint readOnly(ReadOnlyFields fields) {
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, fields);
+  }
+
+  /** Returns a copy whose handler runs after a check, which throws to reject the request. */
+  Endpoint checking(Consumer<ApiRequest> check) {
+    return withHandler(
+        request -> {
+          check.accept(request);
+          return handler.handle(request);
+        });
+  }
+
+  private Endpoint withHandler(Handler other) {
+    return new Endpoint(
+        method, path, permission, maxBody, other, deprecatedPath, audit, gate, readOnlyFields);
   }
 
   private Endpoint declaring(AuditDeclaration declaration) {
-    return new Endpoint(method, path, permission, maxBody, handler, deprecatedPath, declaration);
+    return new Endpoint(
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        deprecatedPath,
+        declaration,
+        gate,
+        readOnlyFields);
   }
 
   /** Returns the method and the path, such as {@code POST /rooms}. */
@@ -89,7 +132,17 @@ public record Endpoint(
     return deprecatedPath == null
         ? List.of(this)
         : List.of(
-            this, new Endpoint(method, deprecatedPath, permission, maxBody, handler, null, audit));
+            this,
+            new Endpoint(
+                method,
+                deprecatedPath,
+                permission,
+                maxBody,
+                handler,
+                null,
+                audit,
+                gate,
+                readOnlyFields));
   }
 
   /** Returns whether the handler streams the body, with no limit on the total duration. */

@@ -65,11 +65,8 @@ public record RequestAuthenticator(AccessTokens tokens, ApiKeyService apiKeys, U
     if (!endpoint.permission().acceptsUserManagers() || !endpoint.path().contains(":user_id")) {
       return endpoint;
     }
-    return endpoint.withHandler(
-        request -> {
-          requireManageable(request.caller(), List.of(request.userInPath()));
-          return endpoint.handler().handle(request);
-        });
+    return endpoint.checking(
+        request -> requireManageable(request.caller(), List.of(request.userInPath())));
   }
 
   /** Whether the credential in a signed link is still valid and may read. */

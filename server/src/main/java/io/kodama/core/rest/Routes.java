@@ -10,14 +10,6 @@ public interface Routes {
 
   List<Endpoint> endpoints();
 
-  /**
-   * Returns, by path, how {@link CurrentValues} reads a resource instead of with its GET endpoint.
-   * A reader must withhold what the caller may not read.
-   */
-  default Map<String, Endpoint.Handler> readers() {
-    return Map.of();
-  }
-
   /** Returns how to compare read-only fields that the reader of their resource does not return. */
   default List<CurrentValues.Comparison> comparisons() {
     return List.of();

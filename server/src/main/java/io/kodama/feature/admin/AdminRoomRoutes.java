@@ -11,6 +11,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.RoomStore;
@@ -59,7 +60,19 @@ public record AdminRoomRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/admin/rooms", ADMIN_MANAGE, this::create)
+            .readOnly(readOnlyFields())
             .audited(Action.ROOM_CREATED, Action.ROOM_CHANGED));
+  }
+
+  private static ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inCreation(
+            "/rooms",
+            "archived events_from slow_mode_s posts_from make_private retention_days owner_id unique equal_rights")
+        .defaultValue("posts_from", _ -> "members")
+        .defaultValue(
+            "events_from",
+            room -> room.path("room_type").asText().equals("channel") ? "admins" : "members")
+        .instead("retention_days", "PUT /rooms/{room_id}/retention");
   }
 
   public record CreateRoomsRequest(@Nullable List<@Nullable RoomSpec> rooms) {}

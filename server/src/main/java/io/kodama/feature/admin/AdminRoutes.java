@@ -7,6 +7,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
@@ -38,6 +39,8 @@ public record AdminRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/admin/tokens", ADMIN_MANAGE, this::issueTokens)
+            .readOnly(
+                ReadOnlyFields.inCreation("", "expires_at").instead("expires_at", "expires_in"))
             .audited(Action.TOKEN_ISSUED),
         Endpoint.of("POST", "/admin/admins", ADMIN_MANAGE, this::appointAdmins)
             .audited(Action.ADMIN_NAMED));

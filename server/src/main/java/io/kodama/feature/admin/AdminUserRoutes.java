@@ -20,6 +20,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
@@ -74,15 +75,11 @@ public record AdminUserRoutes(
   private static final Duration PRESENCE_TIMEOUT = Duration.ofSeconds(2);
 
   @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of("/admin/users/:user_id", this::get);
-  }
-
-  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/users", ACCOUNTS_READ, this::list),
         Endpoint.of("PATCH", "/admin/users/:user_id", ACCOUNTS_MANAGE, this::update)
+            .readOnly(readOnlyFields())
             .audited(
                 Action.USER_CHANGED,
                 Action.USER_DEACTIVATED,
@@ -96,6 +93,14 @@ public record AdminUserRoutes(
             .audited(Action.USER_REMOVED, Action.MEMBER_REMOVED, Action.MEMBER_ROLE_CHANGED),
         Endpoint.of("POST", "/admin/users/:user_id/reset", ADMIN_MANAGE, this::resetPassword)
             .audited(Action.RESET_MADE));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate(
+            "user_id created_at bot password external_id managed source two_factor")
+        .changing("last_seen deactivated_by")
+        .instead("password", "PUT /auth/password or a password reset link")
+        .readWith(this::get);
   }
 
   public record UpdateUserRequest(

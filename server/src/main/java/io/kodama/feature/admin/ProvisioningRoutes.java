@@ -11,6 +11,7 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.AccountAccess;
@@ -54,6 +55,9 @@ public record ProvisioningRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/admin/users", ADMIN_MANAGE, this::create)
+            .readOnly(
+                ReadOnlyFields.inCreation("/users", "admin user_manager deactivated password bot")
+                    .instead("password", "PUT /auth/password or a password reset link"))
             .audited(Action.USER_CREATED, Action.MEMBER_ADDED, Action.USER_CHANGED));
   }
 

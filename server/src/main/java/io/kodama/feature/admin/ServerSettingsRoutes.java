@@ -47,6 +47,7 @@ public record ServerSettingsRoutes(
     return List.of(
         Endpoint.of("GET", "/admin/settings", ADMIN_READ, this::get),
         Endpoint.of("PATCH", "/admin/settings", ADMIN_MANAGE, this::update)
+            .readOnly("fixed")
             .audited(Action.SETTINGS_CHANGED));
   }
 

@@ -10,6 +10,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
@@ -35,6 +36,7 @@ public record RetentionRoutes(
     return List.of(
         Endpoint.of("GET", "/rooms/:room_id/retention", USER_READ, this::get),
         Endpoint.of("PUT", "/rooms/:room_id/retention", USER_WRITE, this::put)
+            .readOnly(ReadOnlyFields.inUpdate("server_retention_days may_change").changing("own"))
             .audited(Action.RETENTION_CHANGED),
         Endpoint.of("DELETE", "/rooms/:room_id/retention", USER_WRITE, this::resetToDefault)
             .audited(Action.RETENTION_CHANGED));

@@ -11,6 +11,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Profile;
@@ -51,7 +52,9 @@ public record EmailAddressRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", PATH, Permission.USER_READ, this::get),
-        Endpoint.of("PUT", PATH, Permission.USER_WRITE, this::change).audited(Action.USER_CHANGED),
+        Endpoint.of("PUT", PATH, Permission.USER_WRITE, this::change)
+            .readOnly(ReadOnlyFields.inUpdate("managed available").changing("pending_email"))
+            .audited(Action.USER_CHANGED),
         Endpoint.of("POST", PATH + "/verify", Permission.USER_WRITE, this::verify)
             .audited(Action.USER_CHANGED),
         Endpoint.of("DELETE", PATH + "/pending", Permission.USER_WRITE, this::cancel)

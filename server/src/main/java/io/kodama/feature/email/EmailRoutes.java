@@ -12,6 +12,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.email.EmailOutbox.EnqueueResult;
@@ -73,6 +74,8 @@ public record EmailRoutes(
             .notAudited(Exemption.AUTHENTICATION_STEP)
             .alsoAt("/auth/register/letter"),
         Endpoint.of("POST", "/invites/emails", USER_WRITE, this::invite)
+            .readOnly(
+                ReadOnlyFields.inCreation("", "expires_at").instead("expires_at", "expires_in"))
             .audited(Action.INVITE_MADE)
             .alsoAt("/invites/letters"));
   }

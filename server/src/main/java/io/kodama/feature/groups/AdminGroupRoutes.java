@@ -7,6 +7,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
@@ -14,7 +15,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,25 +26,13 @@ public record AdminGroupRoutes(
   private static final int MAX_ROOMS = 1_000;
 
   @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of(
-        "/admin/groups/:group_id",
-        request ->
-            ApiResponse.ok(
-                GroupView.of(
-                    groups
-                        .find(request.idInPath("group_id"))
-                        .orElseThrow(() -> ApiException.notFound("group")),
-                    true)));
-  }
-
-  @Override
   public List<Endpoint> endpoints() {
     String member = "/admin/groups/:group_id/members/:user_id";
     return List.of(
         Endpoint.of("POST", "/admin/groups", ADMIN_MANAGE, this::create)
             .audited(Action.GROUP_CREATED, Action.GROUP_CHANGED, Action.GROUP_MEMBER_ADDED),
         Endpoint.of("PATCH", "/admin/groups/:group_id", ADMIN_MANAGE, this::update)
+            .readOnly(readOnlyFields())
             .audited(Action.GROUP_CHANGED, Action.GROUP_MEMBER_ADDED, Action.GROUP_MEMBER_REMOVED),
         Endpoint.of("DELETE", "/admin/groups/:group_id", ADMIN_MANAGE, this::delete)
             .audited(Action.GROUP_DELETED),
@@ -52,6 +40,19 @@ public record AdminGroupRoutes(
             .audited(Action.GROUP_MEMBER_ADDED),
         Endpoint.of("DELETE", member, ADMIN_MANAGE, request -> setMember(request, false))
             .audited(Action.GROUP_MEMBER_REMOVED));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate("group_id source")
+        .changing("members_count")
+        .readWith(
+            request ->
+                ApiResponse.ok(
+                    GroupView.of(
+                        groups
+                            .find(request.idInPath("group_id"))
+                            .orElseThrow(() -> ApiException.notFound("group")),
+                        true)));
   }
 
   public record GroupRequest(

@@ -14,6 +14,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.invitations.InviteStore.AcceptResult;
 import io.kodama.feature.invitations.InviteStore.Invitation;
@@ -53,7 +54,12 @@ public final class InvitationRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("POST", "/invites", USER_WRITE, this::create).audited(Action.INVITE_MADE),
+        Endpoint.of("POST", "/invites", USER_WRITE, this::create)
+            .readOnly(
+                ReadOnlyFields.inCreation("", "expires_at uses_left")
+                    .instead("expires_at", "expires_in")
+                    .instead("uses_left", "uses"))
+            .audited(Action.INVITE_MADE),
         Endpoint.of("GET", "/invites", USER_READ, this::list),
         Endpoint.unauthenticated("GET", "/invites/:invite", this::preview),
         Endpoint.of("DELETE", "/invites/:invite", USER_WRITE, this::revoke)

@@ -15,6 +15,7 @@ import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.feature.moderation.ReportStore.Report;
@@ -26,7 +27,6 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -44,21 +44,23 @@ public record ReportRoutes(
   private static final int MAX_REASON_LENGTH = 1_000;
 
   @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of("/admin/reports/:report_id", this::get);
-  }
-
-  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms/:room_id/messages/:seq/report", USER_WRITE, this::create)
             .audited(Action.MESSAGE_REPORTED),
         Endpoint.of("GET", "/admin/reports", ADMIN_READ, this::list),
         Endpoint.of("PATCH", "/admin/reports/:report_id", ADMIN_MANAGE, this::update)
+            .readOnly(readOnlyFields())
             .audited(Action.REPORT_CLOSED, Action.REPORT_REOPENED),
         Endpoint.of(
                 "DELETE", "/admin/reports/:report_id/message", ADMIN_MANAGE, this::deleteMessage)
             .audited(Action.REPORTED_MESSAGE_DELETED));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate("report_id room_id seq author_id reporter_id reason created_at")
+        .changing("room_name content message responses")
+        .readWith(this::get);
   }
 
   /** The body that creates a report. */

@@ -15,6 +15,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.room.RoomNotificationSettings;
@@ -52,10 +53,18 @@ public record NotificationSettingsRoutes(
     return List.of(
         Endpoint.of("GET", "/users/me/notifications", USER_READ, this::getGlobalSettings),
         Endpoint.of("PUT", "/users/me/notifications", USER_WRITE, this::putGlobalSettings)
+            .readOnly(readOnlyFields())
             .notAudited(Exemption.PERSONAL),
         Endpoint.of("GET", "/rooms/:room_id/notifications", USER_READ, this::getRoomSettings),
         Endpoint.of("PUT", "/rooms/:room_id/notifications", USER_WRITE, this::putRoomSettings)
             .notAudited(Exemption.PERSONAL));
+  }
+
+  private static ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate("keywords large_channel_level paused_until")
+        .instead("keywords", "PUT /users/me/notifications/keywords")
+        .instead("paused_until", "PUT /users/me/notifications/pause")
+        .instead("large_channel_level", "PUT /users/me/notifications/large-channels");
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.UserStore;
@@ -29,7 +30,6 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,16 +41,11 @@ public record RoomManagementRoutes(
     implements Routes {
 
   @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of(
-        "/admin/rooms/:room_id", request -> ApiResponse.ok(AdminRoomView.of(requireRoom(request))));
-  }
-
-  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
         Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update)
+            .readOnly(readOnlyFields())
             .audited(
                 Action.ROOM_CHANGED,
                 Action.ROOM_ARCHIVED,
@@ -60,6 +55,13 @@ public record RoomManagementRoutes(
         Endpoint.of("DELETE", "/admin/rooms/:room_id", ADMIN_MANAGE, this::delete)
             .audited(Action.ROOM_DELETED),
         Endpoint.of("GET", "/admin/rooms/:room_id/successors", ADMIN_READ, this::listSuccessors));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate(
+            "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private managed external_id")
+        .changing("owner archived_at members_count last_message_at files_count files_bytes")
+        .readWith(request -> ApiResponse.ok(AdminRoomView.of(requireRoom(request))));
   }
 
   public record UpdateRoomRequest(

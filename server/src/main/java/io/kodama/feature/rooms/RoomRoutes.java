@@ -15,6 +15,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.IncludedParts;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.PartRegistry;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
@@ -45,9 +46,17 @@ public record RoomRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms", USER_WRITE, this::create)
+            .readOnly(readOnlyFields())
             .audited(Action.ROOM_CREATED, Action.ROOM_CHANGED, Action.SLOW_MODE_CHANGED),
         Endpoint.of("GET", "/rooms", READ, this::list),
         Endpoint.of("GET", Part.OF_ROOM, READ, this::get));
+  }
+
+  private static ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inCreation(
+            "", "archived posts_from make_private retention_days managed external_id data owner_id")
+        .defaultValue("posts_from", _ -> "members")
+        .instead("retention_days", "PUT /rooms/{room_id}/retention");
   }
 
   public record CreateRoomRequest(

@@ -12,6 +12,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
@@ -45,6 +46,7 @@ public record RoomSettingsRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("PATCH", "/rooms/:room_id", USER_WRITE, this::update)
+            .readOnly(readOnlyFields())
             .audited(
                 Action.ROOM_CHANGED,
                 Action.SLOW_MODE_CHANGED,
@@ -52,6 +54,15 @@ public record RoomSettingsRoutes(
                 Action.ROOM_RESTORED),
         Endpoint.of("DELETE", "/rooms/:room_id", USER_WRITE, this::delete)
             .audited(Action.ROOM_DELETED));
+  }
+
+  private static ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate(
+            "room_id room_type created_at role retention_days member_ids owner_id managed external_id data equal_rights notification_settings")
+        .changing(
+            "peers slow_mode_until included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads")
+        .instead("retention_days", "PUT /rooms/{room_id}/retention")
+        .instead("notification_settings", "PUT /rooms/{room_id}/notifications");
   }
 
   public record UpdateRoomRequest(

@@ -2,6 +2,7 @@ package io.kodama.feature.scheduled;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.core.api.MessageChangeRoutes;
 import io.kodama.core.api.MessageRoutes.SendMessageRequest;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -15,6 +16,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
 import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;
@@ -58,24 +60,26 @@ public record ScheduledMessageRoutes(
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
   @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of(
-        ITEM_PATH,
-        request ->
-            ApiResponse.ok(
-                ScheduledMessageJson.afterChange(request.viewer(), messageInPath(request), null)));
-  }
-
-  @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/scheduled", Permission.READ, this::list),
         Endpoint.of("POST", "/scheduled", Permission.WRITE, this::create)
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of("PATCH", ITEM_PATH, Permission.WRITE, this::edit)
+            .readOnly(readOnlyFields())
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of("DELETE", ITEM_PATH, Permission.WRITE, this::cancel)
             .notAudited(Exemption.CONVERSATION));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate(
+            "scheduled_id poll " + MessageChangeRoutes.SEND_OPTIONS + " state reason")
+        .readWith(
+            request ->
+                ApiResponse.ok(
+                    ScheduledMessageJson.afterChange(
+                        request.viewer(), messageInPath(request), null)));
   }
 
   @Override

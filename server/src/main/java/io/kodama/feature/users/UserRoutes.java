@@ -16,6 +16,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Part;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rest.TimedWaits;
@@ -81,10 +82,20 @@ public final class UserRoutes implements Routes {
     return List.of(
         Endpoint.of("GET", "/users/me", READ, this::getCurrentUser),
         Endpoint.of("PATCH", "/users/me", WRITE, this::updateCurrentUser)
+            .readOnly(readOnlyFields())
             .audited(Action.USER_CHANGED),
         Endpoint.of("GET", "/users", READ, this::list),
         Endpoint.of("GET", "/users/:user_id", READ, this::get),
         Endpoint.of("GET", "/users/:user_id/presence", READ, this::getPresence));
+  }
+
+  private static ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate(
+            "user_id email picture_url bot admin user_manager guest deactivated managed expires_at created_at password offline_storage server_retention_days permissions")
+        .instead("email", "PUT /users/me/email")
+        .instead("password", "PUT /auth/password or a password reset link")
+        .instead("picture_url", "PUT /users/me/picture")
+        .instead("expires_at", "PATCH /admin/users/{user_id}");
   }
 
   @Override

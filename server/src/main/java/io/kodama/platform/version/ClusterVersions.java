@@ -1,7 +1,6 @@
 package io.kodama.platform.version;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The oldest release that runs in the cluster. On an embedded server, it is always the current one.
@@ -36,10 +35,7 @@ public final class ClusterVersions {
   }
 
   /** Returns the IDs of the features that are off. */
-  public List<String> waitingFeatures() {
-    return Stream.of(GatedFeature.values())
-        .filter(feature -> !allows(feature))
-        .map(GatedFeature::id)
-        .toList();
+  public List<String> waitingFeatures(List<GatedFeature> features) {
+    return features.stream().filter(feature -> !allows(feature)).map(GatedFeature::id).toList();
   }
 }

@@ -1,10 +1,15 @@
 package io.kodama.app.api;
 
+import static io.kodama.platform.version.Release.CURRENT;
+import static io.kodama.platform.version.Release.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.rest.Api;
+import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
-import io.kodama.core.rest.GatedRoutes;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.UpgradePendingException;
 import io.kodama.releases.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,20 +25,40 @@ class VersionGatingIT {
       Set.of("DELETE /admin/users/:user_id/passkeys/:passkey_id");
 
   @Test
+  void shouldRejectAGatedRouteUntilAllProcessesAreUpgraded() {
+    ApiFixture fixture = ApiFixture.shared();
+    var gate = new GatedFeature("notes", CURRENT, "Saving a note", "It keeps the note.");
+    Api api = fixture.createApi();
+    api.add(
+        () ->
+            List.of(
+                Endpoint.unauthenticated("GET", "/gated", _ -> ApiResponse.noContent())
+                    .gated(gate)));
+    Endpoint.Handler handler = api.endpoints().getLast().handler();
+
+    fixture.database.versions().setOldest(PREVIOUS);
+    try {
+      assertThatThrownBy(() -> handler.handle(null)).isInstanceOf(UpgradePendingException.class);
+    } finally {
+      fixture.database.versions().setOldest(CURRENT);
+    }
+    assertThat(handler.handle(null).status()).isEqualTo(204);
+  }
+
+  @Test
   void shouldGateOrExemptEveryNewWritingRoute() throws IOException {
     List<String> released =
         Files.readAllLines(Release.latest().folder().resolve("routes.txt")).stream()
             .map(line -> line.replace(Api.BASE, "").replaceAll("\\{(\\w+)}", ":$1"))
             .toList();
 
-    assertThat(ApiFixture.shared().endpoints().stream().map(Endpoint::name))
+    assertThat(
+            ApiFixture.shared().endpoints().stream()
+                .filter(endpoint -> endpoint.gate() == null)
+                .map(Endpoint::name))
         .filteredOn(name -> name.matches("(POST|PUT|PATCH|DELETE) .*"))
         .as("See docs/contribute/recipes.md#gate-a-feature")
         .isNotEmpty()
-        .allMatch(
-            name ->
-                released.contains(name)
-                    || SAFE_NEW_ROUTES.contains(name)
-                    || GatedRoutes.FEATURES.containsKey(name));
+        .allMatch(name -> released.contains(name) || SAFE_NEW_ROUTES.contains(name));
   }
 }

@@ -15,6 +15,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.CurrentValues.Comparison;
 import io.kodama.core.rest.Endpoint;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Right;
@@ -27,7 +28,6 @@ import io.kodama.model.UserId;
 import java.security.MessageDigest;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +40,6 @@ public record BotRoutes(
   private static final String ITEM_PATH = COLLECTION_PATH + "/:user_id";
   private static final Update DEFAULTS =
       new Update(null, null, Set.of(Right.READ, Right.WRITE), List.of());
-
-  @Override
-  public Map<String, Endpoint.Handler> readers() {
-    return Map.of(
-        ITEM_PATH,
-        request ->
-            ApiResponse.ok(
-                BotView.of(
-                    bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound), null, null)));
-  }
 
   @Override
   public List<Comparison> comparisons() {
@@ -77,7 +67,9 @@ public record BotRoutes(
         Endpoint.of("POST", COLLECTION_PATH, ADMIN_MANAGE, this::create).audited(Action.BOT_ADDED),
         Endpoint.of("POST", "/admin/slack/manifest-preview", ADMIN_MANAGE, BotRoutes::preview)
             .notAudited(Exemption.READ_ONLY),
-        Endpoint.of("PATCH", ITEM_PATH, ADMIN_MANAGE, this::update).audited(Action.BOT_CHANGED),
+        Endpoint.of("PATCH", ITEM_PATH, ADMIN_MANAGE, this::update)
+            .readOnly(readOnlyFields())
+            .audited(Action.BOT_CHANGED),
         Endpoint.of("POST", ITEM_PATH + "/token", ADMIN_MANAGE, this::rotateToken)
             .audited(Action.BOT_RENEWED),
         Endpoint.of("DELETE", ITEM_PATH, ADMIN_MANAGE, this::delete)
@@ -86,6 +78,18 @@ public record BotRoutes(
                 Action.USER_DEACTIVATED,
                 Action.MEMBER_REMOVED,
                 Action.MEMBER_ROLE_CHANGED));
+  }
+
+  private ReadOnlyFields readOnlyFields() {
+    return ReadOnlyFields.inUpdate("user_id username created_at secret token")
+        .changing("used_at")
+        .readWith(
+            request ->
+                ApiResponse.ok(
+                    BotView.of(
+                        bots.find(request.userInPath()).orElseThrow(BotRoutes::notFound),
+                        null,
+                        null)));
   }
 
   public record ManifestRequest(@Nullable String manifest) {}

@@ -9,6 +9,7 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
+import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.model.UserId;
@@ -46,6 +47,10 @@ public record EmailNotificationRoutes(
     return List.of(
         Endpoint.of("GET", "/users/me/notifications/email", Permission.USER_READ, this::get),
         Endpoint.of("PATCH", "/users/me/notifications/email", Permission.USER_WRITE, this::update)
+            .readOnly(
+                ReadOnlyFields.inUpdate("available delay_s email")
+                    .changing("language_tag")
+                    .instead("email", "PUT /users/me/email"))
             .notAudited(Exemption.PERSONAL),
         Endpoint.unauthenticated(
             "GET", UNSUBSCRIBE_PATH + ":token", request -> page(userOfToken(request))),
