@@ -54,14 +54,14 @@ public final class HistoryRoutes implements Routes {
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", Part.OF_HISTORY, READ, this::page),
+        Endpoint.of("GET", "/rooms/:room_id/messages", READ, this::page),
         Endpoint.of("GET", MessageChangeRoutes.MESSAGE_PATH, READ, this::getMessage));
   }
 
   private ApiResponse page(ApiRequest request) {
     HistoryQuery query = HistoryQuery.parse(request);
     Instant fromTime = query.parseFromTime(request);
-    IncludedParts parts = registry.select(Part.OF_HISTORY, request);
+    IncludedParts parts = registry.select(Part.Host.HISTORY, READ, request);
     if (!parts.isEmpty() && request.queryFlag("preview")) {
       throw ApiException.invalid("include cannot be combined with preview");
     }

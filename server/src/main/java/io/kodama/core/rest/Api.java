@@ -45,6 +45,7 @@ public final class Api {
   private final Map<String, AuditDeclaration> auditDeclarations = new TreeMap<>();
   private final List<Map.Entry<String, Handler<RoutingContext>>> filters = new ArrayList<>();
   private final Map<String, Handler<RoutingContext>> mounts = new LinkedHashMap<>();
+  private final List<IntegrationRequests.Rule> integrationRules = new ArrayList<>();
   private final RequestAuthenticator authentication;
   private final CurrentValues currentValues = new CurrentValues();
   private final RequestDispatcher front;
@@ -183,9 +184,16 @@ public final class Api {
     return Collections.unmodifiableMap(auditDeclarations);
   }
 
+  /**
+   * Lets the network policy recognize integrations whose routes check the credential themselves.
+   */
+  public void addIntegration(IntegrationRequests.Rule rule) {
+    integrationRules.add(rule);
+  }
+
   /** Returns the classifier for the network policy. Call it after all routes are added. */
   public IntegrationRequests integrationRequests() {
-    return new IntegrationRequests(new EndpointTable(BASE, endpoints), apiKeys);
+    return new IntegrationRequests(new EndpointTable(BASE, endpoints), integrationRules, apiKeys);
   }
 
   /** Returns all endpoints. */

@@ -130,7 +130,7 @@ public final class CurrentValues {
             .matcher(sent.asText())
             .replaceFirst("")
             .equals(READER_KEY.matcher(current.asText()).replaceFirst(""))
-        && sent.asText().contains("-images/");
+        && sent.asText().contains(Api.BASE + "/");
   }
 
   static boolean isBlank(JsonNode value) {

@@ -5,6 +5,7 @@ import io.kodama.core.auth.Secrets;
 import io.kodama.platform.http.IntegrationType;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.net.RFC3986;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -19,22 +20,43 @@ import org.jspecify.annotations.Nullable;
 public final class IntegrationRequests
     implements Function<HttpServerRequest, Set<IntegrationType>> {
 
-  private static final Pattern WEBHOOK = Pattern.compile("POST /api/v1/webhooks/[^/]+/?");
-  private static final Pattern MCP =
-      Pattern.compile(
-          "/api/v1/mcp/?|/oauth/(register|token|revoke|jwks)|/\\.well-known/(oauth-.*|openid-configuration)");
+  /**
+   * A request that is not authenticated yet.
+   *
+   * @param operation the {@link Endpoint#name} of its endpoint below {@link Api#BASE}, or ""
+   * @param tokenTypes the integration whose token format it has, if any
+   */
+  public record Request(
+      String method,
+      String path,
+      String query,
+      String operation,
+      Set<IntegrationType> tokenTypes) {}
 
-  /** This public endpoint requires a valid token unless the URL has the key of a download link. */
-  private static final String FILE_DOWNLOAD = "GET /files/:file_id";
+  /** Recognizes the requests of one feature's integration. */
+  @FunctionalInterface
+  public interface Rule {
 
-  /** Percent-encoding could hide the parameter's name. */
-  private static final Pattern POSSIBLE_LINK_KEY = Pattern.compile("(?i)key|%");
+    /** Returns the integrations of a request, or nothing to leave it to the other rules. */
+    Set<IntegrationType> classify(Request request);
+
+    /** Returns a rule for a regular expression that matches the method, a space and the path. */
+    static Rule matching(String regex, IntegrationType type) {
+      Pattern pattern = Pattern.compile(regex);
+      return request ->
+          pattern.matcher(request.method() + " " + request.path()).matches()
+              ? Set.of(type)
+              : Set.of();
+    }
+  }
 
   private final EndpointTable endpoints;
+  private final List<Rule> rules;
   private final ApiKeyService keys;
 
-  IntegrationRequests(EndpointTable endpoints, ApiKeyService keys) {
+  IntegrationRequests(EndpointTable endpoints, List<Rule> rules, ApiKeyService keys) {
     this.endpoints = endpoints;
+    this.rules = List.copyOf(rules);
     this.keys = keys;
   }
 
@@ -57,33 +79,30 @@ public final class IntegrationRequests
 
   private Set<IntegrationType> classify(
       String method, String path, String query, @Nullable String token) {
-    if (WEBHOOK.matcher(method + " " + path).matches()) {
-      return Set.of(IntegrationType.WEBHOOKS);
+    Endpoint endpoint =
+        endpoints.find(method, path) instanceof EndpointTable.Match.Found found
+            ? found.endpoint()
+            : null;
+    Request request =
+        new Request(method, path, query, endpoint == null ? "" : endpoint.name(), typesOf(token));
+    for (Rule rule : rules) {
+      Set<IntegrationType> types = rule.classify(request);
+      if (!types.isEmpty()) {
+        return types;
+      }
     }
-    if (MCP.matcher(path).matches()) {
-      return Set.of(IntegrationType.MCP);
-    }
-    if (path.startsWith("/slack/")) {
-      return Set.of(IntegrationType.BOTS);
-    }
+    return endpoint == null || endpoint.permission() == Permission.PUBLIC
+        ? Set.of()
+        : request.tokenTypes();
+  }
+
+  private Set<IntegrationType> typesOf(@Nullable String token) {
     if (token == null) {
-      return Set.of();
-    }
-    if (path.startsWith("/scim/") && keys.hasKeyFormat(token)) {
-      return Set.of(IntegrationType.SCIM, IntegrationType.API_KEYS);
-    }
-    if (!(endpoints.find(method, path) instanceof EndpointTable.Match.Found found)
-        || !requiresToken(found.endpoint(), query)) {
       return Set.of();
     }
     if (keys.hasKeyFormat(token)) {
       return Set.of(IntegrationType.API_KEYS);
     }
     return token.startsWith(Secrets.BOT_TOKEN_PREFIX) ? Set.of(IntegrationType.BOTS) : Set.of();
-  }
-
-  private static boolean requiresToken(Endpoint endpoint, String query) {
-    return endpoint.permission() != Permission.PUBLIC
-        || (endpoint.name().equals(FILE_DOWNLOAD) && !POSSIBLE_LINK_KEY.matcher(query).find());
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.core.rest;
 
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,7 +19,7 @@ public final class PartRegistry {
 
   private final RequestAuthenticator authenticator;
   private final Map<String, Endpoint> endpointsByPath = new HashMap<>();
-  private final Map<String, Map<String, Source>> sourcesByHost = new HashMap<>();
+  private final Map<Part.Host, Map<String, Source>> sourcesByHost = new EnumMap<>(Part.Host.class);
 
   PartRegistry(RequestAuthenticator authenticator) {
     this.authenticator = authenticator;
@@ -38,14 +39,15 @@ public final class PartRegistry {
   /**
    * Parses the {@code include} parameter of a request to a host endpoint. Reads no part yet.
    *
+   * @param granted the permission of the host endpoint
    * @throws ApiException if a name is unknown, or the caller may not call a part's endpoint
    */
-  public IncludedParts select(String host, ApiRequest request) {
+  public IncludedParts select(Part.Host host, Permission granted, ApiRequest request) {
     String names = request.queryText("include");
     Map<String, Source> selected = new LinkedHashMap<>();
     if (names != null) {
       Map<String, Source> offered = sourcesByHost.getOrDefault(host, Map.of());
-      Set<Permission> checked = EnumSet.of(endpoint(host).permission());
+      Set<Permission> checked = EnumSet.of(granted);
       for (String name : names.split(",", -1)) {
         Source source = offered.get(name);
         if (source == null) {

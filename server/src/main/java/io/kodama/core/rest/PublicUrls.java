@@ -26,11 +26,6 @@ public final class PublicUrls {
     return baseUrl(request) + "/invite/" + code;
   }
 
-  /** Returns the URL of an incoming webhook. */
-  public String webhook(ApiRequest request, String secret) {
-    return apiUrl(request, "/webhooks/" + secret);
-  }
-
   /** Returns the absolute URL of an API route. */
   public String apiUrl(ApiRequest request, String path) {
     return baseUrl(request) + Api.BASE + path;

@@ -44,6 +44,7 @@ public final class AttachmentsFeature implements Feature {
     api.api().addFilter(ResumableUploadRoutes.ITEM_PATH, ResumableUploadRoutes::addTusHeaders);
     api.add(new FileRoutes(files(), api.access(), core.teamSettings()));
     api.add(new ResumableUploadRoutes(files(), api.access(), core.teamSettings(), api.urls()));
+    api.api().addIntegration(FileDownloadRoutes::integrationsOf);
     api.add(new FileDownloadRoutes(files(), api.authentication()));
     api.add(new ScannerRoutes(core.settings()));
     api.add(new StorageUsageRoutes(files().usage(), core.teamSettings()));

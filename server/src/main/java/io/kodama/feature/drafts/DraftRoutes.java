@@ -33,7 +33,7 @@ record DraftRoutes(DraftStore store, ApiRateLimits limits, RoomChangePublisher p
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "drafts", "/drafts"));
+    return List.of(new Part(Part.Host.USER_STATE, "drafts", "/drafts"));
   }
 
   private ApiResponse list(ApiRequest request) {

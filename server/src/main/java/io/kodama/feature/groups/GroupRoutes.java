@@ -41,7 +41,7 @@ record GroupRoutes(GroupStore groups, CoreStores stores, RoomAccess access, Room
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "groups", "/users/me/groups"));
+    return List.of(new Part(Part.Host.USER_STATE, "groups", "/users/me/groups"));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -5,6 +5,8 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rest.Api;
+import io.kodama.core.rest.IntegrationRequests;
 import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.store.changes.RoomChangeFeed;
 import io.kodama.feature.integrations.bots.BotClient;
@@ -25,6 +27,7 @@ import io.kodama.feature.integrations.outgoing.WebhookOutcome;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.http.IntegrationType;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
@@ -106,6 +109,10 @@ public final class IntegrationsFeature implements Feature {
     CoreStores stores = core.stores();
     IncomingWebhookService incoming = incomingWebhooks();
     BotService bots = bots();
+    api.api()
+        .addIntegration(
+            IntegrationRequests.Rule.matching(
+                "POST " + Api.BASE + "/webhooks/[^/]+/?", IntegrationType.WEBHOOKS));
     api.add(
         new IncomingWebhookRoutes(
             stores,

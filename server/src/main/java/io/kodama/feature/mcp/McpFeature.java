@@ -4,8 +4,10 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
+import io.kodama.core.rest.IntegrationRequests;
 import io.kodama.core.rest.Routes;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.IntegrationType;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.outbound.OutboundSettings;
@@ -16,6 +18,12 @@ import java.util.List;
  * tools call the routes of the features that are listed before it.
  */
 public record McpFeature(CoreServices core) implements Feature {
+
+  /** The requests of an MCP client. The user's browser opens the authorization page. */
+  private static final String CLIENT_REQUESTS =
+      "\\S+ ("
+          + OAuthUrls.RESOURCE
+          + "/?|/oauth/(register|token|revoke|jwks)|/\\.well-known/(oauth-.*|openid-configuration))";
 
   private static final int MAX_UNUSED_CLIENTS = 10_000;
 
@@ -32,6 +40,8 @@ public record McpFeature(CoreServices core) implements Feature {
         new OAuthGrants(
             new OAuthGrantStore(core.database()), tokens, api.settings().accessTtl(), core.clock());
     OAuthClients clients = createClients();
+    api.api()
+        .addIntegration(IntegrationRequests.Rule.matching(CLIENT_REQUESTS, IntegrationType.MCP));
     api.api().requireAllowedOrigin(McpRoutes.PATH);
     api.add(new McpRoutes(tokens, grants, core.permissions(), createTools(api).all(), api.urls()));
     api.add(new ConsentRoutes(clients, grants, core.permissions(), api.limits(), api.urls()));

@@ -21,7 +21,7 @@ record MentionRoutes(MentionStore store, MessageChangeStore changes) implements 
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "mentions", "/mentions"));
+    return List.of(new Part(Part.Host.USER_STATE, "mentions", "/mentions"));
   }
 
   private ApiResponse list(ApiRequest request) {

@@ -43,7 +43,7 @@ record BlockRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "blocks", "/blocks"));
+    return List.of(new Part(Part.Host.USER_STATE, "blocks", "/blocks"));
   }
 
   record UserList(List<RoomViews.UserView> users) {}

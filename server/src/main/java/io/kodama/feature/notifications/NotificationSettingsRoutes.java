@@ -69,7 +69,7 @@ public record NotificationSettingsRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "notifications", "/users/me/notifications"));
+    return List.of(new Part(Part.Host.USER_STATE, "notifications", "/users/me/notifications"));
   }
 
   public record GlobalSettings(@Nullable String level, @Nullable QuietHoursFields quietHours) {

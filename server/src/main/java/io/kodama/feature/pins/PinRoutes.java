@@ -53,7 +53,7 @@ record PinRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_HISTORY, "pins", "/rooms/:room_id/pins"));
+    return List.of(new Part(Part.Host.HISTORY, "pins", "/rooms/:room_id/pins"));
   }
 
   record PinnedMessagesResponse(BatchedList<Message> messages) {}

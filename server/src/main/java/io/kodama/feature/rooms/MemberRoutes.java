@@ -73,7 +73,7 @@ public record MemberRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_HISTORY, "members", "/rooms/:room_id/members"));
+    return List.of(new Part(Part.Host.HISTORY, "members", "/rooms/:room_id/members"));
   }
 
   public record PutMemberRequest(@Nullable String role) {}

@@ -39,7 +39,7 @@ record RoomEventRoutes(RoomStore rooms, RoomAccess access, RoomCache<List<RoomEv
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_HISTORY, "events", "/rooms/:room_id/events"));
+    return List.of(new Part(Part.Host.HISTORY, "events", "/rooms/:room_id/events"));
   }
 
   /** Events are ordered oldest first, like messages. */

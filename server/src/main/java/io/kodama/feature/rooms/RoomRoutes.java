@@ -49,7 +49,7 @@ public record RoomRoutes(
             .readOnly(readOnlyFields())
             .audited(Action.ROOM_CREATED, Action.ROOM_CHANGED, Action.SLOW_MODE_CHANGED),
         Endpoint.of("GET", "/rooms", READ, this::list),
-        Endpoint.of("GET", Part.OF_ROOM, READ, this::get));
+        Endpoint.of("GET", "/rooms/:room_id", READ, this::get));
   }
 
   private static ReadOnlyFields readOnlyFields() {
@@ -165,7 +165,7 @@ public record RoomRoutes(
 
   private ApiResponse get(ApiRequest request) {
     RoomId id = request.roomInPath();
-    IncludedParts parts = registry.select(Part.OF_ROOM, request);
+    IncludedParts parts = registry.select(Part.Host.ROOM, READ, request);
     RoomView room =
         views
             .find(request.viewer(), id, null)

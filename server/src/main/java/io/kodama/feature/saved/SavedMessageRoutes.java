@@ -55,7 +55,7 @@ public record SavedMessageRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "saved", "/saved", Map.of("limit", "200")));
+    return List.of(new Part(Part.Host.USER_STATE, "saved", "/saved", Map.of("limit", "200")));
   }
 
   private ApiResponse list(ApiRequest request) {

@@ -84,7 +84,8 @@ public record ScheduledMessageRoutes(
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "scheduled", "/scheduled", Map.of("limit", "200")));
+    return List.of(
+        new Part(Part.Host.USER_STATE, "scheduled", "/scheduled", Map.of("limit", "200")));
   }
 
   private ApiResponse list(ApiRequest request) {

@@ -9,7 +9,9 @@ import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.http.IntegrationType;
 import java.util.List;
+import java.util.Set;
 
 /** Provisioning of users and groups with SCIM 2.0. */
 @DependsOn({UsersFeature.class, GroupsFeature.class})
@@ -33,6 +35,13 @@ public record ScimFeature(CoreServices core, GroupsFeature groups) implements Fe
   @Override
   public void registerRoutes(ApiContext api) {
     ScimStore groupStore = new ScimGroupStore(groups.store(), core.ids(), core.clock());
+    api.api()
+        .addIntegration(
+            request ->
+                request.path().startsWith("/scim/")
+                        && request.tokenTypes().contains(IntegrationType.API_KEYS)
+                    ? Set.of(IntegrationType.SCIM, IntegrationType.API_KEYS)
+                    : Set.of());
     api.api()
         .mount(
             ScimHttp.BASE,

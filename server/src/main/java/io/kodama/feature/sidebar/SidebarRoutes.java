@@ -35,7 +35,7 @@ record SidebarRoutes(SidebarStore store, ApiRateLimits limits, RoomChangePublish
 
   @Override
   public List<Part> parts() {
-    return List.of(new Part(Part.OF_USER_STATE, "sidebar", "/users/me/sidebar"));
+    return List.of(new Part(Part.Host.USER_STATE, "sidebar", "/users/me/sidebar"));
   }
 
   private ApiResponse replace(ApiRequest request) {

@@ -4,6 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.rest.IntegrationRequests;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.attachments.StagedUploads;
 import io.kodama.feature.emoji.EmojiFeature;
@@ -39,6 +40,7 @@ import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.http.IntegrationType;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +96,8 @@ public record SlackFeature(
             api.access(),
             rooms.creator(api),
             new ChannelNameStore(core.database()));
+    api.api()
+        .addIntegration(IntegrationRequests.Rule.matching("\\S+ /slack/.*", IntegrationType.BOTS));
     SlackTimestamps timestamps = new SlackTimestamps(core.stores());
     List<SlackMethods> methods = new ArrayList<>();
     methods.add(new DirectoryMethods(core, api, rooms, channels, core.adapters().presence()));

@@ -76,8 +76,8 @@ public final class ThreadRoutes implements Routes {
   @Override
   public List<Part> parts() {
     return List.of(
-        new Part(Part.OF_ROOM, "threads", "/threads"),
-        new Part(Part.OF_USER_STATE, "threads", "/threads"));
+        new Part(Part.Host.ROOM, "threads", "/threads"),
+        new Part(Part.Host.USER_STATE, "threads", "/threads"));
   }
 
   record ThreadList(

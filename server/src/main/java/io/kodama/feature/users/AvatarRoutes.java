@@ -10,7 +10,6 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
-import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.uploads.UploadPolicy;
@@ -19,7 +18,6 @@ import io.kodama.core.user.ProfileStore.Avatar;
 import io.kodama.model.UserId;
 import io.kodama.platform.image.AvatarProcessor;
 import io.kodama.platform.image.AvatarProcessor.Outcome;
-import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -27,13 +25,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Manages avatars. They are served without authentication so that web pages can display them. An
- * avatar's URL is unguessable and changes when the image is replaced.
- */
+/** Replaces and deletes the caller's avatar. */
 public final class AvatarRoutes implements Routes {
 
   /** Large enough for a phone photo. */
@@ -41,16 +35,6 @@ public final class AvatarRoutes implements Routes {
 
   private static final int ID_BYTES = 16;
   private static final Duration RESIZE_TIMEOUT = Duration.ofSeconds(10);
-
-  /**
-   * Avatars are immutable, so browsers can cache them without revalidation. Shared caches must not
-   * store them.
-   */
-  private static final Map<String, String> IMAGE_HEADERS =
-      Map.of(
-          "Cache-Control", "private, max-age=31536000, immutable",
-          "Content-Security-Policy", "default-src 'none'; sandbox",
-          "Cross-Origin-Resource-Policy", "cross-origin");
 
   private final ProfileStore profiles;
   private final OwnProfiles own;
@@ -77,8 +61,7 @@ public final class AvatarRoutes implements Routes {
         Endpoint.upload("PUT", "/users/me/picture", WRITE, MAX_BODY_BYTES, this::put)
             .notAudited(Exemption.PERSONAL),
         Endpoint.of("DELETE", "/users/me/picture", WRITE, this::delete)
-            .notAudited(Exemption.PERSONAL),
-        Endpoint.unauthenticated("GET", "/pictures/:picture_id", this::get));
+            .notAudited(Exemption.PERSONAL));
   }
 
   private ApiResponse put(ApiRequest request) {
@@ -126,22 +109,6 @@ public final class AvatarRoutes implements Routes {
             request.requireUser(),
             teamSettings,
             own));
-  }
-
-  private ApiResponse get(ApiRequest request) {
-    boolean large =
-        switch (request.queryText("size")) {
-          case null -> true;
-          case "large" -> true;
-          case "small" -> false;
-          default -> throw ApiException.invalid("size must be small or large");
-        };
-    byte[] bytes =
-        profiles
-            .findAvatar(request.keyInPath("picture_id"), large)
-            .orElseThrow(() -> ApiException.notFound("avatar with this picture_id"));
-    uploads.requireDownloadable(bytes);
-    return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
   }
 
   private static String avatarId(UserId user, ByteBuffer avatar) {

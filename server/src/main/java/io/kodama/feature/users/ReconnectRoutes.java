@@ -24,14 +24,14 @@ record ReconnectRoutes(PartRegistry registry, ProfileChangeStore store, UserVisi
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
-        Endpoint.of("GET", Part.OF_USER_STATE, Permission.READ, this::getState),
+        Endpoint.of("GET", "/users/me/state", Permission.READ, this::getState),
         Endpoint.of("GET", "/profile-changes", Permission.READ, this::listProfileChanges));
   }
 
   record ChangedProfiles(List<UserView> users, String nextCursor, boolean reset) {}
 
   private ApiResponse getState(ApiRequest request) {
-    return registry.select(Part.OF_USER_STATE, request).addTo(Map.of());
+    return registry.select(Part.Host.USER_STATE, Permission.READ, request).addTo(Map.of());
   }
 
   private ApiResponse listProfileChanges(ApiRequest request) {

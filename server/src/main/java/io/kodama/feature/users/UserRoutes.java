@@ -101,8 +101,8 @@ public final class UserRoutes implements Routes {
   @Override
   public List<Part> parts() {
     return List.of(
-        new Part(Part.OF_HISTORY, "authors", "/users"),
-        new Part(Part.OF_USER_STATE, "self", "/users/me"));
+        new Part(Part.Host.HISTORY, "authors", "/users"),
+        new Part(Part.Host.USER_STATE, "self", "/users/me"));
   }
 
   public record UpdateProfileRequest(

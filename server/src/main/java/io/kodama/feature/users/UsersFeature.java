@@ -4,6 +4,7 @@ import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
+import io.kodama.core.uploads.AvatarImageRoutes;
 import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.FormerUsernames;
 import io.kodama.model.UserId;
@@ -65,6 +66,7 @@ public record UsersFeature(CoreServices core) implements Feature {
             core.clock()));
     api.add(
         new AvatarRoutes(core.stores(), UploadPolicy.of(core), api.limits(), core.teamSettings()));
+    api.add(new AvatarImageRoutes(core.stores().profiles(), UploadPolicy.of(core)));
     api.add(
         new ReconnectRoutes(
             api.api().parts(),

@@ -167,7 +167,8 @@ public final class IncomingWebhookRoutes implements Routes {
         .create(room, name, callback, request.userId(), request.actor())
         .map(
             created ->
-                IncomingWebhookView.of(created.webhook(), links.webhook(request, created.secret())))
+                IncomingWebhookView.of(
+                    created.webhook(), links.apiUrl(request, "/webhooks/" + created.secret())))
         .map(ApiResponse::created)
         .orElseThrow(
             () ->
