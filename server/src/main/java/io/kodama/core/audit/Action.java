@@ -1,12 +1,8 @@
 package io.kodama.core.audit;
 
-import java.util.List;
 
-/**
- * The catalog of audited actions. The API uses the names in lower case, so never rename one. {@code
- * AuditReferenceTest} checks that the manual and the web app know each.
- */
-public enum Action {
+/** The audited actions that the core, the commands and all features can record. */
+public enum Action implements AuditAction {
   SETTINGS_CHANGED,
   INVITE_MADE,
   INVITE_ENDED,
@@ -36,10 +32,6 @@ public enum Action {
   SIGN_IN_CODE_CREATED,
   SIGN_IN_CODE_USED,
   RETENTION_CHANGED,
-  HOLD_MADE,
-  HOLD_RELEASED,
-  HOLD_EXPORTED,
-  DATA_EXPORTED,
   ROOM_ARCHIVED,
   ROOM_RESTORED,
   ROOM_HANDED_OVER,
@@ -96,10 +88,5 @@ public enum Action {
   BACKUP_STARTED,
   BACKUP_RESTORED,
   DATA_MOVE_STARTED,
-  LOST_MESSAGES_DELETED;
-
-  /** Starts an event with this action. The target is an ID or a name, or empty for the server. */
-  public AuditEvent on(Object target) {
-    return new AuditEvent(this, target.toString(), null, List.of(), List.of());
-  }
+  LOST_MESSAGES_DELETED
 }

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 public sealed interface AuditDeclaration permits AuditDeclaration.Actions, Exemption {
 
   /** Returns every action that the operation can record. */
-  Set<Action> actions();
+  Set<AuditAction> actions();
 
   /** An audited operation. */
-  record Actions(Set<Action> actions) implements AuditDeclaration {
+  record Actions(Set<AuditAction> actions) implements AuditDeclaration {
     public Actions {
       if (actions.isEmpty()) {
         throw new IllegalArgumentException("declare at least one action, or an exemption");
@@ -18,7 +18,7 @@ public sealed interface AuditDeclaration permits AuditDeclaration.Actions, Exemp
     }
   }
 
-  static AuditDeclaration of(Action... actions) {
+  static AuditDeclaration of(AuditAction... actions) {
     return new Actions(Set.of(actions));
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an audit log entry says about an action. Start with {@link Action#on}. Never include a
+ * What an audit log entry says about an action. Start with {@link AuditAction#on}. Never include a
  * secret or the text of a message.
  *
  * <p>Refer to users by ID. Names and email addresses belong only in the fields {@code username},
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param rooms the rooms that the action affects or gives access to
  */
 public record AuditEvent(
-    Action action,
+    AuditAction action,
     String target,
     @Nullable String detail,
     List<RoomId> rooms,

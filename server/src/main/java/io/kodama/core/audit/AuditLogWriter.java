@@ -7,7 +7,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.runtime.Json;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -31,7 +30,7 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
    * These actions create a way to access the server, so they commit only if the actor's credential
    * is still valid.
    */
-  private static final Set<Action> GRANTS_ACCESS =
+  private static final Set<AuditAction> GRANTS_ACCESS =
       Set.of(
           Action.TOKEN_ISSUED,
           Action.API_KEY_MADE,
@@ -60,11 +59,11 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
     };
   }
 
-  public void add(Action action, String target) throws SQLException {
+  public void add(AuditAction action, String target) throws SQLException {
     add(action, target, null);
   }
 
-  public void add(Action action, String target, @Nullable String detail) throws SQLException {
+  public void add(AuditAction action, String target, @Nullable String detail) throws SQLException {
     add(action.on(target).withDetail(detail));
   }
 
@@ -73,7 +72,7 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
   }
 
   /** Adds one entry for each user. */
-  public void addAll(Action action, List<UserId> targets, @Nullable String detail)
+  public void addAll(AuditAction action, List<UserId> targets, @Nullable String detail)
       throws SQLException {
     addAll(targets.stream().map(user -> action.on(user).withDetail(detail)).toList());
   }
@@ -105,7 +104,7 @@ public record AuditLogWriter(Connection connection, Actor actor, Instant now) {
         .set("key_id", actor.credential().apiKeyId())
         .set("address", actor.address())
         .set("operation", AuditScope.currentOperation())
-        .setTexts("actions", events, event -> SqlValues.toColumnValue(event.action()))
+        .setTexts("actions", events, event -> event.action().id())
         .setTexts("targets", events, AuditEvent::target)
         .setTexts("details", events, AuditEvent::detail)
         .setTexts(

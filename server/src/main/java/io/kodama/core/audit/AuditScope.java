@@ -40,7 +40,7 @@ public record AuditScope(String operation, AuditDeclaration declaration, Supplie
     return CURRENT.isBound() ? CURRENT.get().operation() : null;
   }
 
-  static boolean declares(Action action) {
+  static boolean declares(AuditAction action) {
     return !CURRENT.isBound() || CURRENT.get().declaration().actions().contains(action);
   }
 }

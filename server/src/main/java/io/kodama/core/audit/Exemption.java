@@ -20,7 +20,7 @@ public enum Exemption implements AuditDeclaration {
   NO_DATABASE;
 
   @Override
-  public Set<Action> actions() {
+  public Set<AuditAction> actions() {
     return Set.of();
   }
 }

@@ -1,5 +1,6 @@
 package io.kodama.core.feature;
 
+import io.kodama.core.audit.AuditAction;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.StartupException;
@@ -22,6 +23,11 @@ public interface Feature {
 
   /** Called once in a process with the API role, after {@link #start}. */
   default void registerRoutes(ApiContext api) throws StartupException {}
+
+  /** Returns the audit actions that this feature declares, by which the log can be filtered. */
+  default List<AuditAction> auditActions() {
+    return List.of();
+  }
 
   /**
    * Adds what this feature stores about a user to the user's data export. Never add a credential.

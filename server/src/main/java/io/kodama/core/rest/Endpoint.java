@@ -1,6 +1,6 @@
 package io.kodama.core.rest;
 
-import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditAction;
 import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
@@ -64,7 +64,7 @@ public record Endpoint(
   }
 
   /** Returns a copy that declares every action that the handler can write to the audit log. */
-  public Endpoint audited(Action... actions) {
+  public Endpoint audited(AuditAction... actions) {
     return declaring(AuditDeclaration.of(actions));
   }
 

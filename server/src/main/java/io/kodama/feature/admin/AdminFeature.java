@@ -102,7 +102,7 @@ public record AdminFeature(
             () -> email.outbox().isPresent(),
             core.config().get(TeamSettings.LINK_PREVIEWS).isPresent()));
     api.add(new ConfigRoutes(core.settings()));
-    api.add(new AuditRoutes(stores.audit()));
+    api.add(new AuditRoutes(stores.audit(), api.features()));
     api.add(new ApiKeyRoutes(api.authentication().apiKeys(), core.revocations(), clock));
     core.settings()
         .guard(

@@ -4,12 +4,13 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditAction;
 import io.kodama.core.audit.AuditEvent.FieldChange;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.audit.AuditStore.Entry;
 import io.kodama.core.audit.AuditStore.Filter;
+import io.kodama.core.feature.Feature;
 import io.kodama.core.rest.ApiException;
-import io.kodama.core.rest.ApiJson;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the audit log. */
-record AuditRoutes(AuditStore audit) implements Routes {
+record AuditRoutes(AuditStore audit, List<Feature> features) implements Routes {
 
   @Override
   public List<Endpoint> endpoints() {
@@ -86,7 +87,7 @@ record AuditRoutes(AuditStore audit) implements Routes {
       List<EntryView> entries,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nextCursor) {}
 
-  private static Filter parseFilter(ApiRequest request) {
+  private Filter parseFilter(ApiRequest request) {
     String userId = request.queryText("user_id");
     String roomId = request.queryText("room_id");
     String action = request.queryText("action");
@@ -105,8 +106,11 @@ record AuditRoutes(AuditStore audit) implements Routes {
         parseTime(request, "until"));
   }
 
-  private static String knownAction(String text, String parameter) {
-    if (Stream.of(Action.values()).map(ApiJson::wireName).noneMatch(text::equals)) {
+  private String knownAction(String text, String parameter) {
+    Stream<AuditAction> ofFeatures = features.stream().flatMap(one -> one.auditActions().stream());
+    if (Stream.concat(Stream.of(Action.values()), ofFeatures)
+        .map(AuditAction::id)
+        .noneMatch(text::equals)) {
       throw ApiException.invalid(
           parameter + " must name an audit action, such as settings_changed");
     }

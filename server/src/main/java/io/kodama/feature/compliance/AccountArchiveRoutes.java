@@ -3,7 +3,6 @@ package io.kodama.feature.compliance;
 import static io.kodama.core.rest.Permission.ADMIN_READ;
 import static io.kodama.core.rest.Permission.USER_READ;
 
-import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -27,9 +26,9 @@ record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSou
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/users/me/archive", USER_READ, this::exportOwn)
-            .audited(Action.DATA_EXPORTED),
+            .audited(ComplianceAction.DATA_EXPORTED),
         Endpoint.of("GET", "/admin/users/:user_id/archive", ADMIN_READ, this::exportUser)
-            .audited(Action.DATA_EXPORTED));
+            .audited(ComplianceAction.DATA_EXPORTED));
   }
 
   private ApiResponse exportOwn(ApiRequest request) {
@@ -44,7 +43,7 @@ record AccountArchiveRoutes(AccountArchive archive, AuditStore audit, InstantSou
   }
 
   private ApiResponse toResponse(UserProfile person) {
-    audit.add(Action.DATA_EXPORTED.on(person.user().userId()), clock.instant());
+    audit.add(ComplianceAction.DATA_EXPORTED.on(person.user().userId()), clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> archive.write(person, out)),

@@ -1,6 +1,7 @@
 package io.kodama.feature.compliance;
 
 import io.kodama.core.api.CoreStores;
+import io.kodama.core.audit.AuditAction;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
@@ -51,6 +52,11 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
             new AccountArchive(stores, UploadPolicy.of(core), files, api.features()),
             stores.audit(),
             core.clock()));
+  }
+
+  @Override
+  public List<AuditAction> auditActions() {
+    return List.of(ComplianceAction.values());
   }
 
   @Override

@@ -5,7 +5,6 @@ import static io.kodama.core.rest.Permission.ADMIN_READ;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.api.CoreStores;
-import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -50,11 +49,12 @@ public final class LegalHoldRoutes implements Routes {
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/holds", ADMIN_READ, this::list),
-        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::create).audited(Action.HOLD_MADE),
+        Endpoint.of("POST", "/admin/holds", ADMIN_MANAGE, this::create)
+            .audited(ComplianceAction.HOLD_MADE),
         Endpoint.of("DELETE", "/admin/holds/:hold_id", ADMIN_MANAGE, this::release)
-            .audited(Action.HOLD_RELEASED),
+            .audited(ComplianceAction.HOLD_RELEASED),
         Endpoint.of("GET", "/admin/holds/:hold_id/archive", ADMIN_READ, this::export)
-            .audited(Action.HOLD_EXPORTED));
+            .audited(ComplianceAction.HOLD_EXPORTED));
   }
 
   public record CreateHoldRequest(
@@ -124,7 +124,7 @@ public final class LegalHoldRoutes implements Routes {
             .find(request.idInPath("hold_id"))
             .orElseThrow(() -> ApiException.notFound("legal hold"));
     String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
-    audit.add(Action.HOLD_EXPORTED.on(target), clock.instant());
+    audit.add(ComplianceAction.HOLD_EXPORTED.on(target), clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> write(hold, out)),

@@ -1,6 +1,5 @@
 package io.kodama.feature.compliance;
 
-import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -83,7 +82,8 @@ public record LegalHoldStore(ChatDatabase database) {
             .set("reason", reason)
             .set("now", now)
             .single(Query.mapTo(LegalHold.class));
-    new AuditLogWriter(connection, by, now).add(Action.HOLD_MADE, auditTarget(hold), reason);
+    new AuditLogWriter(connection, by, now)
+        .add(ComplianceAction.HOLD_MADE, auditTarget(hold), reason);
     return hold;
   }
 
@@ -119,7 +119,7 @@ public record LegalHoldStore(ChatDatabase database) {
             return false;
           }
           new AuditLogWriter(connection, by, now)
-              .add(Action.HOLD_RELEASED, auditTarget(hold.get()));
+              .add(ComplianceAction.HOLD_RELEASED, auditTarget(hold.get()));
           return true;
         });
   }

@@ -3,6 +3,7 @@ package io.kodama.app.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.core.audit.AuditAction;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.auth.Secrets;
@@ -10,6 +11,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Actor;
+import io.kodama.docs.ServerConstants;
 import io.kodama.feature.mcp.TestOAuthClient;
 import io.kodama.feature.scim.ScimClient;
 import io.kodama.feature.signin.TestEnrollment;
@@ -98,6 +100,14 @@ class AuditedOperationsIT {
         .forEach(missing::remove);
     assertThat(missing)
         .as("audited operations that wrote no entry; call a new one in this test")
+        .isEmpty();
+  }
+
+  @Test
+  void shouldFilterTheLogByEveryAction() {
+    assertThat(ServerConstants.ofType(AuditAction.class))
+        .as("actions that are missing from Feature.auditActions")
+        .filteredOn(action -> api.admin().get("/admin/audit?action=" + action.id()).status() != 200)
         .isEmpty();
   }
 

@@ -3,31 +3,42 @@ package io.kodama.core.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.docs.GeneratedPage;
-import io.kodama.platform.db.SqlValues;
+import io.kodama.docs.ServerConstants;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The manual and the web app list exactly the actions of the catalog. */
+/** The manual and the web app list exactly the actions of the server. */
 class AuditReferenceTest {
 
   private static final Path ADMIN = Path.of("../web/app/src/features/admin");
   private static final List<String> ACTIONS =
-      Stream.of(Action.values()).map(SqlValues::toColumnValue).sorted().toList();
+      ServerConstants.ofType(AuditAction.class).stream()
+          .distinct()
+          .map(AuditAction::id)
+          .sorted()
+          .toList();
 
   @Test
   void shouldListEveryActionInTheWebApp() throws IOException {
-    String source = Files.readString(ADMIN.resolve("audit/actions.ts"));
+    String source =
+        """
+        // Generated from the server. Update with: ./kodama test reference -Dkodama.docs.write=true
 
-    assertThat(
-            Pattern.compile("\"(\\w+)\",").matcher(source).results().map(match -> match.group(1)))
-        .as("audit/actions.ts")
-        .containsExactlyInAnyOrderElementsOf(ACTIONS);
+        /** The known audit log actions. A newer server may report others. */
+        export const ACTIONS = [
+        %s] as const;
+        """
+            .formatted(
+                ACTIONS.stream().map("  \"%s\",\n"::formatted).collect(Collectors.joining()));
+
+    assertThat(ACTIONS).doesNotHaveDuplicates();
+    GeneratedPage.assertWholeFileCurrent(ADMIN.resolve("audit/actions.ts"), source);
   }
 
   @Test
