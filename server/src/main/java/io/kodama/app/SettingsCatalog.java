@@ -11,18 +11,6 @@ import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.uploads.UploadSettings;
 import io.kodama.core.worker.WorkerSettings;
-import io.kodama.feature.attachments.AttachmentSettings;
-import io.kodama.feature.calls.CallSettings;
-import io.kodama.feature.health.HealthSettings;
-import io.kodama.feature.ldap.LdapSettings;
-import io.kodama.feature.linkpreviews.BlockImageSettings;
-import io.kodama.feature.mcp.McpSettings;
-import io.kodama.feature.notifications.push.PushSettings;
-import io.kodama.feature.scim.ScimSettings;
-import io.kodama.feature.search.SearchSettings;
-import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
-import io.kodama.feature.signin.policy.SignInPolicySettings;
-import io.kodama.feature.streams.StreamSettings;
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.AuthSettings;
 import io.kodama.platform.config.ConfigSources;
@@ -41,54 +29,45 @@ import io.kodama.platform.preflight.PreflightSettings;
 import io.kodama.platform.telemetry.LogSettings;
 import io.kodama.platform.tls.TrustSettings;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** The list of all settings, in the order in which the documentation lists them. */
+/** All settings, in the order of the reference: the core's, then those of {@link Features}. */
 public final class SettingsCatalog {
 
   private static final List<SettingsSection> SECTIONS =
-      List.of(
-          ProcessSettings.SECTION,
-          AttachmentSettings.HEIF_DECODERS,
-          SearchSettings.GROUP,
-          AttachmentSettings.REMOVED_TTL,
-          UploadSettings.GROUP,
-          BackendSettings.GROUP,
-          LogSettings.LEVEL,
-          LogSettings.AUDIT,
-          ProcessSettings.TELEMETRY,
-          HealthSettings.GROUP,
-          BackupSettings.GROUP,
-          S3Settings.GROUP,
-          HttpSettings.SECTION,
-          NetworkSettings.GROUP,
-          ServiceSettings.SECTION,
-          PreflightSettings.IGNORED,
-          QueuePolicySettings.GROUP,
-          CassandraSettings.GROUP,
-          IngestSettings.GROUP,
-          WorkerSettings.GROUP,
-          GatewaySettings.SECTION,
-          RebalanceSettings.GROUP,
-          LiveSettings.GROUP,
-          StreamSettings.GROUP,
-          BlockImageSettings.GROUP,
-          McpSettings.GROUP,
-          CallSettings.GROUP,
-          PushSettings.GROUP,
-          OutboundSettings.ALLOWED_NETWORKS,
-          OutboundSettings.PROXY,
-          TrustSettings.GROUP,
-          AuthSettings.SECTION,
-          SignInPolicySettings.GROUP,
-          ApiKeySettings.MAX_LIFETIME,
-          LimitSettings.SECTION,
-          MailSettings.GROUP,
-          TeamSettings.SECTION,
-          TeamSettings.LINK_PREVIEWS,
-          PermissionSettings.GROUP,
-          LdapSettings.GROUP,
-          ScimSettings.GROUP,
-          OpenIdProviderSettings.GROUP);
+      Stream.concat(
+              Stream.<SettingsSection>of(
+                  ProcessSettings.SECTION,
+                  UploadSettings.GROUP,
+                  BackendSettings.GROUP,
+                  LogSettings.LEVEL,
+                  LogSettings.AUDIT,
+                  ProcessSettings.TELEMETRY,
+                  BackupSettings.GROUP,
+                  S3Settings.GROUP,
+                  HttpSettings.SECTION,
+                  NetworkSettings.GROUP,
+                  ServiceSettings.SECTION,
+                  PreflightSettings.IGNORED,
+                  QueuePolicySettings.GROUP,
+                  CassandraSettings.GROUP,
+                  IngestSettings.GROUP,
+                  WorkerSettings.GROUP,
+                  GatewaySettings.SECTION,
+                  RebalanceSettings.GROUP,
+                  LiveSettings.GROUP,
+                  OutboundSettings.ALLOWED_NETWORKS,
+                  OutboundSettings.PROXY,
+                  TrustSettings.GROUP,
+                  AuthSettings.SECTION,
+                  ApiKeySettings.MAX_LIFETIME,
+                  LimitSettings.SECTION,
+                  MailSettings.GROUP,
+                  TeamSettings.SECTION,
+                  TeamSettings.LINK_PREVIEWS,
+                  PermissionSettings.GROUP),
+              Features.SETTINGS.stream())
+          .toList();
 
   private SettingsCatalog() {}
 
