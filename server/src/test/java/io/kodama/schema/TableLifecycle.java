@@ -18,6 +18,7 @@ import org.yaml.snakeyaml.Yaml;
  * A table's entry in a {@code tables.yaml}. {@code docs/reference/schema.md} explains the values.
  *
  * @param owner the package of that file, such as {@code feature.saved}
+ * @param notExported the line of {@code omitted.txt} for the data that exports omit, or ""
  */
 public record TableLifecycle(
     String table,
@@ -27,7 +28,8 @@ public record TableLifecycle(
     Rule hold,
     Rule archive,
     Rule export,
-    Rule expiry) {
+    Rule expiry,
+    String notExported) {
 
   static final Path SOURCES = Path.of("src/main/java/io/kodama");
 
@@ -85,7 +87,8 @@ public record TableLifecycle(
                     holdRule(table),
                     archiveRule(table),
                     rule(table, "export", "exported|omitted|internal|partial\\. .+"),
-                    rule(table, "expiry", "job [\\w-]+|follows \\w+|(limited|grows)\\. .+")));
+                    rule(table, "expiry", "job [\\w-]+|follows \\w+|(limited|grows)\\. .+"),
+                    table.getValue().getOrDefault("not_exported", "")));
   }
 
   /** A table with data about users or messages is preserved, or has a reason. */

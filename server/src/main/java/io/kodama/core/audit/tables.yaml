@@ -6,6 +6,7 @@ audit_log:
   hold: preserved. Except rejected sign-ins, and the names of a deleted user.
   archive: omitted administration
   export: omitted
+  not_exported: The audit log with its retention period, past memberships, and join, leave and rename events
   expiry: grows. Job `data-expiry` applies `audit_retention_days`, if an administrator sets it. Rejected sign-ins expire after 90 days.
 
 audit_log_queue:

@@ -6,6 +6,7 @@ rooms:
   hold: preserved. In `held_texts`.
   archive: included. In `rooms.json`.
   export: partial. No application data. A managed room becomes a group without an owner.
+  not_exported: The application data of rooms and users, and whether they are managed
   expiry: limited. Creating rooms is rate limited, and owners can delete them.
 
 room_members:
@@ -14,6 +15,7 @@ room_members:
   hold: preserved. In `held_members`.
   archive: included. In `rooms.json`.
   export: partial. No former members, read markers or notification levels.
+  not_exported: The audit log with its retention period, past memberships, and join, leave and rename events
   expiry: limited. One per room and user.
 
 room_events:
@@ -22,6 +24,7 @@ room_events:
   hold: omitted events
   archive: omitted events
   export: omitted
+  not_exported: The audit log with its retention period, past memberships, and join, leave and rename events
   expiry: limited. 500 per room.
 
 device_cursors:
@@ -30,6 +33,7 @@ device_cursors:
   hold: omitted preferences
   archive: omitted internal
   export: omitted
+  not_exported: Read positions, followed threads, and the recipients of @handle and @here
   expiry: job data-expiry. When no cursor of the device has moved for 365 days.
 
 default_channels:
@@ -37,6 +41,7 @@ default_channels:
   retention: none
   hold: none
   export: omitted
+  not_exported: The choice of default channels
   expiry: limited. At most 20 rows.
 
 deleted_rooms:

@@ -44,6 +44,7 @@ message_responses:
   hold: preserved. Except anonymous voters.
   archive: included. In `responses.json`.
   export: partial. No anonymous voters.
+  not_exported: The voters of anonymous polls
   expiry: limited. Two per message and user.
 
 mentions:
@@ -52,6 +53,7 @@ mentions:
   hold: omitted internal
   archive: omitted internal
   export: partial. No recipients of group mentions or keywords.
+  not_exported: Read positions, followed threads, and the recipients of @handle and @here
   expiry: limited. One per message and user.
 
 thread_followers:
@@ -60,6 +62,7 @@ thread_followers:
   hold: omitted preferences
   archive: included. In `activity.json`.
   export: omitted
+  not_exported: Read positions, followed threads, and the recipients of @handle and @here
   expiry: grows. One per thread and user, until the room is deleted.
 
 reply_blocks:

@@ -6,6 +6,7 @@ users:
   hold: preserved. In `held_people`.
   archive: included. In `account.json`.
   export: partial. No passwords. A managed user becomes a guest.
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: grows. One row for each account, including deleted ones.
 
 former_usernames:
@@ -14,6 +15,7 @@ former_usernames:
   hold: omitted account
   archive: included. In `usernames.json`.
   export: omitted
+  not_exported: Former usernames
   expiry: grows. One row for each replaced username.
 
 profiles:
@@ -22,6 +24,7 @@ profiles:
   hold: preserved. In `held_texts`. Except working hours.
   archive: included. In `account.json`.
   export: partial. No application data.
+  not_exported: The application data of rooms and users, and whether they are managed
   expiry: limited. One per user.
 
 pictures:
@@ -38,6 +41,7 @@ refresh_families:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: job database-cleanup. After `auth.refresh-ttl` without use.
 
 refresh_tokens:
@@ -46,6 +50,7 @@ refresh_tokens:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: follows refresh_families. A refresh also deletes the expired ones.
 
 issued_tokens:
@@ -54,6 +59,7 @@ issued_tokens:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: job database-cleanup. 90 days after they expire.
 
 api_keys:
@@ -61,6 +67,7 @@ api_keys:
   retention: none
   hold: none
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: grows. Only administrators add keys.
 
 codes:
@@ -69,6 +76,7 @@ codes:
   hold: omitted credentials
   archive: included. In `activity.json`.
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: job database-cleanup. 90 days after they expire.
 
 spent_tickets:
@@ -84,6 +92,7 @@ external_ids:
   hold: omitted integrations
   archive: included. In `account.json`.
   export: omitted
+  not_exported: Links to single sign-on, LDAP and SCIM, and external IDs
   expiry: limited. One per user and room.
 
 team_settings:

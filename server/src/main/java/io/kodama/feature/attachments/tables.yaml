@@ -6,6 +6,7 @@ files:
   hold: preserved. In `held_files`.
   archive: included. In `messages.json`. Except unsent files.
   export: partial. No unsent files.
+  not_exported: Unsent files, and the forwards, buttons, blocks and data of scheduled messages
   expiry: grows. Set quotas or a retention period. Unsent files expire after 2 days.
 
 file_texts:

@@ -13,6 +13,7 @@ legal_holds:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: job database-cleanup. After the release.
 
 held_messages:
@@ -21,6 +22,7 @@ held_messages:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.
 
 held_texts:
@@ -29,6 +31,7 @@ held_texts:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.
 
 held_files:
@@ -37,6 +40,7 @@ held_files:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.
 
 held_people:
@@ -45,6 +49,7 @@ held_people:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.
 
 former_room_names:
@@ -61,6 +66,7 @@ held_responses:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.
 
 held_members:
@@ -69,4 +75,5 @@ held_members:
   hold: preserved
   archive: omitted held
   export: omitted
+  not_exported: Legal holds and the data that only they preserve
   expiry: grows. Release the hold.

@@ -6,6 +6,7 @@ bots:
   hold: omitted integrations
   archive: omitted integrations
   export: partial. No URLs or secrets.
+  not_exported: Incoming and outgoing webhooks, and the tokens, URLs and secrets of bots
   expiry: limited. Only administrators add bots.
 
 bot_tokens:
@@ -14,6 +15,7 @@ bot_tokens:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: Incoming and outgoing webhooks, and the tokens, URLs and secrets of bots
   expiry: job data-expiry. 1 day after the revocation.
 
 webhooks:
@@ -22,6 +24,7 @@ webhooks:
   hold: omitted integrations
   archive: included. In `activity.json`.
   export: omitted
+  not_exported: Incoming and outgoing webhooks, and the tokens, URLs and secrets of bots
   expiry: limited. 50 per room.
 
 webhook_writers:
@@ -38,6 +41,7 @@ listeners:
   hold: omitted integrations
   archive: included. In `activity.json`.
   export: omitted
+  not_exported: Incoming and outgoing webhooks, and the tokens, URLs and secrets of bots
   expiry: limited. 20 per room, or one per managed room.
 
 untold:

@@ -6,6 +6,7 @@ ldap_users:
   hold: omitted account
   archive: included. In `ldap.json`.
   export: omitted
+  not_exported: Links to single sign-on, LDAP and SCIM, and external IDs
   expiry: limited. One per user.
 
 ldap_sync:

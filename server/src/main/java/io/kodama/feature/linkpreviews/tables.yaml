@@ -6,6 +6,7 @@ link_images:
   hold: omitted images
   archive: omitted images
   export: omitted
+  not_exported: The images of link previews
   expiry: limited. Three per message.
 
 link_preview_jobs:

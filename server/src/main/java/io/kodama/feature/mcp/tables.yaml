@@ -6,6 +6,7 @@ assistant_tokens:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: limited. 20 per user.
 
 oauth_clients:
@@ -21,6 +22,7 @@ oauth_grants:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: follows assistant_tokens
 
 oauth_tokens:
@@ -29,4 +31,5 @@ oauth_tokens:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: API keys, issued tokens, MCP tokens, invitations and reset links
   expiry: follows oauth_grants

@@ -22,4 +22,5 @@ reports:
   hold: preserved
   archive: included. In `moderation.json`. The user's own part of a reported message is in `messages.json` and `reactions.json`.
   export: omitted
+  not_exported: Reports of messages
   expiry: job data-expiry. 365 days after closing. A member can report a message once.

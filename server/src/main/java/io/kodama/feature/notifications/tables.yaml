@@ -6,6 +6,7 @@ notification_settings:
   hold: omitted preferences
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Push devices, notification settings, keywords, muted rooms and the state of email delivery
   expiry: limited. One per user.
 
 notification_options:
@@ -14,6 +15,7 @@ notification_options:
   hold: omitted preferences
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Push devices, notification settings, keywords, muted rooms and the state of email delivery
   expiry: limited. One per user.
 
 push_devices:
@@ -22,6 +24,7 @@ push_devices:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Push devices, notification settings, keywords, muted rooms and the state of email delivery
   expiry: limited. 20 per user.
 
 followers:
@@ -69,6 +72,7 @@ email_recipients:
   hold: omitted preferences
   archive: included. In `sign-ins.json`.
   export: partial. Only the preference.
+  not_exported: Push devices, notification settings, keywords, muted rooms and the state of email delivery
   expiry: limited. One per user.
 
 missed_messages:

@@ -6,4 +6,5 @@ scim_users:
   hold: omitted account
   archive: included. In `scim.json`.
   export: omitted
+  not_exported: Links to single sign-on, LDAP and SCIM, and external IDs
   expiry: limited. One per user.

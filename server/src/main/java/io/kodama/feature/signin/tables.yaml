@@ -6,6 +6,7 @@ identities:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Links to single sign-on, LDAP and SCIM, and external IDs
   expiry: limited. 20 per user.
 
 expected_identities:
@@ -14,6 +15,7 @@ expected_identities:
   hold: omitted credentials
   archive: omitted administration
   export: omitted
+  not_exported: Links to single sign-on, LDAP and SCIM, and external IDs
   expiry: limited. Only administrators add them.
 
 passkeys:
@@ -22,6 +24,7 @@ passkeys:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: limited. 20 per user.
 
 second_steps:
@@ -30,6 +33,7 @@ second_steps:
   hold: omitted credentials
   archive: included. In `sign-ins.json`.
   export: omitted
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: limited. One per user.
 
 recovery_codes:
@@ -38,6 +42,7 @@ recovery_codes:
   hold: omitted credentials
   archive: omitted credentials
   export: omitted
+  not_exported: Passwords, passkeys, two-factor authentication and sessions
   expiry: follows second_steps
 
 sign_in_codes:

@@ -6,6 +6,7 @@ slack_channels:
   hold: omitted integrations
   archive: omitted integrations
   export: omitted
+  not_exported: The purpose and creator that Slack bots have set for channels
   expiry: follows rooms
 
 agent_threads:
@@ -14,6 +15,7 @@ agent_threads:
   hold: preserved. In `held_texts`.
   archive: omitted integrations
   export: omitted
+  not_exported: The thread titles and suggested prompts of bots
   expiry: follows rooms
 
 slack_unsupported_methods:
@@ -46,6 +48,7 @@ bot_views:
   hold: omitted integrations
   archive: omitted integrations
   export: omitted
+  not_exported: The modals and Home tabs of bots
   expiry: job data-expiry. Modals after 7 days. A Home tab stays until the bot replaces it.
 
 bot_socket_tickets:

@@ -10,6 +10,7 @@ usage_days:
   retention: none
   hold: none
   export: omitted
+  not_exported: Usage statistics and the days on which users were active
   expiry: job data-expiry. After 400 days.
 
 user_activity:
@@ -18,4 +19,5 @@ user_activity:
   hold: omitted account
   archive: included. In `usage.json`.
   export: omitted
+  not_exported: Usage statistics and the days on which users were active
   expiry: limited. One per user, with the last 400 days.
