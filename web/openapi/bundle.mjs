@@ -12,7 +12,7 @@ const COMPONENTS = ["securitySchemes", "parameters", "headers", "responses", "sc
  * @param {Record<string, string>} sources the text of each file, by name
  */
 export function bundle(sources) {
-  const files = [INDEX, ...listedFiles(sources)];
+  const files = orderedFiles(sources);
   const documents = files.map((file) => [file, parseFile(file, sources[file])]);
   const defined = definitions(documents);
   checkReferences(sources, defined);
@@ -43,16 +43,15 @@ function join(texts) {
   ].join("");
 }
 
-function listedFiles(sources) {
+/** Returns the files that the index lists, followed by all others in alphabetical order. */
+function orderedFiles(sources) {
   const listed = parseFile(INDEX, sources[INDEX])["x-files"];
-  for (const file of new Set([...listed, ...Object.keys(sources)])) {
+  for (const file of listed) {
     if (!(file in sources)) {
       fail(INDEX, `x-files lists ${file}, which does not exist.`);
-    } else if (file !== INDEX && !listed.includes(file)) {
-      fail(INDEX, `Add ${file} to x-files.`);
     }
   }
-  return listed;
+  return [...new Set([INDEX, ...listed, ...Object.keys(sources).sort()])];
 }
 
 function parseFile(file, text) {

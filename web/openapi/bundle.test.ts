@@ -37,8 +37,15 @@ test("the bundle has the paths and components of all files, in the listed order"
   expect(Object.keys(bundled.paths)).toEqual(["/b", "/a", "/c"]);
 });
 
+test("files that the index does not list follow in alphabetical order", () => {
+  const added = { "e.yaml": "paths:\n  /e: {}\n", "d.yaml": "paths:\n  /d: {}\n" };
+
+  const bundled = parse(bundle({ ...added, ...SOURCES }));
+
+  expect(Object.keys(bundled.paths)).toEqual(["/b", "/a", "/c", "/d", "/e"]);
+});
+
 test.each([
-  ["c.yaml", "paths: {}", "index.yaml: Add c.yaml to x-files"],
   ["index.yaml", "x-files: [d.yaml]", "index.yaml: x-files lists d.yaml, which does not exist"],
   ["a.yaml", "paths:\n  /b: {}", "a.yaml: /b is already defined in b.yaml"],
   ["a.yaml", "path:\n  /a: {}", "a.yaml: Unknown section path"],
