@@ -1,6 +1,6 @@
 -- An organization of $n accounts, for ListScaleIT. Every table grows with $n. $me is the administrator who calls the lists, and has the same
 -- number of own rooms, sessions and drafts at every size. Room 1 has nearly all accounts, and room 2 has six.
--- Both have $guest.
+-- Both have $guest. The organization.sql of each feature's test package runs next, in the same transaction.
 SET LOCAL statement_timeout = 0;
 SET LOCAL session_replication_role = replica;
 CREATE TEMP TABLE ids ON COMMIT DROP AS SELECT id::bigint, now() - interval '1 day' + id * interval '20 hours' / $n AS at FROM generate_series(1, $n) id;
@@ -14,33 +14,14 @@ SELECT id, 'account' || id, 'account' || id, name, name, E'\n' || name || E'\nac
 FROM ids, LATERAL (SELECT CASE WHEN id = 77 THEN 'zoe quigley' WHEN id % 50 = 0 THEN 'maria ' || id ELSE left(md5(id::text), 6) || ' ' || id END) n (name);
 INSERT INTO profiles (user_id, status_text, department, job_key)
 SELECT id, 'busy', name, E'\n' || name || E'\n' FROM ids, LATERAL (SELECT CASE WHEN id % 200 = 8 THEN 'legal' ELSE 'sales' END) d (name) WHERE id % 2 = 0;
-INSERT INTO email_recipients (user_id, time_zone) SELECT id, 'UTC' FROM ids;
 INSERT INTO external_ids (kind, external_id, id) SELECT kind, 'app' || id, id FROM ids, unnest('{user,room}'::text[]) kind WHERE id % 2 = 0;
 INSERT INTO former_usernames (username_key, user_id) SELECT 'former' || id, id FROM ids WHERE id % 5 = 0;
-INSERT INTO user_activity SELECT id, datemultirange(daterange(current_date - 1, current_date + 1)), at FROM ids;
-INSERT INTO usage_days SELECT current_date - id::integer, 1, 1, 1, 1 FROM ids WHERE id <= 400;
-INSERT INTO second_steps SELECT id, 'secret', 0, at FROM ids WHERE id % 5 = 1;
-INSERT INTO passkeys SELECT id, user_id, id, 'key', 0, false, 'laptop', at FROM owners WHERE id % 5 = 2;
-INSERT INTO ldap_users (user_id, external_id, login) SELECT id, id, id FROM ids WHERE id % 4 = 1;
-INSERT INTO scim_users (user_id, modified_at) SELECT id, at FROM ids WHERE id % 4 = 2;
-INSERT INTO identities (identity_id, issuer, subject, user_id, provider, label, created_at) SELECT id, 'https://id.example', id, user_id, 'sso', 'Work', at
-FROM owners WHERE id % 4 = 3;
-INSERT INTO expected_identities (identity_id, provider, subject, user_id, created_at) SELECT $n + id, 'sso', id, id, at FROM ids WHERE id % 4 = 0;
 INSERT INTO refresh_families (family_id, user_id, device_id, created_at) SELECT id, user_id, 'device' || id, at FROM owners;
 INSERT INTO refresh_tokens SELECT md5(id || '.' || used), id, at + interval '30 days', CASE WHEN used THEN at END FROM ids, unnest('{t,f}'::boolean[]) used;
 INSERT INTO issued_tokens (token_id, user_id, issuer, created_at, expires_at) SELECT $n + id, user_id, 'i21', at, at + interval '30 days' FROM owners WHERE id % 2 = 0;
-INSERT INTO assistant_tokens (token_id, hash, user_id, name, created_at) SELECT 2 * $n + id, id, user_id, 'assistant', at FROM owners WHERE id % 2 = 0;
 INSERT INTO codes (code_id, kind, hash, user_id, room_ids, created_at, expires_at)
 SELECT 3 * $n + id, 'invite', id, user_id, '{1}', at, at + interval '7 days' FROM owners WHERE id % 2 = 0;
 INSERT INTO api_keys (hash, name, created_at) SELECT id, 'key' || id, at FROM ids WHERE id % 500 = 0;
-INSERT INTO push_devices (user_id, device_id, kind, address, language, created_at) SELECT user_id, 'device' || id, 'log', id, 'en', at FROM owners WHERE id % 2 = 0;
-INSERT INTO notification_settings (user_id, notify, time_zone) SELECT id, 'all', 'UTC' FROM ids WHERE id % 2 = 0;
-INSERT INTO notification_options (user_id, keywords) SELECT user_id, CASE WHEN id = 12 THEN '{release}'::text[] END FROM owners WHERE id >= 12;
-INSERT INTO notification_rule_history (user_id, rule, valid_until) SELECT id, 'user_blocks', at FROM ids;
-INSERT INTO user_blocks SELECT user_id, id % $n + 1, at FROM owners WHERE id > 8;
-INSERT INTO emoji SELECT 'emoji' || id, md5(id::text), 'image/png', '', id, at FROM ids WHERE id % 100 = 0;
-INSERT INTO legal_holds (user_id, name, reason, created_at) SELECT id, 'case', 'litigation', at FROM ids WHERE id % 100 = 0;
-INSERT INTO sidebars SELECT user_id, 1, '{"sections":[],"favorites":["1"]}' FROM owners WHERE id >= 12;
 
 INSERT INTO rooms (room_id, room_type, name, name_key, search_key, members_count, last_seq, last_rev, has_details, last_message_at, created_at, archived_at)
 SELECT id, CASE WHEN id % 5 = 2 THEN 'group' ELSE 'channel' END, name, name, E'\n' || name || E'\n', CASE id WHEN 1 THEN $n ELSE 6 END,
@@ -57,11 +38,7 @@ SELECT id, $me, 'owner', now() - interval '2 days', CASE id WHEN 1 THEN 2 * $n -
 UNION ALL SELECT id, $guest, 'member', now() - interval '2 days', 0 FROM ids WHERE id <= 2;
 INSERT INTO default_channels SELECT room_id FROM rooms WHERE room_id < 20 AND room_type = 'channel';
 INSERT INTO room_events SELECT 1 + id / 200, id, 2 * id, 'joined', id, NULL, NULL, at FROM ids;
-INSERT INTO room_retention SELECT room_id, 365 FROM rooms WHERE room_id > 30;
-INSERT INTO room_bans (room_id, user_id) SELECT CASE WHEN id % 100 = 50 THEN 1 ELSE 31 + id % ($n / 4) END, id FROM ids WHERE id % 2 = 0;
 INSERT INTO device_cursors (user_id, device_id, room_id, last_seq) SELECT user_id, 'laptop', id % 10 + 1, 1 FROM owners WHERE id > 2;
-INSERT INTO usage_cursors SELECT room_id, last_seq FROM rooms WHERE last_seq > 0;
-INSERT INTO followers (room_id, seq) SELECT room_id, last_seq FROM rooms;
 
 -- In room 1, every tenth message replies to message 1. Message 2 is a poll, and message 3 asks for a confirmation.
 INSERT INTO messages (room_id, seq, message_id, user_id, client_id, message_type, content, accepted_at)
@@ -79,40 +56,6 @@ INSERT INTO message_responses (room_id, seq, user_id, rev, choices, kind) SELECT
 INSERT INTO mentions (room_id, seq, user_id, message_id, author_id, sent_at)
 SELECT 1, seq, CASE WHEN seq % 8 = 1 THEN $me ELSE 1 + seq % $n END, message_id, user_id, accepted_at FROM messages WHERE room_id = 1 AND seq % 2 = 1 AND seq > 3;
 INSERT INTO thread_followers (user_id, room_id, thread_seq, follows, read_seq, last_reply_ms) SELECT user_id, 1, 1, true, 2 * $n, 1 FROM owners WHERE id >= 12;
-INSERT INTO saved_messages (room_id, seq, user_id) SELECT 1, id, CASE WHEN id % 4 = 1 THEN $me ELSE id END FROM ids;
-INSERT INTO drafts SELECT user_id, 1, id, id, '{"content": "draft"}', NULL, '{}', '{}', '{}' FROM owners;
-INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, body, file_ids)
-SELECT 1, user_id, gen_random_uuid(), at + interval '7 days', jsonb_build_object('content', 'later', 'client_id', gen_random_uuid()), '{}' FROM owners;
-INSERT INTO calls (call_id, room_id, starter_id, user_ids, ringing_ids) SELECT id, id, id, ARRAY[id], '{}' FROM ids WHERE id % 10 = 1 AND id <= $n / 2;
-INSERT INTO call_participants (call_id, user_id, device_id, session_id, position, member_since)
-SELECT call_id, user_id, 'laptop', call_id, 1, joined_at FROM calls JOIN room_members USING (room_id) WHERE user_id = starter_id;
-INSERT INTO push_log SELECT id, 1, 'device' || id, '[]', at FROM ids;
-INSERT INTO files (file_id, room_id, user_id, seq, name, content_type, size, sha256, created_at)
-SELECT id, CASE id % 2 WHEN 0 THEN 1 ELSE (id + 1) / 2 END, id, CASE id % 2 WHEN 0 THEN id ELSE 1 END, 'notes.txt', 'text/plain', id, sha256(''), at FROM ids WHERE id % 8 <> 7;
-INSERT INTO file_figures SELECT 'room', room_id, count(*), sum(size) FROM files GROUP BY room_id UNION ALL SELECT 'person', user_id, 1, size FROM files;
-INSERT INTO reports (report_id, room_id, seq, message_id, author_id, message_type, content, accepted_at, reporter_id, state, created_at)
-SELECT id, 1, id, 1000000 + id, id, 'text', 'text', at, id, CASE WHEN id % 10 = 0 THEN 'open' ELSE 'closed' END, at FROM ids WHERE id % 2 = 0;
-
--- Group 1 has all accounts.
-INSERT INTO user_groups (group_id, handle, handle_key, name, source, search_key)
-SELECT id, 'team' || id, 'team' || id, name, 'local', E'\n' || name || E'\n'
-FROM ids, LATERAL (SELECT CASE WHEN id = 2 THEN 'quiz night' ELSE 'team ' || id END) n (name) WHERE id <= $n / 5;
-INSERT INTO group_members SELECT 1, id FROM ids UNION ALL SELECT 1, $me UNION ALL SELECT 2 + id % ($n / 5 - 1), user_id FROM owners;
-INSERT INTO group_rooms SELECT group_id, 30 + group_id FROM user_groups;
-
-INSERT INTO bots (user_id, url, secret, rights, protocol, commands, created_at, features)
-SELECT user_id, 'https://bot.example', 'secret', '{read,write}', 'slack', to_jsonb(ARRAY[ARRAY['run' || user_id, '', 'Runs']]), created_at,
-  '{"shortcuts": [{"type": "global", "callback_id": "run", "name": "Run"}]}'
-FROM users WHERE is_bot AND user_id <= $n;
-INSERT INTO bot_tokens (token_id, hash, user_id) SELECT 4 * $n + user_id, user_id, user_id FROM bots;
-INSERT INTO slack_unsupported_methods SELECT user_id, 'stars.list', 1, created_at FROM bots;
-INSERT INTO bot_views (view_id, bot_id, user_id, root_id, tab_id, source, content)
-SELECT id, 24, user_id, id, 'tab', '{}', '{"title": "Form", "blocks": []}' FROM owners WHERE id >= 12;
-INSERT INTO agent_threads (room_id, thread_seq, user_id, title) SELECT 1, id, 24, 'question' FROM ids;
-INSERT INTO webhooks (webhook_id, hash, room_id, name, made_by, created_at) SELECT 5 * $n + id, id, id, 'hook', user_id, at FROM owners WHERE id <= $n / 2;
-INSERT INTO listeners (listener_id, room_id, url, secret, made_by, created_at, done_seq, done_rev, due_at)
-SELECT id, id, 'https://hook.example', 'secret', user_id, at, 0, 0, at FROM owners WHERE id <= $n / 2;
-INSERT INTO untold (listener_id, seq, rev, given_up_at, error) SELECT listener_id, generate_series(1, 2), 0, created_at, 'timeout' FROM listeners;
 
 -- User 77, room 78 and the action settings_changed occur only among the oldest entries.
 INSERT INTO audit_log (at, user_id, action, target, address, operation, room_ids)
@@ -120,7 +63,3 @@ SELECT at, CASE WHEN id <= 3 THEN 77 WHEN kind = 1 THEN $me ELSE 100 + id % ($n 
   CASE WHEN id <= 3 THEN 'settings_changed' WHEN kind = 1 THEN 'user_banned' ELSE 'signed_in' END, 100 + id % ($n - 100), '192.0.2.1', 'POST /auth/login',
   CASE WHEN id <= 3 THEN ('{' || CASE id WHEN 1 THEN '78' ELSE '2,78' END || '}') WHEN kind = 1 THEN '{1}' ELSE '{}' END::bigint[]
 FROM ids, generate_series(1, 4) kind ORDER BY id;
-
--- With triggers, so that the search index finds these messages.
-SET LOCAL session_replication_role = origin;
-UPDATE rooms SET last_seq = last_seq WHERE room_id = 1

@@ -17,6 +17,7 @@ import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.PackageMatcher;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.kodama.SharedRows;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
@@ -72,13 +73,7 @@ class ArchitectureTest {
                   "feature..",
                   "app")),
           entry("io.lettuce..", Set.of("platform.redis", "*.*.redis")),
-          entry(
-              "com.rabbitmq..",
-              Set.of(
-                  "platform.rabbit",
-                  "core.ingest.rabbit",
-                  "feature.notifications.push.rabbit",
-                  "feature.search.relay")),
+          entry("com.rabbitmq..", Set.of("platform.rabbit", "core.ingest.rabbit")),
           entry("javax.sql..", Set.of("platform.db")),
           entry("com.zaxxer..", Set.of("platform.db")),
           entry("org.flywaydb..", Set.of("platform.db..")),
@@ -227,10 +222,9 @@ class ArchitectureTest {
   /** Otherwise a handler could turn a user id into a caller with all rights. */
   @Test
   void shouldCreateCallersOnlyWhereTheyAreAuthenticated() {
-    assertThat(creatorsOf(Viewer.class))
-        .containsOnly("Caller", "ConnectionState", "BotStore", "SlackEvents");
+    assertThat(creatorsOf(Viewer.class)).hasSameElementsAs(SharedRows.VIEWER_CREATORS.lines());
     assertThat(creatorsOf(Caller.Person.class))
-        .containsOnly("RequestAuthenticator", "WebApiRoutes", "McpRoutes");
+        .hasSameElementsAs(SharedRows.CALLER_CREATORS.lines());
   }
 
   @Test
@@ -250,14 +244,14 @@ class ArchitectureTest {
   @Test
   void shouldReadTheInputsOfRoomRulesOnlyInThePolicy() {
     assertThat(RoomPolicyRule.findInputReads(CLASSES))
-        .as("Decide it in RoomPolicy, or give a reason in RoomPolicyRule")
+        .as("Decide it in RoomPolicy, or give a reason in shared-tests.yaml")
         .isEmpty();
   }
 
   @Test
   void shouldWriteToRoomsOnlyWithARoomAction() {
     assertThat(RoomPolicyRule.findUncheckedWrites(CLASSES))
-        .as("Check a RoomAction with RoomGuard, or give a reason in RoomPolicyRule")
+        .as("Check a RoomAction with RoomGuard, or give a reason in shared-tests.yaml")
         .isEmpty();
   }
 
@@ -271,7 +265,10 @@ class ArchitectureTest {
     LIBRARIES.forEach(
         (library, users) -> {
           var allowed =
-              resideInAnyPackage(users.stream().map(user -> BASE + user).toArray(String[]::new));
+              resideInAnyPackage(
+                  Stream.concat(users.stream(), featuresUsing(library))
+                      .map(user -> BASE + user)
+                      .toArray(String[]::new));
           assertThat(
                   byTargetPackage.keySet().stream()
                       .filter(PackageMatcher.of(library)::matches)
@@ -281,6 +278,11 @@ class ArchitectureTest {
               .as("uses of %s outside %s", library, users)
               .isEmpty();
         });
+  }
+
+  private static Stream<String> featuresUsing(String library) {
+    Map<String, String> libraries = SharedRows.LIBRARY_USERS.map();
+    return libraries.keySet().stream().filter(user -> libraries.get(user).equals(library));
   }
 
   @Test
@@ -348,7 +350,7 @@ class ArchitectureTest {
                                 used -> target(used).isEquivalentTo(StoredFileScanner.class)))
                 .map(JavaClass::getSimpleName))
         .as("These classes may only locate, copy or convert files within the server")
-        .isSubsetOf("BlobMigrator", "StorageOwnership", "ThumbnailRepair", "ThumbnailService");
+        .isSubsetOf(SharedRows.UNSCANNED_FILE_READERS.lines());
   }
 
   @Test

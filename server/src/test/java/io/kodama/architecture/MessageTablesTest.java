@@ -2,13 +2,13 @@ package io.kodama.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.SharedRows;
 import io.kodama.schema.SchemaFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -18,18 +18,6 @@ class MessageTablesTest {
 
   private static final Pattern PARTIAL_DATA =
       Pattern.compile("\\b(FROM|JOIN|UPDATE|INTO|USING)\\s+(messages|reactions|remote_\\w+)\\b");
-
-  /** The statements that are correct with either store, by reason. */
-  private static final Map<String, List<String>> EXCEPTIONS =
-      Map.of(
-          "The caller makes the message local.",
-              List.of("save_message", "follow_thread", "mark_thread_read", "insert_report"),
-          "MessageReference reads the missing messages.",
-              List.of("list_followed_threads", "list_user_mentions"),
-          "The view movable_messages keeps these messages local.",
-              List.of("list_saved_messages", "upsert_mention_notifications"),
-          "A missing message only makes a metric less exact.",
-              List.of("get_backlog", "get_backend_delay"));
 
   @Test
   void shouldNotUseMessageTablesInTheStatementsOfFeatures() throws IOException {
@@ -45,8 +33,8 @@ class MessageTablesTest {
     }
 
     assertThat(found)
-        .as("Use database.messages(), or list the statement here with its reason")
-        .containsExactlyInAnyOrderElementsOf(
-            EXCEPTIONS.values().stream().flatMap(List::stream).toList());
+        .as(
+            "Use database.messages(), or give a reason in `message_table_statements` of shared-tests.yaml")
+        .containsExactlyInAnyOrderElementsOf(SharedRows.MESSAGE_TABLE_STATEMENTS.map().keySet());
   }
 }

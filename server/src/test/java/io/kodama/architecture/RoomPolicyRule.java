@@ -3,6 +3,7 @@ package io.kodama.architecture;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.kodama.SharedRows;
 import io.kodama.core.rules.RoomAction;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -14,17 +15,7 @@ final class RoomPolicyRule {
       Pattern.compile(
           "Room\\.(archived|postsFrom|slowModeSeconds)|Membership\\.role|RoomFacts\\.(?!of$).*|LiveEventAccess\\.(archived|denied)|SendingRuleStore\\.findBlockedWords");
 
-  private static final Map<String, String> INPUT_READERS =
-      Map.of(
-          "core\\.rules\\..*|.*\\.RoomGuard", "is the policy",
-          ".*\\.(MessageChangeService|MemberRoutes|MembershipMethods|BanRoutes|ArchivedRooms)",
-              "passes it to the policy",
-          ".*\\.(RoomViews|ChannelRoutes|ServerFrames|HintEncoder|JoinBacklog|RoomUpdateReconciler|Conversation|ServerSettingsRoutes|TeamCommand)|feature\\.importexport\\..*",
-              "displays or copies it",
-          ".*\\.(SlackChannels|DemoSeeder)", "prefers rooms that are not archived",
-          ".*\\.(SettingsMethods|RoomComparisons|RoomSettingsRoutes)",
-              "reports that nothing would change",
-          "core\\.room\\..*", "stores it");
+  private static final Map<String, String> INPUT_READERS = SharedRows.ROOM_RULE_READERS.map();
 
   private static final Pattern WRITES =
       Pattern.compile(
@@ -32,13 +23,7 @@ final class RoomPolicyRule {
               + "|RoomAdminService\\.(rename|set.*|delete|transferOwnership)|MembershipService\\.(put|add|remove|changeRole|setDirect)|(Typing|Ephemeral)\\.<init>");
 
   private static final Map<String, String> UNCHECKED_WRITERS =
-      Map.of(
-          "app\\.demo\\..*|feature\\.(admin|importexport)\\..*|.*\\.(RoomManagementRoutes|BotRoutes|GroupSynchronizer)",
-              "acts for a server administrator",
-          ".*\\.(RoomAdminService|InitialSettings|BotRooms|CallMessagePoster|StreamExpiry|ThumbnailQueue|ImageUpgrade)",
-              "completes an action that was checked",
-          "core\\.(store|delivery|protocol)\\..*|.*\\.ForwardRecordingLog", "only transports it",
-          ".*\\.ScheduledMessageSender", "appends the drafts that the intake has checked");
+      SharedRows.UNCHECKED_ROOM_WRITERS.map();
 
   private RoomPolicyRule() {}
 

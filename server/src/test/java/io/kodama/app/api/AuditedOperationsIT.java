@@ -3,6 +3,7 @@ package io.kodama.app.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.SharedRows;
 import io.kodama.core.audit.AuditAction;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
@@ -44,12 +45,7 @@ import org.junit.jupiter.api.Test;
  */
 class AuditedOperationsIT {
 
-  /**
-   * {@code AuditedCommandsIT} has the empty server, and {@code DirectorySyncIT} the directory, that
-   * these need. {@code BackChannelLogoutIT} has the logout tokens.
-   */
-  private static final Set<String> TESTED_ELSEWHERE =
-      Set.of("POST /server", "POST /admin/ldap/sync", "POST /:provider_id/backchannel-logout");
+  private static final Set<String> TESTED_ELSEWHERE = SharedRows.AUDITED_ELSEWHERE.map().keySet();
 
   private static final Map<String, String> PASSWORD = Map.of("password", ApiFixture.PASSWORD);
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.kodama.SharedRows;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiJson;
@@ -36,6 +37,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +49,9 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Checks authorization with tables: each row is an operation, each column a caller and each cell
  * the expected status. Every operation in {@code docs/openapi.yaml} must have a row: in each room
- * table if its path has a room, and otherwise in {@link AuthorizationTables#NON_ROOM}. Every
- * operation is also checked, without a row, to reject invalid tokens. API keys, bots and MCP tokens
- * are checked against each operation's {@code x-permission}.
+ * table if its path has a room, and otherwise in {@link SharedRows#AUTHORIZATION}. Every operation
+ * is also checked, without a row, to reject invalid tokens. API keys, bots and MCP tokens are
+ * checked against each operation's {@code x-permission}.
  */
 @Tag("system")
 public class AuthorizationIT {
@@ -68,6 +70,7 @@ public class AuthorizationIT {
 
   private static final String MESSAGE_TEXT = "the budget is approved";
   private static final String PRIVATE_EMAIL = "member@private.example";
+  private static final Pattern PARAMETER = Pattern.compile("\\{(\\w+)}");
   private static final String ROOM = "/rooms/{room_id}";
 
   private final ApiFixture api = ApiFixture.shared();
@@ -107,10 +110,12 @@ public class AuthorizationIT {
             .map(operation -> operation.name().replace(Api.BASE + ROOM, ""))
             .collect(Collectors.toSet());
 
-    assertThat(NON_ROOM.lines().map(AuthorizationIT::name))
+    assertThat(NON_ROOM.stream().map(AuthorizationIT::name))
+        .as("`authorization` in the features' shared-tests.yaml")
         .containsExactlyInAnyOrderElementsOf(elsewhere);
-    for (String table : List.of(GROUP, CHANNEL, DIRECT)) {
-      assertThat(table.lines().map(AuthorizationIT::name).collect(Collectors.toSet()))
+    for (List<String> table : List.of(GROUP, CHANNEL, DIRECT)) {
+      assertThat(table.stream().map(AuthorizationIT::name).collect(Collectors.toSet()))
+          .as("`group_authorization` and `direct_authorization` in the features' shared-tests.yaml")
           .isEqualTo(ofRooms);
     }
   }
@@ -218,10 +223,10 @@ public class AuthorizationIT {
     RoomId room = granted ? roomWithAMessage(user, caller.bot()) : new RoomId(1);
     boolean administrative = permission.matches("(admin|accounts)_.*");
 
-    // A denied call uses no message. A granted administrative call must not change the server.
+    // A denied call uses no resource. A granted administrative call must not change the server.
     TestResponse reply =
         call(
-            granted ? operation : withoutMessage(operation),
+            granted ? operation : withoutResources(operation),
             user,
             room,
             "1",
@@ -269,11 +274,12 @@ public class AuthorizationIT {
       }
     }
 
-    assertThat(admitted).containsExactlyInAnyOrderElementsOf(AuthorizationTables.USER_MANAGER);
+    assertThat(admitted)
+        .containsExactlyInAnyOrderElementsOf(SharedRows.USER_MANAGER_OPERATIONS.lines());
   }
 
-  private static Operation withoutMessage(Operation operation) {
-    String path = operation.path().replace("{message_id}", "1").replace("{scheduled_id}", "1");
+  private static Operation withoutResources(Operation operation) {
+    String path = operation.path().replaceAll("\\{(?!user_id)\\w+_id}", "1");
     return new Operation(operation.method(), path, operation.pointer(), operation.form());
   }
 
@@ -429,8 +435,7 @@ public class AuthorizationIT {
     Map<String, Operation> byName =
         operations(false).stream()
             .collect(Collectors.toMap(o -> o.name().replace(Api.BASE, ""), o -> o));
-    return NON_ROOM
-        .lines()
+    return NON_ROOM.stream()
         .map(
             row ->
                 dynamicTest(
@@ -488,36 +493,21 @@ public class AuthorizationIT {
       String sessionId,
       Map<String, String> headers,
       boolean validBody) {
-    String path =
+    String template =
         operation
             .path()
             .replace("{room_id}", room.toString())
             .replace("{user_id}", user.id())
-            .replace("{device_id}", "phone-1")
-            .replace("{file_id}", "1")
-            .replace("{upload_id}", "1")
             .replace("{sign_in_id}", sessionId)
             .replace("{credential_id}", sessionId)
-            .replace("{identity_id}", "1")
-            .replace("{request}", "x")
-            .replace("{passkey_id}", "1")
-            .replace("{view_id}", "1")
-            .replace("{hold_id}", "0")
-            .replace("{key_id}", "0")
-            .replace("{group_id}", "0")
-            .replace("{report_id}", "0")
-            .replace("{import_id}", "1")
-            .replace("{export_id}", "1")
-            .replace("{assistant_id}", "1")
-            .replace("{webhook_id}", "1")
-            .replace("{listener_id}", "1")
-            .replace("{name}", "hanami")
-            .replace("{button_id}", "x")
             .replace("{seq}", "1")
-            .replace("{reaction}", "x")
-            .replace("{message_id}", message(operation, room))
-            .replace("{scheduled_id}", scheduled(operation, user, room))
-            .replace("{invite}", invite(operation, user));
+            .replace("{message_id}", message(operation, room));
+    String path =
+        new RequestScene(api, user, room)
+            .expand(
+                PARAMETER
+                    .matcher(template)
+                    .replaceAll(name -> parameter(operation, name.group(1))));
     String body = api.description().exampleBody(operation);
     if (body != null) {
       body =
@@ -532,31 +522,12 @@ public class AuthorizationIT {
         operation.method(), path, validBody || body == null ? body : "{", headers);
   }
 
-  /** Creates an invitation and returns its code, or its ID for a deletion. */
-  private static String invite(Operation operation, ApiUser user) {
-    if (!operation.path().contains("{invite}")) {
-      return "";
-    }
-    TestResponse created = user.post("/invites", Map.of());
-    return created.text(operation.method().equals("DELETE") ? "invite_id" : "code");
-  }
-
-  /** Returns the ID of a new scheduled message of the user. */
-  private static String scheduled(Operation operation, ApiUser user, RoomId room) {
-    if (!operation.path().contains("{scheduled_id}")) {
-      return "";
-    }
-    Object body =
-        Map.of(
-            "room_id",
-            room.toString(),
-            "client_id",
-            UUID.randomUUID(),
-            "content",
-            "later",
-            "send_at",
-            tomorrow());
-    return user.post("/scheduled", body).text("scheduled_id");
+  /** Returns the value of a path parameter, or the placeholder of a new resource of the user. */
+  private static String parameter(Operation operation, String name) {
+    Map<String, String> values = SharedRows.AUTHORIZATION_PARAMETERS.map();
+    String fallback = SharedRows.RESOURCES.map().containsKey(name) ? "{" + name + "}" : "1";
+    return values.getOrDefault(
+        operation.method() + " " + name, values.getOrDefault(name, fallback));
   }
 
   private static String tomorrow() {
@@ -600,8 +571,7 @@ public class AuthorizationIT {
     ApiUser outsider = api.createGuest();
     ApiUser roomAdmin = person(TestCaller.ADMIN);
     api.updateUser(roomAdmin, "guest", true);
-    return CHANNEL
-        .lines()
+    return CHANNEL.stream()
         .map(
             row -> {
               List<String> call = callOf(row);
@@ -655,9 +625,8 @@ public class AuthorizationIT {
     return room;
   }
 
-  private Stream<DynamicTest> rows(String table, Supplier<RoomId> rooms) {
-    return table
-        .lines()
+  private Stream<DynamicTest> rows(List<String> table, Supplier<RoomId> rooms) {
+    return table.stream()
         .map(
             row -> {
               List<String> call = callOf(row);
@@ -690,7 +659,7 @@ public class AuthorizationIT {
     if (path.contains("{seq}")) {
       path = path.replace("{seq}", "" + appendMessage(room).seq()).replace("{reaction}", "x");
     }
-    path = path.replaceAll("\\{(upload|webhook|listener|button)_id}", "1");
+    path = PARAMETER.matcher(path).replaceAll("1");
     return caller.client().call(caller.token(), call.get(0), path, body(call)).status();
   }
 
@@ -705,29 +674,10 @@ public class AuthorizationIT {
   }
 
   private static Object body(List<String> call) {
-    return switch (call.get(0) + call.get(1)) {
-      case "PATCH/" -> Map.of("name", "renamed");
-      case "PATCH/messages/{seq}" -> Map.of("content", "hello again");
-      case "POST/streams/{seq}/append", "PUT/bot-status" -> Map.of("offset", 0, "text", "hello");
-      case "POST/messages", "POST/streams", "POST/streams/{seq}/finish" ->
-          ApiFixture.newMessage("hello");
-      case "POST/read", "POST/unread", "POST/messages/{seq}/thread/read" -> Map.of("seq", 0);
-      case "POST/mentions/read" -> Map.of("all", true);
-      case "POST/messages/{seq}/report" -> Map.of("reason", "spam");
-      case "PUT/bans/OTHER_MEMBER", "PUT/bans/OTHER_ADMIN", "PUT/bans/STRANGER" -> Map.of();
-      case "PUT/messages/{seq}/vote" -> Map.of("options", List.of(0));
-      case "POST/call", "POST/call/leave" -> Map.of("session_id", "closed");
-      case "POST/webhooks" -> Map.of("name", "Builds");
-      case "POST/commands" -> Map.of("name", "deploy", "text", "staging");
-      case "POST/ephemeral-messages" -> Map.of("user_id", "1", "content", "hello");
-      case "POST/messages/{seq}/actions" -> Map.of("control_id", "x");
-      case "POST/ephemeral-messages/actions" -> Map.of("button_token", "x", "control_id", "x");
-      case "POST/ephemeral-messages/buttons" -> Map.of("button_token", "x", "button_id", "x");
-      case "POST/outgoing-webhooks", "POST/listeners" ->
-          Map.of("url", "https://archive.example/chat");
-      case "PUT/notifications" -> Map.of("level", "mentions");
-      case "PUT/retention" -> Map.of("retention_days", 30);
-      default -> call.size() > 2 ? Map.of("role", call.get(2)) : "";
-    };
+    String body = SharedRows.ROOM_REQUEST_BODIES.map().get(call.get(0) + " " + call.get(1));
+    if (body != null) {
+      return body.replace('\'', '"').replace("{uuid}", UUID.randomUUID().toString());
+    }
+    return call.size() > 2 ? Map.of("role", call.get(2)) : "";
   }
 }

@@ -108,7 +108,8 @@ class InvalidInputIT {
         .forEach(table -> problems.add("changed the table " + table));
     TestResponse reply = scene.send(valid);
     if (valid.isAccepted() ? reply.status() >= 300 : reply.status() != valid.status()) {
-      problems.add("correct valid-requests.txt: " + reply.status() + " " + reply.body());
+      problems.add(
+          "correct `valid_requests` in shared-tests.yaml: " + reply.status() + " " + reply.body());
     }
     assertThat(problems).withFailMessage(() -> report(operation, problems)).isEmpty();
   }

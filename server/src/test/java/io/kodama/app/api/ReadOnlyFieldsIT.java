@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kodama.SharedRows;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import io.kodama.docs.ApiSpecification;
@@ -11,8 +12,6 @@ import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,14 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 class ReadOnlyFieldsIT {
   /** The responses of these operations are not the resource that the request writes. */
-  private static final Set<String> EXEMPT =
-      Set.of(
-          "/auth/two-factor",
-          "/auth/second-step",
-          "/drafts",
-          "/sync",
-          "/admin/default-channels",
-          "/admin/config");
+  private static final Set<String> EXEMPT = Set.copyOf(SharedRows.UPDATES_WITHOUT_RESOURCE.lines());
 
   private static final String SCHEMA = "/content/application~1json/schema";
   private static final ApiSpecification SPECIFICATION = ApiSpecification.lenient("openapi.yaml");
@@ -87,21 +79,6 @@ class ReadOnlyFieldsIT {
               "/admin/bots",
               "user_id",
               Map.of("username", api.newUsername(), "display_name", "Bot"));
-      case "/admin/groups/{group_id}" ->
-          create("/admin/groups", "group_id", Map.of("handle", api.newUsername(), "name", "Group"));
-      case "/scheduled/{scheduled_id}" ->
-          create(
-              "/scheduled",
-              "scheduled_id",
-              Map.of(
-                  "room_id",
-                  room.toString(),
-                  "client_id",
-                  UUID.randomUUID(),
-                  "content",
-                  "Later",
-                  "send_at",
-                  Instant.now().plus(Duration.ofDays(1)).toString()));
       case "/admin/reports/{report_id}" -> {
         String report =
             "/admin/reports/"
@@ -110,10 +87,17 @@ class ReadOnlyFieldsIT {
         admin.patch(report, Map.of("state", "closed"));
         yield report;
       }
-      default ->
-          path.replace("{room_id}", room.toString())
-              .replace("{user_id}", ann.id())
-              .replace("{seq}", "1");
+      default -> {
+        String template =
+            path.replace("{room_id}", room.toString())
+                .replace("{user_id}", ann.id())
+                .replace("{seq}", "1");
+        String resource = new RequestScene(api, admin, room).expand(template);
+        if (!resource.equals(template)) {
+          created.add(resource);
+        }
+        yield resource;
+      }
     };
   }
 
@@ -142,7 +126,7 @@ class ReadOnlyFieldsIT {
 
     assertThat(replies).hasSizeGreaterThan(100);
     replies.values().removeIf(reply -> reply.contains("cannot be changed by this operation"));
-    assertThat(replies).as("Write these fields, or list them in ReadOnlyFields").isEmpty();
+    assertThat(replies).as("Write these fields, or declare them with Endpoint.readOnly").isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.kodama.app.api;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.SharedRows;
 import io.kodama.feature.mcp.TestOAuthClient;
 import io.kodama.feature.signin.TestEnrollment;
 import io.kodama.feature.signin.oidc.FakeIdentityProvider;
@@ -39,50 +40,6 @@ final class RequestScene implements AutoCloseable {
         {"type": "button", "action_id": "ship", "text": {"type": "plain_text", "text": "Ship"}}]}]
       """;
 
-  /**
-   * By placeholder: the field of the response, and the request that creates it. Of a URL, the value
-   * is the last segment.
-   */
-  private static final Map<String, String> RECIPES = new HashMap<>();
-
-  static {
-    """
-    room_id room_id user POST /rooms {'room_type':'group','name':'Shop','member_ids':['{member_id}']}
-    channel_id room_id user POST /rooms {'room_type':'channel','name':'{name}'}
-    sent client_id user POST /rooms/{room_id}/messages {'client_id':'{uuid}','content':'Hello'}
-    seq seq user GET /rooms/{room_id}/messages/1 {sent}
-    message_id message_id user GET /rooms/{room_id}/messages/{seq}
-    asked client_id member POST /rooms/{room_id}/messages {'client_id':'{uuid}','content':'Tea?','confirm':true,'poll':{'options':['Yes','No']}}
-    poll_seq seq user GET /rooms/{room_id}/messages/1 {asked}
-    stream_seq seq bot POST /rooms/{room_id}/streams {'client_id':'{uuid}'}
-    scheduled_id scheduled_id user POST /scheduled {'room_id':'{room_id}','client_id':'{uuid}','content':'Later','send_at':'{tomorrow}'}
-    file_id file_id user POST /rooms/{room_id}/files?name=a.txt text
-    group_id group_id admin POST /admin/groups {'handle':'{name}','name':'Group'}
-    report_id report_id member POST /rooms/{room_id}/messages/{seq}/report {'reason':'Spam'}
-    hold_id hold_id admin POST /admin/holds {'room_id':'{room_id}','reason':'Audit'}
-    key_id key_id admin POST /admin/api-keys {'name':'{name}'}
-    import_id import_id admin POST /admin/imports text
-    export_id export_id admin POST /admin/exports
-    assistant_id assistant_id user POST /auth/assistants {'name':'Desk'}
-    webhook_id webhook_id user POST /rooms/{room_id}/webhooks {'name':'Alerts'}
-    listener_id listener_id user POST /rooms/{room_id}/outgoing-webhooks {'url':'https://archive.example/chat'}
-    invite code user POST /invites {}
-    invite_id invite_id user POST /invites {}
-    refresh_token refresh_token anonymous POST /auth/login {'username':'{username}','password':'{password}'}
-    sign_in_id sign_in_id user GET /auth/sign-ins {refresh_token}
-    reset_code code admin POST /admin/users/{user_id}/reset
-    secret url user POST /rooms/{room_id}/webhooks {'name':'Alerts'}
-    assistant token user POST /auth/assistants {'name':'Desk'}
-    picture_id picture_url user PUT /users/me/picture png
-    emoji_picture_id url user PUT /emoji/{name} png
-    app_room_id room_id user POST /rooms {'room_type':'direct','member_ids':['{app_id}']}
-    qr_code code user POST /auth/qr-code {'password':'{password}'}
-    """
-        .lines()
-        .map(line -> line.split(" ", 2))
-        .forEach(parts -> RECIPES.put(parts[0], parts[1]));
-  }
-
   private final ApiFixture api;
   private final FakeIdentityProvider provider;
   private final Map<String, String> values = new HashMap<>();
@@ -97,6 +54,13 @@ final class RequestScene implements AutoCloseable {
     this.api = api;
     this.server = server;
     this.provider = provider;
+  }
+
+  /** A scene whose user and room exist. It cannot sign in at an identity provider. */
+  RequestScene(ApiFixture api, ApiUser user, RoomId room) {
+    this(api, api.client, null);
+    remember("user", user);
+    values.put("room_id", room.toString());
   }
 
   /** Creates everything that the request names. */
@@ -260,7 +224,8 @@ final class RequestScene implements AutoCloseable {
           answer(
               "first_passkey", "anonymous POST /auth/passkeys/account/new {'username':'{name}'}");
       default -> {
-        String[] recipe = Objects.requireNonNull(RECIPES.get(name), name).split(" ", 2);
+        String[] recipe =
+            Objects.requireNonNull(SharedRows.RESOURCES.map().get(name), name).split(" ", 2);
         JsonNode found = Objects.requireNonNull(call(recipe[1]).findValue(recipe[0]), name);
         values.put(name, recipe[0].endsWith("url") ? lastSegment(found.asText()) : found.asText());
       }

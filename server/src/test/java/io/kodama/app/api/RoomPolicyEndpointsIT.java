@@ -2,6 +2,7 @@ package io.kodama.app.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.SharedRows;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
@@ -21,14 +22,7 @@ class RoomPolicyEndpointsIT {
   private static final String ROOM = "/rooms/:room_id";
 
   /** Regular expressions for the rest of the path, with the reason. */
-  private static final Map<String, String> EXEMPT =
-      Map.of(
-          ".*/(read|unread|follow|notifications)", "changes only the caller's own state",
-          ".*/report", "only server administrators see it",
-          "/call/(leave|decline)", "ends the caller's part in a call",
-          "/uploads/:upload_id", "continues an upload that was checked when it was created",
-          "/(join|leave)", "allowed in an archived room; BansIT and MembersIT test the other rules",
-          "/call", "needs a connection; CallRoutesIT and CallExpiryIT test the rules");
+  private static final Map<String, String> EXEMPT = SharedRows.ROOM_POLICY_EXEMPTIONS.map();
 
   private final ApiFixture api = ApiFixture.shared();
   private final ApiUser owner = api.createUser();

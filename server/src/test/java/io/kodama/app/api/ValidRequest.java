@@ -2,12 +2,11 @@ package io.kodama.app.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kodama.SharedRows;
 import io.kodama.app.api.OpenApiValidator.Operation;
 import io.kodama.core.rest.Api;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * A request for an operation, with the placeholders of {@link RequestScene}. It is the operation's
- * line in {@code valid-requests.txt}, or else its example in the OpenAPI description.
+ * line in {@link SharedRows#VALID_REQUESTS}, or else its example in the OpenAPI description.
  *
  * @param template the operation's path, which names the parameters among the segments
  * @param status the error of a request that cannot succeed in this test, or 0
@@ -37,7 +36,8 @@ record ValidRequest(
   private static final Pattern LINE =
       Pattern.compile(
           "(\\w+) (\\w+) ([^ ?]+)(?:\\?(\\S+))?(?: <(.*?)>)?(?: (?!=>)(.*?))?(?: => (\\d+))?");
-  private static final List<ValidRequest> LISTED = readList();
+  private static final List<ValidRequest> LISTED =
+      SharedRows.VALID_REQUESTS.lines().stream().map(ValidRequest::parse).toList();
 
   static ValidRequest of(Operation operation, OpenApiValidator description) {
     String path = operation.path().replace(Api.BASE, "");
@@ -92,17 +92,6 @@ record ValidRequest(
         headers,
         Objects.requireNonNullElse(parts.group(6), "").replace('\'', '"'),
         parts.group(7) == null ? 0 : Integer.parseInt(parts.group(7)));
-  }
-
-  private static List<ValidRequest> readList() {
-    try {
-      return Files.readAllLines(Path.of("src/test/resources/valid-requests.txt")).stream()
-          .filter(line -> !line.isBlank() && !line.startsWith("#"))
-          .map(ValidRequest::parse)
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private boolean isSameOperation(ValidRequest other) {

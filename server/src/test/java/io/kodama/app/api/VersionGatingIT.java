@@ -5,6 +5,7 @@ import static io.kodama.platform.version.Release.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kodama.SharedRows;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
@@ -21,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class VersionGatingIT {
 
   /** New writing routes whose effects the previous release handles correctly. */
-  private static final Set<String> SAFE_NEW_ROUTES =
-      Set.of("DELETE /admin/users/:user_id/passkeys/:passkey_id");
+  private static final Set<String> SAFE_NEW_ROUTES = SharedRows.UNGATED_ROUTES.map().keySet();
 
   @Test
   void shouldRejectAGatedRouteUntilAllProcessesAreUpgraded() {

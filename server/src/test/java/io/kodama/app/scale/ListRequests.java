@@ -1,6 +1,7 @@
 package io.kodama.app.scale;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.SharedRows;
 import io.kodama.docs.ApiSpecification;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,57 +31,7 @@ final class ListRequests {
    * The values of the parameters that are neither enums nor booleans, by name or by operation and
    * name. A filter has a common and a rare value.
    */
-  private static final Map<String, String> VALUES =
-      Map.ofEntries(
-          Map.entry("room_id", "1"),
-          Map.entry("user_id", "$me"),
-          Map.entry("seq", "1"),
-          Map.entry("group_id", "1"),
-          Map.entry("listener_id", "1"),
-          Map.entry("invite", "$invite"),
-          Map.entry("upload_id", "1"),
-          Map.entry("query", "account maria quigley"),
-          Map.entry("findUsers.room_id", "1&query=maria 1&query=account 2&query=account"),
-          Map.entry("listDirectory.query", "account maria quigley sales legal maria+sales"),
-          Map.entry("listRooms.query", "team"),
-          Map.entry("findChannels.query", "team quiz"),
-          Map.entry("listAllRooms.query", "team quiz"),
-          Map.entry("listGroups.query", "team quiz"),
-          Map.entry("listGroupsAsAdmin.query", "team quiz"),
-          Map.entry("ids", "1,2,3"),
-          Map.entry("q", "release"),
-          Map.entry("time_zone", "UTC"),
-          Map.entry("language", "en"),
-          Map.entry("getRoom.include", "threads"),
-          Map.entry("listMessages.include", "members,pins,events,authors"),
-          Map.entry("from_seq", "100"),
-          Map.entry("to_seq", "100"),
-          Map.entry("after_seq", "100"),
-          Map.entry("before_seq", "100"),
-          Map.entry("around_seq", "100"),
-          Map.entry("min_seq", "100"),
-          Map.entry("thread_seq", "1"),
-          Map.entry("after_rev", "4"),
-          Map.entry("from_time", "$earlier"),
-          Map.entry("reaction", "yes"),
-          Map.entry("option", "0"),
-          Map.entry("listVoters.seq", "2"),
-          Map.entry("listReaders.seq", "3"),
-          Map.entry("listUserDeliveries.seq", "5&room_id=1"),
-          Map.entry("ranges", "1.0.100 1.1.100"),
-          Map.entry("messages", "1.5,2.1"),
-          Map.entry("tab_id", "tab"),
-          Map.entry("device_id", "laptop"),
-          Map.entry("days", "30"),
-          Map.entry("after", "$earlier"),
-          Map.entry("active_since", "$earlier $recently"),
-          Map.entry("inactive_since", "$earlier"),
-          Map.entry("listAudit.user_id", "$me 77"),
-          Map.entry("listAudit.room_id", "1 78"),
-          Map.entry("action", "signed_in settings_changed"),
-          Map.entry("exclude", "signed_in"),
-          Map.entry("since", "$earlier $recently"),
-          Map.entry("until", "$earlier"));
+  private static final Map<String, String> VALUES = SharedRows.LIST_PARAMETERS.map();
 
   private ListRequests() {}
 
@@ -165,7 +116,8 @@ final class ListRequests {
     }
     String values = VALUES.getOrDefault(operation + "." + name, VALUES.get(name));
     if (values == null) {
-      throw new AssertionError("add a value of " + operation + "." + name + " to ListRequests");
+      throw new AssertionError(
+          "add " + operation + "." + name + " to `list_parameters` in shared-tests.yaml");
     }
     return List.of(values.split(" "));
   }

@@ -1,8 +1,8 @@
 package io.kodama.app.scale;
 
-import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.SharedRows;
 import io.kodama.app.scale.CountingDatabase.Reads;
 import io.kodama.app.scale.ListRequests.Request;
 import io.kodama.app.scale.Organization.Measurement;
@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Calls every list operation in two organizations, one ten times as large as the other, and logs
@@ -42,68 +43,16 @@ class ListScaleIT {
   private static final long PASS_BUFFERS = 3_000L * ACCOUNTS / 50_000 + 100;
 
   /** The requests that may make one pass, as patterns of their names, with the reason. */
-  private static final Map<String, String> PASSES =
-      Map.of(
-          "me /admin/users\\?.*(?<! page 2)",
-          "the first page has the exact number of matches",
-          "me /admin/users\\?.*(two_factor|source|last_seen|active_since).*",
-          "these values are derived from several tables",
-          "me /admin/users\\?.*(query=|role=|status=deactivated).*",
-          "sorts the matches of a filter that has no index in this order",
-          "me /admin/rooms\\?sort=largest&(query=team|state=archived|state=ownerless).*",
-          "sorts the matches by a value of another table",
-          "\\w+ /(users|directory)\\?.*query=(account|maria|legal)(\\+sales)?",
-          "ranks the matches, which grow with the organization",
-          "\\w+ /rooms/1/messages/3/readers.*",
-          "has an exact total, and an index on read markers would slow down every read",
-          "me /admin/rooms/1/successors\\?query=maria",
-          "loads the matches, which grow with the organization",
-          "me /users/me/groups",
-          "has the exact size of the group of all users",
-          "me /admin/audit\\?until=.*",
-          "finds the highest number in the range, because numbers need not follow the clock",
-          "me /admin/usage.*",
-          "records the activity of all users before it responds");
+  private static final Map<String, String> PASSES = SharedRows.LIST_PASSES.map();
 
   /** One pass over the sessions, and one over the users, who all match this query. */
   private static final String TWO_PASSES = "me /admin/users\\?sort=last_seen&query=account.*";
 
   /** The operations that return no items here, with the reason. */
-  private static final Map<String, String> EMPTY =
-      Map.of(
-          "getServer",
-          "a setting",
-          "getSettings",
-          "a setting",
-          "getCallRelay",
-          "a setting",
-          "getUserProfile",
-          "one user, whose array names the synced fields",
-          "listProviders",
-          "a setting",
-          "getHealthProblems",
-          "one row per process and kind of problem",
-          "getUploadedFile",
-          "one file, whose array has the sizes of its thumbnails",
-          "listProfileChanges",
-          "only the changes since the previous call, from an index");
+  private static final Map<String, String> EMPTY = SharedRows.EMPTY_LISTS.map();
 
   /** The tables that lists read and that do not grow here, with the reason. */
-  private static final Map<String, String> FIXED_TABLES =
-      Map.ofEntries(
-          entry("installation", "settings"),
-          entry("runtime_settings", "settings"),
-          entry("team_settings", "settings"),
-          entry("default_channels", "at most 20"),
-          entry("usage_days", "at most 400"),
-          entry("health_findings", "one row per process and kind of problem"),
-          entry("audit_log_queue", "a queue"),
-          entry("change_log", "a queue"),
-          entry("file_moves", "a queue"),
-          entry("outdated_threads", "a queue"),
-          entry("uploads", "unfinished uploads, read by primary key"),
-          entry("imported_messages", "only after an import, read by primary key"),
-          entry("remote_authors", "only with an external message store"));
+  private static final Map<String, String> FIXED_TABLES = SharedRows.FIXED_TABLES.map();
 
   private record Comparison(String operation, String name, Measurement small, Measurement large) {
 
@@ -212,7 +161,9 @@ class ListScaleIT {
         .filter(each -> each.small().items() > 0 && each.large().items() > 0)
         .forEach(each -> empty.remove(each.operation()));
 
-    assertThat(empty).as("fill the list in organization.sql").isEqualTo(EMPTY.keySet());
+    assertThat(empty)
+        .as("fill the list in the feature's organization.sql")
+        .isEqualTo(EMPTY.keySet());
   }
 
   @Test
@@ -223,12 +174,18 @@ class ListScaleIT {
             .filter(table -> large.countRows(table) <= 5 * small.countRows(table))
             .collect(Collectors.toCollection(TreeSet::new));
 
-    assertThat(fixed).as("fill the table in organization.sql").isSubsetOf(FIXED_TABLES.keySet());
+    assertThat(fixed)
+        .as("fill the table in the feature's organization.sql")
+        .isSubsetOf(FIXED_TABLES.keySet());
+  }
+
+  static Stream<Object[]> listOrders() {
+    return SharedRows.LIST_ORDERS.lines().stream().map(row -> row.split(" [|] ", 4));
   }
 
   /** These lists choose between several indexes, which only a filled database exercises. */
   @ParameterizedTest
-  @CsvFileSource(resources = "/db/list-orders.txt", delimiter = '|', quoteCharacter = '"')
+  @MethodSource("listOrders")
   void shouldPageLikeAPlainQuery(String target, String list, String field, String query) {
     Request request =
         new Request(list, target, 0).with("limit=" + (list.equals("entries") ? 90 : 45));

@@ -3,6 +3,7 @@ package io.kodama.app.scale;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kodama.SharedRows;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
@@ -20,7 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A server whose database is filled by {@code organization.sql}. */
+/**
+ * A server whose database is filled by the {@code organization.sql} of the core and of each
+ * feature.
+ */
 final class Organization {
 
   /** A response, and what it read by table. */
@@ -35,6 +39,10 @@ final class Organization {
   }
 
   private static final Path SCRIPT = Path.of("src/test/resources/db/organization.sql");
+
+  /** Runs with triggers, so that the search index finds the messages. */
+  private static final String INDEX_MESSAGES =
+      "SET LOCAL session_replication_role = origin; UPDATE rooms SET last_seq = last_seq WHERE room_id = 1";
 
   /** Autovacuum analyzes a table only after this many rows have changed. */
   private static final int ANALYZE_THRESHOLD = 50;
@@ -75,7 +83,11 @@ final class Organization {
 
   private void load() {
     try {
-      execute(expand(Files.readString(SCRIPT)));
+      StringBuilder script = new StringBuilder(Files.readString(SCRIPT));
+      for (Path file : SharedRows.files("organization.sql")) {
+        script.append(Files.readString(file));
+      }
+      execute(expand(script + INDEX_MESSAGES));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
