@@ -43,8 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("system")
 class ErasureIT {
 
-  static final String API_KEY = "the.key.of-the-erasure-test";
-
   /** Only a cluster or Cassandra fills these tables. */
   private static final List<String> CLUSTER_TABLES =
       List.of("job_leases", "queued_forwards", "bot_socket_calls", "remote_authors");
@@ -66,7 +64,9 @@ class ErasureIT {
   void start(@TempDir Path settingsFolder) throws Exception {
     services = new ExternalServices();
     Map<String, String> settings = services.settings(Release.latest());
-    settings.putAll(Map.of("files.removed-ttl", "0s", "api-key", API_KEY, "auth.access-ttl", "1d"));
+    settings.putAll(
+        Map.of(
+            "files.removed-ttl", "0s", "api-key", MarkerScenario.API_KEY, "auth.access-ttl", "1d"));
     // Identity providers can be declared in a file, but not as flags.
     Path file = settingsFolder.resolve("kodama.yaml");
     new ObjectMapper().writeValue(file.toFile(), settings);
@@ -263,7 +263,7 @@ class ErasureIT {
     assertThat(
             TableLifecycle.tables(
                 table -> !table.erasure().is("none") && !used.contains(table.table())))
-        .as("tables with user data that MarkerScenario does not fill")
+        .as("tables with user data that no MarkerStep fills")
         .isEmpty();
   }
 

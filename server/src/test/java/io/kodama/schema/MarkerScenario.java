@@ -3,31 +3,23 @@ package io.kodama.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
-import io.kodama.client.frame.ServerFrame;
-import io.kodama.client.raw.RawConnection;
-import io.kodama.feature.signin.passkey.FakeAuthenticator;
-import io.kodama.feature.signin.twofactor.AuthenticatorApp;
-import io.kodama.feature.slack.api.SlackIds;
-import io.kodama.model.UserId;
+import io.kodama.SharedRows;
 import io.kodama.releases.ExternalServices;
-import io.kodama.releases.PlainApiClient;
-import io.kodama.releases.PlainApiClient.Response;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.imageio.ImageIO;
 
 /**
- * Uses every feature with a marker word in every text. {@link ErasureIT} names each table that is
- * missing here.
+ * Writes messages and a profile with a marker word in every text, and runs each feature's {@link
+ * MarkerStep}. {@link ErasureIT} names each table that stays empty.
  */
-record MarkerScenario(
+public record MarkerScenario(
     ScenarioUser admin,
     ScenarioUser user,
     String room,
@@ -35,12 +27,13 @@ record MarkerScenario(
     ExternalServices services,
     Catalog catalog) {
 
-  private static final String PROOF = "{'password':'" + ScenarioUser.PASSWORD + "'}";
+  /** The configured API key of the server. */
+  public static final String API_KEY = "the.key.of-the-erasure-test";
 
   private static final AtomicInteger WORDS = new AtomicInteger(1000);
 
   /** Returns the marker with a new number, so that one text cannot stand in for another. */
-  String word() {
+  public String word() {
     return marker + WORDS.incrementAndGet();
   }
 
@@ -107,15 +100,10 @@ record MarkerScenario(
   /** Uses all other features, and creates one more marked account of each kind. */
   void useAccount() throws Exception {
     editProfile();
-    addSignInMethods();
-    authorizeAssistant();
-    invite();
     takePart();
-    call();
-    addIntegrations();
-    provisionAccounts();
-    queueNotifications();
-    admin.call("GET /admin/usage");
+    for (MarkerStep step : SharedRows.implementations(MarkerStep.class).toList()) {
+      step.run(this);
+    }
   }
 
   private void editProfile() throws IOException {
@@ -141,117 +129,7 @@ record MarkerScenario(
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     ImageIO.write(new BufferedImage(64, 64, BufferedImage.TYPE_INT_RGB), "png", png);
     user.upload("PUT /users/me/picture", png.toByteArray());
-    user.upload("PUT /emoji/square", png.toByteArray());
-    user.call(
-        "PUT /users/me/sidebar",
-        "{'rev':0,'favorites':[],'sections':[{'name':'%s','room_ids':['%s'],'collapsed':false}]}",
-        word(),
-        room);
-    user.call(
-        "PUT /drafts",
-        "{'room_id':'%1$s','rev':0,'content':'%2$s','device_id':'%2$s','write_seq':1}",
-        room,
-        word());
     user.call("PUT /sync", "{'device_id':'%s','cursors':{'%s':1}}", marker, room);
-    user.call("PUT /devices/" + marker + "/push", "{'kind':'log'}");
-    user.call("PUT /users/me/notifications", "{'level':'all'}");
-    user.call("PUT /rooms/" + room + "/notifications", "{'level':'all'}");
-    user.call("PUT /users/me/notifications/keywords", "{'keywords':['%s']}", word());
-    user.call("PATCH /users/me/notifications/email", "{'language':'ja'}");
-    user.call("PUT /users/me/locale", "{'language':'ja','time_zone':'Asia/Tokyo'}");
-  }
-
-  private void addSignInMethods() {
-    user.api()
-        .call(
-            "POST",
-            "/auth/login",
-            null,
-            Map.of("username", marker, "password", "a mistyped password"));
-    user.call(
-        "POST /auth/identities",
-        "{'identity':'%s','password':'%s'}",
-        services.identity(user.api(), marker),
-        ScenarioUser.PASSWORD);
-    admin.call(
-        "POST /admin/users/" + user.id() + "/identities",
-        "{'provider_id':'company','subject':'other %s'}",
-        marker);
-    admin.call("POST /admin/tokens", "{'user_ids':['%s'],'expires_in':86400}", user.id());
-    Response options = user.call("POST /auth/passkeys/new", PROOF);
-    String credential =
-        new FakeAuthenticator()
-            .createCredential(options.text("options"), ExternalServices.PUBLIC_URL);
-    user.api()
-        .call(
-            "POST",
-            "/auth/passkeys",
-            user.token(),
-            Map.of("ticket", options.text("ticket"), "credential", credential))
-        .requireSuccess();
-    user.call("POST /auth/qr-code", PROOF);
-    Response setup = user.call("POST /auth/two-factor", PROOF);
-    user.call(
-        "PUT /auth/two-factor",
-        "{'ticket':'%s','code':'%s'}",
-        setup.text("ticket"),
-        new AuthenticatorApp(setup.text("secret")).code(Instant.now(), 0));
-  }
-
-  /** The challenge and the verifier are the example of RFC 7636. */
-  private void authorizeAssistant() {
-    user.call("POST /auth/assistants", "{'name':'%s'}", word());
-    String redirect = services.receiver("/callback");
-    String client =
-        "redirect_uri=%s&client_id=%s"
-            .formatted(
-                redirect,
-                user.call(
-                        "POST /oauth/register",
-                        "{'client_name':'Assistant','redirect_uris':['%s'],'token_endpoint_auth_method':'none'}",
-                        redirect)
-                    .text("client_id"));
-    String page =
-        user.api()
-            .call(
-                "GET",
-                "/oauth/authorize?response_type=code&code_challenge_method=S256&code_challenge=E9Melhoa2OwvFrEMTJguCHaoeK1t8URWbuGJSstw-cM&"
-                    + client,
-                null,
-                null)
-            .headers()
-            .firstValue("Location")
-            .orElseThrow();
-    String code =
-        user.call(page.replaceFirst(".*/authorize/", "POST /auth/consents/"), "{'scope':'write'}")
-            .text("redirect_url")
-            .replaceFirst(".*[?&]code=([^&]+).*", "$1");
-    String form =
-        "grant_type=authorization_code&code_verifier=dBjftJeZ4CVP-mB92K27uhbUJU1p1r_wW1gFWFOEjXk&code="
-            + code
-            + "&"
-            + client;
-    user.api()
-        .send(
-            "POST",
-            "/oauth/token",
-            null,
-            form.getBytes(UTF_8),
-            Map.of("Content-Type", "application/x-www-form-urlencoded"))
-        .requireSuccess();
-  }
-
-  private void invite() {
-    services.stopMail();
-    user.call(
-        "PUT /users/me/email",
-        "{'email':'%s@new.example.com','password':'%s'}",
-        marker,
-        ScenarioUser.PASSWORD);
-    admin.call("POST /invites/emails", "{'emails':['%s@scim.example.com']}", marker);
-    user.call("POST /invites/emails", "{'emails':['friend@example.com']}");
-    user.api().call("POST", "/auth/forgotten", null, Map.of("name", marker)).requireSuccess();
-    awaitRow("letters WHERE kind = 'reset' AND user_id = " + user.id());
   }
 
   /** Treats the first thread as long and large, which would take 32 replies and 17 followers. */
@@ -289,106 +167,9 @@ record MarkerScenario(
     user.call("PUT " + admin.post(other, "'content':'Rules','confirm':true") + "/confirmation");
     admin.call("PUT /rooms/" + other + "/bans/" + user.id(), "{}");
     admin.call("PATCH /rooms/" + other, "{'name':'Renamed'}");
-    String group =
-        admin
-            .call("POST /admin/groups", "{'handle':'team','name':'Team','room_ids':['%s']}", room)
-            .text("group_id");
-    admin.call("PUT /admin/groups/" + group + "/members/" + user.id());
-    awaitRow("group_room_grants");
-    ScenarioUser stranger = ScenarioUser.register(user.api(), "stranger");
-    user.call("PUT /blocks/" + stranger.id());
-    stranger.call("PUT /blocks/" + user.id());
   }
 
-  private void call() throws Exception {
-    try (RawConnection connection = RawConnection.open(user.api().server())) {
-      connection.sendText(
-          "{'type':'hello','token':'%s','device_id':'%s','features':['calls']}"
-              .formatted(user.token(), marker)
-              .replace('\'', '"'));
-      String session =
-          connection.await(ServerFrame.Welcome.class, Duration.ofMinutes(1)).sessionId();
-      String call = "POST /rooms/" + user.createRoom(admin) + "/call";
-      user.call(call, "{'session_id':'%s'}", session);
-      user.call(call + "/leave", "{'session_id':'%s'}", session);
-      awaitRow("message_changes WHERE extras -> 'call' IS NOT NULL");
-    }
-  }
-
-  private void addIntegrations() {
-    String own = user.createRoom(admin);
-    String path = "/rooms/" + own;
-    user.call("POST " + path + "/outgoing-webhooks", "{'url':'%s'}", services.receiver("/events"));
-    String webhook =
-        PlainApiClient.path(user.call("POST " + path + "/webhooks", "{'name':'CI'}").text("url"));
-    user.api()
-        .call("POST", webhook, null, Map.of("text", marker, "username", "hook " + marker))
-        .requireSuccess();
-    Response created =
-        admin.call(
-            "POST /admin/bots",
-            "{'username':'bot-%1$s','display_name':'%1$s','protocol':'slack','rights':['read','write','rooms'],'commands':[{'name':'%1$s'}]}",
-            marker);
-    ScenarioUser bot = new ScenarioUser(user.api(), created.text("user_id"), created.text("token"));
-    user.call("PUT " + path + "/members/" + bot.id(), "{'role':'member'}");
-    bot.post(own, "'content':'Deploy?','buttons':[{'id':'yes','label':'%s'}]", word());
-    bot.call("POST /slack/api/dialog.open", "{}");
-    bot.call(
-        "POST /slack/api/views.publish",
-        "{'user_id':'%s','view':{'type':'home','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}}",
-        SlackIds.user(UserId.parse(user.id()).orElseThrow()),
-        marker);
-    String channel =
-        bot.call("POST /slack/api/conversations.create", "{'name':'alerts'}")
-            .body()
-            .requiredAt("/channel/id")
-            .asText();
-    String image =
-        "{'type':'image','alt_text':'Chart','image_url':'%s'}"
-            .formatted(services.receiver("/chart"));
-    String ts =
-        bot.call(
-                "POST /slack/api/chat.postMessage",
-                "{'channel':'%s','blocks':[%s]}",
-                channel,
-                image)
-            .text("ts");
-    bot.call(
-            "POST /slack/api/chat.scheduleMessage",
-            "{'channel':'%s','post_at':%d,'text':'Later','blocks':[{'type':'divider','block_id':'%s'}]}",
-            channel,
-            tomorrow().getEpochSecond(),
-            word())
-        .text("scheduled_message_id");
-    bot.call(
-        "POST /slack/api/agents.sessions.rename",
-        "{'channel_id':'%s','thread_ts':'%s','title':'%s'}",
-        channel,
-        ts,
-        word());
-    bot.call(
-        "POST /slack/api/chat.postMessage",
-        "{'channel':'%s','blocks':[{'type':'section','text':{'type':'mrkdwn','text':'%s'}}]}",
-        channel,
-        word());
-  }
-
-  private void provisionAccounts() throws Exception {
-    admin.call("PATCH /admin/users/" + user.id(), "{'data':{'plan':'%s'}}", word());
-    admin.call(
-        "POST /admin/users", "{'users':[{'username':'crm-%1$s','external_id':'%1$s'}]}", marker);
-    new ScenarioUser(admin.api(), "", ErasureIT.API_KEY)
-        .call(
-            "POST /scim/v2/Users",
-            "{'schemas':['urn:ietf:params:scim:schemas:core:2.0:User'],'userName':'%1$s@scim.example.com','externalId':'%1$s','emails':[{'value':'%1$s@scim.example.com'}]}",
-            marker);
-    services.addDirectoryUser("ldap-" + marker);
-    admin.call("POST /admin/ldap/sync", "{'dry_run':false}");
-    awaitRow("ldap_sync WHERE last_sync::jsonb ->> 'state' = 'done'");
-    importAccount();
-  }
-
-  void importAccount() {
+  public void importAccount() {
     String file =
         """
         {"type":"version","version":1}
@@ -406,24 +187,16 @@ record MarkerScenario(
                 .text("import_id"));
   }
 
-  /** Only jobs write these rows, at times that a test cannot choose. */
-  private void queueNotifications() {
-    catalog.execute(
-        """
-        INSERT INTO push_notices (user_id, room_id, device_id, newest_seq, since, due_at) VALUES (%1$s, %2$s, 'old %3$s', 1, now(), '%4$s');
-        INSERT INTO push_log VALUES (%1$s, %2$s, 'old %3$s', '[]', now());
-        INSERT INTO direct_pushes (user_id, device_id, created_at, due_at) VALUES (%1$s, '%3$s', now(), '%4$s');
-        INSERT INTO missed_messages (user_id, room_id, after_seq, to_seq, not_before, due_at) VALUES (%1$s, %2$s, 0, 1, now(), '%4$s');
-        INSERT INTO health_notifications (user_id, is_email, subject, body, is_disk_full, created_at, due_at)
-        VALUES (%1$s, true, '', '', false, now(), '%4$s')"""
-            .formatted(user.id(), room, marker, tomorrow()));
+  public void execute(String sql) {
+    catalog.execute(sql);
   }
 
-  private void awaitRow(String from) {
+  /** Waits until a table, with an optional {@code WHERE} clause, has a row. */
+  public void awaitRow(String from) {
     await(from).until(() -> !catalog.rows("SELECT FROM " + from).isEmpty());
   }
 
-  private static Instant tomorrow() {
+  public static Instant tomorrow() {
     return Instant.now().plus(Duration.ofDays(1));
   }
 }

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A user whose requests must succeed. JSON bodies use single quotes and {@code %s} placeholders.
  */
-record ScenarioUser(PlainApiClient api, String id, String token) {
+public record ScenarioUser(PlainApiClient api, String id, String token) {
 
-  static final String PASSWORD = "correct horse battery";
+  public static final String PASSWORD = "correct horse battery";
 
-  static ScenarioUser register(PlainApiClient api, String name) {
+  public static ScenarioUser register(PlainApiClient api, String name) {
     Response session =
         api.call(
             "POST",
@@ -35,16 +35,16 @@ record ScenarioUser(PlainApiClient api, String id, String token) {
   }
 
   /** Sends a request such as {@code PUT /blocks/7}. */
-  Response call(String request) {
+  public Response call(String request) {
     return send(request, null, Map.of());
   }
 
   @SuppressWarnings("AnnotateFormatMethod")
-  Response call(String request, String json, Object... values) {
+  public Response call(String request, String json, Object... values) {
     return send(request, json.formatted(values).replace('\'', '"').getBytes(UTF_8), Map.of());
   }
 
-  Response upload(String request, byte[] content) {
+  public Response upload(String request, byte[] content) {
     return send(request, content, Map.of("Content-Type", "application/octet-stream"));
   }
 
@@ -55,7 +55,7 @@ record ScenarioUser(PlainApiClient api, String id, String token) {
     return response;
   }
 
-  String createRoom(ScenarioUser member) {
+  public String createRoom(ScenarioUser member) {
     return call(
             "POST /rooms",
             "{'room_type':'channel','name':'%s','member_ids':['%s']}",
@@ -66,7 +66,7 @@ record ScenarioUser(PlainApiClient api, String id, String token) {
 
   /** Sends a message with these fields, and returns its path. */
   @SuppressWarnings("AnnotateFormatMethod")
-  String post(String room, String fields, Object... values) {
+  public String post(String room, String fields, Object... values) {
     String path = "/rooms/" + room;
     call(
         "POST " + path + "/messages",

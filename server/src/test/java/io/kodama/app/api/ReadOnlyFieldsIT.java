@@ -114,7 +114,7 @@ class ReadOnlyFieldsIT {
       Set<String> others = responseFields(operation.pointer());
       others.addAll(responseFields(operation.pointer().replaceFirst("\\w+$", "get")));
       others.removeAll(written);
-      String target = instance(path);
+      String target = others.isEmpty() ? path : instance(path);
       for (String field : others) {
         replies.put(
             operation.name() + " " + field,
