@@ -168,7 +168,7 @@ public final class Api {
   }
 
   private Endpoint guardFields(Endpoint endpoint) {
-    ReadOnlyFields fields = endpoint.readOnlyFields();
+    ReadOnlyFields fields = endpoint.readOnly();
     return fields == null
         ? endpoint
         : endpoint.checking(request -> fields.check(request, endpoint.path(), currentValues));

@@ -35,7 +35,7 @@ public final class CurrentValues {
 
   void add(Routes routes) {
     for (Endpoint endpoint : routes.endpoints()) {
-      ReadOnlyFields fields = endpoint.readOnlyFields();
+      ReadOnlyFields fields = endpoint.readOnly();
       Endpoint.Handler reader = fields == null ? null : fields.reader();
       if (reader != null) {
         readers.put(endpoint.path(), reader);

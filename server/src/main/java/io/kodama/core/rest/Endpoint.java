@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param deprecatedPath a former path of the operation that is still served, or null
  * @param audit null until it is declared. {@link Api} serves no endpoint without a declaration.
  * @param gate the feature that must be on, or null
+ * @param readOnly the fields that the operation does not write, or null
  */
 public record Endpoint(
     String method,
@@ -29,7 +30,7 @@ public record Endpoint(
     @Nullable String deprecatedPath,
     @Nullable AuditDeclaration audit,
     @Nullable GatedFeature gate,
-    @Nullable ReadOnlyFields readOnlyFields) {
+    @Nullable ReadOnlyFields readOnly) {
 
   /**
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
@@ -60,23 +61,26 @@ public record Endpoint(
   /** Returns a copy that is also served at a deprecated path with the same parameter names. */
   public Endpoint alsoAt(String deprecatedPath) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, readOnlyFields);
+        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, readOnly);
   }
 
   /** Returns a copy that declares every action that the handler can write to the audit log. */
   public Endpoint audited(AuditAction... actions) {
-    return declaring(AuditDeclaration.of(actions));
+    AuditDeclaration declared = AuditDeclaration.of(actions);
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, declared, gate, readOnly);
   }
 
   /** Returns a copy that declares why the handler writes nothing to the audit log. */
   public Endpoint notAudited(Exemption reason) {
-    return declaring(reason);
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, reason, gate, readOnly);
   }
 
   /** Returns a copy that rejects all requests until every process supports the feature. */
   public Endpoint gated(GatedFeature feature) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, audit, feature, readOnlyFields);
+        method, path, permission, maxBody, handler, deprecatedPath, audit, feature, readOnly);
   }
 
   /** Returns a copy that rejects a change of these fields, which are separated by spaces. */
@@ -91,29 +95,13 @@ public record Endpoint(
 
   /** Returns a copy whose handler runs after a check, which throws to reject the request. */
   Endpoint checking(Consumer<ApiRequest> check) {
-    return withHandler(
+    Handler checked =
         request -> {
           check.accept(request);
           return handler.handle(request);
-        });
-  }
-
-  private Endpoint withHandler(Handler other) {
+        };
     return new Endpoint(
-        method, path, permission, maxBody, other, deprecatedPath, audit, gate, readOnlyFields);
-  }
-
-  private Endpoint declaring(AuditDeclaration declaration) {
-    return new Endpoint(
-        method,
-        path,
-        permission,
-        maxBody,
-        handler,
-        deprecatedPath,
-        declaration,
-        gate,
-        readOnlyFields);
+        method, path, permission, maxBody, checked, deprecatedPath, audit, gate, readOnly);
   }
 
   /** Returns the method and the path, such as {@code POST /rooms}. */
@@ -134,15 +122,7 @@ public record Endpoint(
         : List.of(
             this,
             new Endpoint(
-                method,
-                deprecatedPath,
-                permission,
-                maxBody,
-                handler,
-                null,
-                audit,
-                gate,
-                readOnlyFields));
+                method, deprecatedPath, permission, maxBody, handler, null, audit, gate, readOnly));
   }
 
   /** Returns whether the handler streams the body, with no limit on the total duration. */

@@ -25,7 +25,9 @@ class IncludedPartsTest {
             Caller.ANONYMOUS, "", "", "", Map.of(), Map.of(), Buffer.buffer(), _ -> null, null);
     IncludedParts parts =
         new IncludedParts(
-            request, Map.of("list", new PartRegistry.Source(new Part("/", "list", "/list"), list)));
+            request,
+            Map.of(
+                "list", new PartRegistry.Source(new Part(Part.Host.ROOM, "list", "/list"), list)));
     String host =
         "{\"text\":\"" + "a🌸".repeat(10_000) + "\""; // Surrogate pairs span Jackson's buffers.
 
