@@ -27,6 +27,7 @@ class CoreRoutesTest {
   private static final Set<String> OWN_ROUTES =
       Set.of(
           "/api/v1",
+          "/api/v1/",
           "/openapi",
           "/admin/events",
           "/api/v1/pictures/",
@@ -45,6 +46,9 @@ class CoreRoutesTest {
           "/vote", "the kind of a stored response",
           "/confirmation", "the kind of a stored response",
           "/api/queues/", "RabbitMQ's management API",
+          "/api", "RabbitMQ's management API",
+          "/owner/user_id", "a JSON pointer",
+          "/bfnrt", "the escapes of JSON",
           "/nonexistent", "a file");
 
   @Test
@@ -63,7 +67,9 @@ class CoreRoutesTest {
     assertThat(found).containsKeys(OWN_ROUTES.toArray(String[]::new));
     found.keySet().removeAll(OWN_ROUTES);
     found.keySet().removeAll(OTHER_PATHS.keySet());
-    assertThat(found).as("Declare this on the feature's Endpoint instead").isEmpty();
+    assertThat(found)
+        .as("Declare this on the feature's Endpoint, or list a text that is no route here")
+        .isEmpty();
   }
 
   @Test
