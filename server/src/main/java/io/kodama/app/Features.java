@@ -3,9 +3,7 @@ package io.kodama.app;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.admin.AdminFeature;
-import io.kodama.feature.attachments.AttachmentSettings;
 import io.kodama.feature.attachments.AttachmentsFeature;
-import io.kodama.feature.calls.CallSettings;
 import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.compliance.ComplianceFeature;
 import io.kodama.feature.drafts.DraftsFeature;
@@ -14,21 +12,17 @@ import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.guests.GuestsFeature;
 import io.kodama.feature.health.HealthFeature;
-import io.kodama.feature.health.HealthSettings;
 import io.kodama.feature.importexport.ImportExportFeature;
 import io.kodama.feature.inbox.InboxFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
 import io.kodama.feature.ldap.LdapFeature;
 import io.kodama.feature.ldap.LdapSettings;
-import io.kodama.feature.linkpreviews.BlockImageSettings;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.mcp.McpFeature;
-import io.kodama.feature.mcp.McpSettings;
 import io.kodama.feature.mentions.MentionsFeature;
 import io.kodama.feature.moderation.ModerationFeature;
 import io.kodama.feature.notifications.NotificationsFeature;
-import io.kodama.feature.notifications.push.PushSettings;
 import io.kodama.feature.permissions.PermissionsFeature;
 import io.kodama.feature.pins.PinsFeature;
 import io.kodama.feature.polls.PollsFeature;
@@ -40,13 +34,10 @@ import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.scim.ScimFeature;
 import io.kodama.feature.scim.ScimSettings;
 import io.kodama.feature.search.SearchFeature;
-import io.kodama.feature.search.SearchSettings;
 import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.signin.oidc.OpenIdProviderSettings;
-import io.kodama.feature.signin.policy.SignInPolicySettings;
 import io.kodama.feature.slack.SlackFeature;
-import io.kodama.feature.streams.StreamSettings;
 import io.kodama.feature.streams.StreamsFeature;
 import io.kodama.feature.threads.ThreadsFeature;
 import io.kodama.feature.usage.UsageFeature;
@@ -59,22 +50,9 @@ import java.util.List;
 /** The list of all features. Each is listed after the features that it depends on. */
 public final class Features {
 
-  /** The settings of the features, which are loaded before any feature is created. */
+  /** The settings that follow those of {@link SettingsCatalog}. Add those of a new feature here. */
   static final List<SettingsSection> SETTINGS =
-      List.of(
-          AttachmentSettings.HEIF_DECODERS,
-          SearchSettings.GROUP,
-          AttachmentSettings.REMOVED_TTL,
-          HealthSettings.GROUP,
-          StreamSettings.GROUP,
-          BlockImageSettings.GROUP,
-          McpSettings.GROUP,
-          CallSettings.GROUP,
-          PushSettings.GROUP,
-          SignInPolicySettings.GROUP,
-          LdapSettings.GROUP,
-          ScimSettings.GROUP,
-          OpenIdProviderSettings.GROUP);
+      List.of(LdapSettings.GROUP, ScimSettings.GROUP, OpenIdProviderSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
   public static final List<GatedFeature> GATES = List.of();

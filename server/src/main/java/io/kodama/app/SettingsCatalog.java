@@ -11,6 +11,15 @@ import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.store.CassandraSettings;
 import io.kodama.core.uploads.UploadSettings;
 import io.kodama.core.worker.WorkerSettings;
+import io.kodama.feature.attachments.AttachmentSettings;
+import io.kodama.feature.calls.CallSettings;
+import io.kodama.feature.health.HealthSettings;
+import io.kodama.feature.linkpreviews.BlockImageSettings;
+import io.kodama.feature.mcp.McpSettings;
+import io.kodama.feature.notifications.push.PushSettings;
+import io.kodama.feature.search.SearchSettings;
+import io.kodama.feature.signin.policy.SignInPolicySettings;
+import io.kodama.feature.streams.StreamSettings;
 import io.kodama.platform.blob.s3.S3Settings;
 import io.kodama.platform.config.AuthSettings;
 import io.kodama.platform.config.ConfigSources;
@@ -31,18 +40,22 @@ import io.kodama.platform.tls.TrustSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All settings, in the order of the reference: the core's, then those of {@link Features}. */
+/** All settings, in the order of the reference. A feature adds its own to {@link Features}. */
 public final class SettingsCatalog {
 
   private static final List<SettingsSection> SECTIONS =
       Stream.concat(
               Stream.<SettingsSection>of(
                   ProcessSettings.SECTION,
+                  AttachmentSettings.HEIF_DECODERS,
+                  SearchSettings.GROUP,
+                  AttachmentSettings.REMOVED_TTL,
                   UploadSettings.GROUP,
                   BackendSettings.GROUP,
                   LogSettings.LEVEL,
                   LogSettings.AUDIT,
                   ProcessSettings.TELEMETRY,
+                  HealthSettings.GROUP,
                   BackupSettings.GROUP,
                   S3Settings.GROUP,
                   HttpSettings.SECTION,
@@ -56,10 +69,16 @@ public final class SettingsCatalog {
                   GatewaySettings.SECTION,
                   RebalanceSettings.GROUP,
                   LiveSettings.GROUP,
+                  StreamSettings.GROUP,
+                  BlockImageSettings.GROUP,
+                  McpSettings.GROUP,
+                  CallSettings.GROUP,
+                  PushSettings.GROUP,
                   OutboundSettings.ALLOWED_NETWORKS,
                   OutboundSettings.PROXY,
                   TrustSettings.GROUP,
                   AuthSettings.SECTION,
+                  SignInPolicySettings.GROUP,
                   ApiKeySettings.MAX_LIFETIME,
                   LimitSettings.SECTION,
                   MailSettings.GROUP,
