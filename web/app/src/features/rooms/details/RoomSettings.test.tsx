@@ -35,7 +35,7 @@ test.each([
   ["a guest in an archived group message", { archived: true, equalRights: true }, true],
   ["a member of an active group message", { equalRights: true }, false],
   ["a member of an archived room with an owner", { archived: true }, false],
-])("%s can neither archive nor unarchive it", (_, fields, guest) => {
+] as const)("%s can neither archive nor unarchive it", (_, fields, guest) => {
   show(fields, guest);
   expect(screen.queryByRole("button", { name: /^(Unarchive|Archive)/ })).toBeNull();
 });
