@@ -185,6 +185,13 @@ test("no folder has more than 40 source files", () => {
   );
 });
 
+test("`public` loads `embedded`, which imports nothing from it", () => {
+  const wrong = imports.filter(
+    ({ file, target }) => file.startsWith("embedded/") && /^(public\/|index)/.test(target),
+  );
+  expect(wrong).toEqual([]);
+});
+
 test("the packages leave the page's URL, history and title alone", () => {
   const page =
     /\bhistory\.(pushState|replaceState|back|go)\(|document\.title|location\.(pathname|hash|assign)/;

@@ -1,4 +1,4 @@
-import { useChat, useChatState } from "@kodama/chat";
+import { type Extensions, useChat, useChatState } from "@kodama/chat";
 import { CommandProvider } from "@kodama/chat/commands";
 import { Layers, MessageContexts } from "@kodama/chat/conversation";
 import { MessageDialogs } from "@kodama/chat/messages";
@@ -8,15 +8,19 @@ import { useT } from "@kodama/ui/i18n";
 import { useLoad } from "@kodama/ui/requests";
 import { Suspense, useEffect, useState } from "react";
 import { createPortal } from "react-dom";
-import type { ConversationProps } from "../public/Conversation";
-import { useKodama } from "../public/context";
-import { RoomView } from "./RoomView";
+import { RoomView, type RoomViewProps } from "./RoomView";
 import { useLayerOwner } from "./useLayerOwner";
 
 /** Only the commands of bots are available, and they do not navigate. */
 const NO_COMMANDS = { load: async () => [], navigate: () => undefined };
 
-export default function ConversationView({ roomId, externalId, ...rest }: ConversationProps) {
+interface Props extends Omit<RoomViewProps, "roomId"> {
+  readonly roomId?: string | undefined;
+  readonly externalId?: string | undefined;
+  readonly extensions: Extensions;
+}
+
+export default function ConversationView({ roomId, externalId, extensions, ...rest }: Props) {
   const t = useT();
   const found = useExternalRoom(roomId === undefined ? externalId : undefined);
   const shownId = roomId ?? found;
@@ -34,7 +38,7 @@ export default function ConversationView({ roomId, externalId, ...rest }: Conver
       portal,
     );
   return (
-    <MessageContexts extensions={useKodama().extensions}>
+    <MessageContexts extensions={extensions}>
       <CommandProvider {...NO_COMMANDS}>
         <div
           ref={setElement}

@@ -1,11 +1,12 @@
-import { ChatProvider } from "@kodama/chat";
+import { type Chat, ChatProvider } from "@kodama/chat";
 import { AvatarContext, Loading, PortalContext } from "@kodama/ui";
 import { directionOf, LanguageProvider, useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { type ReactNode, Suspense, useState } from "react";
-import { useKodama } from "../public/context";
-import { useConnection } from "../public/hooks";
 
 interface Props {
+  /** Present while the user is known and signed in. */
+  readonly chat: Chat | undefined;
+  readonly connection: "connecting" | "online" | "offline" | "signed_out";
   /** Whether to explain why the chat is unavailable. One component in a page is enough. */
   readonly showsStatus?: boolean;
   readonly children: ReactNode;
@@ -20,11 +21,9 @@ export function Frame(props: Props) {
   );
 }
 
-function TranslatedFrame({ showsStatus, children }: Props) {
+function TranslatedFrame({ chat, connection, showsStatus, children }: Props) {
   const t = useT();
   const language = useCurrentLanguage();
-  const { chat } = useKodama();
-  const connection = useConnection();
   const [portal, setPortal] = useState<HTMLElement | null>(null);
   const status = {
     connecting: !chat && t("embedded.connecting"),

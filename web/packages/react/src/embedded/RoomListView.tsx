@@ -4,12 +4,16 @@ import type { Room } from "@kodama/client";
 import { Avatar, cx, Loading } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import type { ReactNode } from "react";
-import { useRooms } from "../public/hooks";
-import type { RoomListProps } from "../public/RoomList";
 
-export default function RoomListView({ selected, onSelect, subtitle }: RoomListProps) {
+interface Props {
+  readonly rooms: readonly Room[];
+  readonly selected?: string | undefined;
+  readonly onSelect: (roomId: string) => void;
+  readonly subtitle?: ((room: Room) => ReactNode) | undefined;
+}
+
+export default function RoomListView({ rooms, selected, onSelect, subtitle }: Props) {
   const t = useT();
-  const rooms = useRooms();
   const isReady = useChatState(({ roomsStatus }) => roomsStatus === "ready");
   if (rooms.length === 0) {
     return isReady ? (

@@ -7,15 +7,16 @@ import { CoveredContext, NavigationContext, type RoomRoute } from "@kodama/ui/br
 import { useT } from "@kodama/ui/i18n";
 import { ArrowLeft } from "lucide-react";
 import { Suspense, use, useId, useRef, useState, useSyncExternalStore } from "react";
-import type { ConversationProps } from "../public/Conversation";
 import { roomNavigation } from "./roomNavigation";
 
+export interface RoomViewProps {
+  readonly roomId: string;
+  readonly onOpenRoom?: ((roomId: string) => void) | undefined;
+  readonly onBack?: (() => void) | undefined;
+}
+
 /** One room. An open thread covers it. */
-export function RoomView({
-  roomId,
-  onOpenRoom,
-  onBack,
-}: ConversationProps & { readonly roomId: string }) {
+export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
   const t = useT();
   const paneId = `kodama${useId()}`;
   const room = useChatState(({ rooms }) => rooms.get(roomId));

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react";
 import { useKodama } from "./context.js";
+import { useConnection } from "./hooks.js";
 
 export interface ConversationProps {
   /** The room to show. Without it and `externalId`, the component asks the user to select one. */
@@ -15,12 +16,13 @@ export interface ConversationProps {
 
 /** A room's messages, threads and composer. It fills the height of its parent. */
 export function Conversation({ className = "", ...props }: ConversationProps): ReactNode {
-  const { runtime } = useKodama();
+  const { runtime, chat, extensions } = useKodama();
+  const connection = useConnection();
   return (
     <div className={`kodama kodama-conversation ${className}`}>
       {runtime && (
-        <runtime.Frame showsStatus>
-          <runtime.ConversationView {...props} />
+        <runtime.Frame chat={chat} connection={connection} showsStatus>
+          <runtime.ConversationView {...props} extensions={extensions} />
         </runtime.Frame>
       )}
     </div>

@@ -1,6 +1,7 @@
 import type { Room } from "@kodama/client";
 import type { ReactNode } from "react";
 import { useKodama } from "./context.js";
+import { useConnection, useRooms } from "./hooks.js";
 
 export interface RoomListProps {
   /** The ID of the highlighted room. */
@@ -13,12 +14,14 @@ export interface RoomListProps {
 
 /** The user's rooms, most recently active first, with their last messages and unread counts. */
 export function RoomList({ className = "", ...props }: RoomListProps): ReactNode {
-  const { runtime } = useKodama();
+  const { runtime, chat } = useKodama();
+  const connection = useConnection();
+  const rooms = useRooms();
   return (
     <div className={`kodama kodama-room-list ${className}`}>
       {runtime && (
-        <runtime.Frame>
-          <runtime.RoomListView {...props} />
+        <runtime.Frame chat={chat} connection={connection}>
+          <runtime.RoomListView {...props} rooms={rooms} />
         </runtime.Frame>
       )}
     </div>
