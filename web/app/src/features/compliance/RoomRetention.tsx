@@ -30,7 +30,7 @@ export function RoomRetention({ room }: { readonly room: Room }) {
     );
   }
   const save = (days: number | undefined) =>
-    saving.enqueue(async () => loaded.set(await api.setRetention(room.roomId, days)));
+    saving.run(async () => loaded.set(await api.setRetention(room.roomId, days)));
   return (
     <div className="px-5 pt-3">
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}

@@ -73,8 +73,8 @@ export function FirstMessageComposer({
     setContent(next);
     drafts.storage.write("firstMessage", userId, next);
   };
-  const create = (then: (roomId: string) => void) =>
-    void creating.run(async () => then((await chat.rooms.direct(user)).roomId));
+  const create = (then: (roomId: string) => void, key?: string) =>
+    void creating.run(async () => then((await chat.rooms.direct(user)).roomId), key);
   const send = () => {
     if (isSendable) {
       create((created) => {
@@ -84,7 +84,7 @@ export function FirstMessageComposer({
           const typed = drafts.storage.read("firstMessage", userId);
           write(typed.replace(content, ""));
         }
-      });
+      }, "send");
     }
   };
   const attach = (files: readonly File[]) =>
@@ -121,9 +121,11 @@ export function FirstMessageComposer({
         afterSlot={
           <>
             <VoiceButton
-              onClick={() => create((created) => form.current && requestRecording(chat, created))}
+              onClick={() =>
+                create((created) => form.current && requestRecording(chat, created), "record")
+              }
             />
-            <SendButton disabled={!isSendable} />
+            <SendButton disabled={!isSendable || creating.isBusy("send")} />
           </>
         }
       />

@@ -3,14 +3,19 @@ import { useDates, useT } from "@kodama/ui/i18n";
 import { type LoadState, useAction, useLoad } from "@kodama/ui/requests";
 import { type ReactNode, useId } from "react";
 
+export interface ChangeButton {
+  readonly busy: boolean;
+  readonly onClick: () => void;
+}
+
 /** A list of integrations loaded from the server. */
 export interface Integrations<T> extends LoadState {
   /** Undefined until loaded. */
   readonly items: readonly T[] | undefined;
   /** The error of the last change. */
   readonly error: string | null;
-  /** Runs a change, then reloads the list. */
-  readonly change: (task: () => Promise<unknown>) => void;
+  /** Returns the properties of a button that runs a change and then reloads the list. */
+  readonly change: (key: string, task: () => Promise<unknown>) => ChangeButton;
   /** Appends a newly created item. */
   readonly added: (item: T) => void;
 }
@@ -19,8 +24,11 @@ export interface Integrations<T> extends LoadState {
 export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrations<T> {
   const loaded = useLoad(() => load(), [load]);
   const { value: items, reload, update } = loaded;
-  const { run, error } = useAction();
-  const change = (task: () => Promise<unknown>) => void run(() => task().then(reload));
+  const { run, isBusy, error } = useAction();
+  const change = (key: string, task: () => Promise<unknown>) => ({
+    busy: isBusy(key),
+    onClick: () => void run(() => task().then(reload), key),
+  });
   const added = (item: T) => (items ? update((before = []) => [...before, item]) : void reload());
   return { ...loaded, items, error, change, added };
 }
@@ -29,7 +37,7 @@ export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrati
 export function IntegrationItem({
   name,
   removeLabel,
-  onRemove,
+  remove,
   actionsSlot,
   children,
 }: {
@@ -39,10 +47,10 @@ export function IntegrationItem({
   | {
       /** The label of the remove button. */
       readonly removeLabel: string;
-      readonly onRemove: () => void;
+      readonly remove: ChangeButton;
       readonly actionsSlot?: never;
     }
-  | { readonly removeLabel?: never; readonly onRemove?: never; readonly actionsSlot: ReactNode }
+  | { readonly removeLabel?: never; readonly remove?: never; readonly actionsSlot: ReactNode }
 )) {
   const id = useId();
   return (
@@ -54,7 +62,7 @@ export function IntegrationItem({
         {children}
       </div>
       {actionsSlot ?? (
-        <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onRemove}>
+        <Button kind="quietDanger" size="small" aria-describedby={id} {...remove}>
           {removeLabel}
         </Button>
       )}

@@ -21,7 +21,7 @@ interface WebhookSectionProps<T> {
   readonly idOf: (webhook: T) => string;
   readonly nameOf: (webhook: T) => string;
   readonly AddDialog: (props: AddWebhookProps<T>) => ReactNode;
-  /** Renders the details of a webhook. `change` runs a request and then reloads the list. */
+  /** Renders the details of a webhook. */
   readonly children: (webhook: T, change: Integrations<T>["change"]) => ReactNode;
 }
 
@@ -56,7 +56,7 @@ export function WebhookSection<T>({
               key={idOf(webhook)}
               name={nameOf(webhook)}
               removeLabel={t("webhooks.delete")}
-              onRemove={() => change(() => remove(webhook))}
+              remove={change(`remove ${idOf(webhook)}`, () => remove(webhook))}
             >
               {children(webhook, change)}
             </IntegrationItem>

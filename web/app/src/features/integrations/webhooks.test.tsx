@@ -1,8 +1,9 @@
 import { member, room, showInChat } from "@kodama/chat/testing";
 import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
-import { screen, within } from "@testing-library/react";
+import { act, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
+import { deferred } from "../../../../testing/deferred";
 
 import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
@@ -96,4 +97,20 @@ test("a member sees that the room has outgoing webhooks", async () => {
   expect(await screen.findByText(/^2 outgoing webhooks send/)).toBeVisible();
   expect(screen.getByText(/^1 outgoing webhook is paused/)).toBeVisible();
   expect(screen.queryByRole("button")).toBeNull();
+});
+
+test("a double click deletes a webhook once, and another row's click is not lost", async () => {
+  const response = deferred();
+  const endWebhook = vi.fn(() => response.promise);
+  show({ webhooks: async () => [CI, { ...CI, webhookId: "9" }], endWebhook }, IncomingWebhooks);
+
+  for (const button of await screen.findAllByRole("button", { name: "Delete" })) {
+    await userEvent.dblClick(button);
+    expect(button).toHaveAttribute("aria-disabled", "true");
+  }
+  await act(async () => response.resolve());
+  expect(endWebhook.mock.calls).toEqual([
+    ["r1", "7"],
+    ["r1", "9"],
+  ]);
 });

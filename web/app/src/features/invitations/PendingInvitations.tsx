@@ -21,7 +21,7 @@ export function PendingInvitations() {
     void ending.run(async () => {
       await api.endInvite(inviteId);
       loaded.update((before) => before.filter((invite) => invite.inviteId !== inviteId));
-    });
+    }, inviteId);
   if (invites.length === 0 && loaded.failure == null) {
     return null;
   }
@@ -33,7 +33,11 @@ export function PendingInvitations() {
       <ul>
         {invites.map((invite) => (
           <li key={invite.inviteId} className="flex min-h-11 items-center gap-2">
-            <PendingInvitation invite={invite} onRevoke={() => end(invite.inviteId)} />
+            <PendingInvitation
+              invite={invite}
+              busy={ending.isBusy(invite.inviteId)}
+              onRevoke={() => end(invite.inviteId)}
+            />
           </li>
         ))}
       </ul>
@@ -43,9 +47,11 @@ export function PendingInvitations() {
 
 function PendingInvitation({
   invite,
+  busy,
   onRevoke,
 }: {
   readonly invite: Invite;
+  readonly busy: boolean;
   readonly onRevoke: () => void;
 }) {
   const t = useT();
@@ -80,7 +86,7 @@ function PendingInvitation({
           <span>{t("invite.left", { count: invite.usesLeft })}</span>
         )}
       </p>
-      <Button kind="quietDanger" size="small" aria-describedby={id} onClick={onRevoke}>
+      <Button kind="quietDanger" size="small" aria-describedby={id} busy={busy} onClick={onRevoke}>
         {t("invite.end")}
       </Button>
     </>

@@ -45,7 +45,7 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
                 key={assistantId}
                 name={name}
                 removeLabel={t("mcp.remove")}
-                onRemove={() => clients.change(() => api.removeMcpClient(assistantId))}
+                remove={clients.change(assistantId, () => api.removeMcpClient(assistantId))}
               >
                 {scope !== undefined && (
                   <p className="text-fine text-ink-soft wrap-anywhere">

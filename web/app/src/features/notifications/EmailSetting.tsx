@@ -22,7 +22,7 @@ export function EmailSetting() {
     void run(async () => {
       await api.changeEmailNotificationSettings({ enabled, language });
       loaded.set({ ...settings, enabled });
-    });
+    }, String(enabled));
   return (
     <>
       <Setting

@@ -15,27 +15,33 @@ export function KeywordSetting({ keywords }: { readonly keywords: readonly strin
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const [text, setText] = useState("");
-  const { save, busy, error } = useSettingsChange();
-  const replace = (next: readonly string[]) =>
-    save({ keywords: next }, (api) => api.setNotificationKeywords(next));
+  const { save, isBusy, error } = useSettingsChange();
+  const busy = isBusy("add");
+  const update = (key: string, edit: (saved: readonly string[]) => readonly string[]) =>
+    save(
+      key,
+      (known) => ({ keywords: edit(known?.keywords ?? []) }),
+      (api, change) => api.setNotificationKeywords(change.keywords),
+    );
 
   const typed = text
     .split(SEPARATOR)
     .map((word) => word.trim())
     .filter(Boolean);
-  const merged = [...new Set([...keywords, ...typed])];
+  const withTyped = (saved: readonly string[]) => [...new Set([...saved, ...typed])];
   const isInvalid =
-    merged.length > MAX_KEYWORDS || typed.some((word) => [...word].length > MAX_LENGTH);
+    withTyped(keywords).length > MAX_KEYWORDS ||
+    typed.some((word) => [...word].length > MAX_LENGTH);
   const add = async (event: FormEvent) => {
     event.preventDefault();
-    if (typed.length > 0 && !isInvalid && (await replace(merged))) {
+    if (typed.length > 0 && !isInvalid && (await update("add", withTyped))) {
       // The user may have continued typing during the request.
       setText((current) => (current.startsWith(text) ? current.slice(text.length) : current));
     }
   };
   const remove = (keyword: string) => {
     input.current?.focus(); // The button disappears.
-    void replace(keywords.filter((other) => other !== keyword));
+    void update(`remove ${keyword}`, (saved) => saved.filter((other) => other !== keyword));
   };
   const problem = isInvalid
     ? t("notify.keywords.limit", { max: MAX_KEYWORDS, length: MAX_LENGTH })

@@ -10,7 +10,11 @@ export function LargeChannelSetting({ level }: { readonly level: LargeChannelLev
   const { save, error } = useSettingsChange();
   const change = (isOn: boolean) => {
     const largeChannelLevel = isOn ? "all" : "mentions";
-    void save({ largeChannelLevel }, (api) => api.setLargeChannelLevel(largeChannelLevel));
+    void save(
+      largeChannelLevel,
+      () => ({ largeChannelLevel }) as const,
+      (api) => api.setLargeChannelLevel(largeChannelLevel),
+    );
   };
   return (
     <>

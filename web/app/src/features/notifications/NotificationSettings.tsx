@@ -4,6 +4,7 @@ import { Button, ErrorNotice, SegmentedControl, Setting, Switch, WeekdayPicker }
 import { type Sound, setPreferences, usePreferences } from "@kodama/ui/browser";
 import { useLanguage, useT } from "@kodama/ui/i18n";
 import { useAction, useLoad } from "@kodama/ui/requests";
+import { useRef } from "react";
 import { TestNotification } from "./diagnostics/TestNotification";
 import { EmailSetting } from "./EmailSetting";
 import { KeywordSetting } from "./KeywordSetting";
@@ -21,16 +22,27 @@ export default function NotificationSettings() {
   const { store, client } = chat;
   const settings = useChatState((state) => state.notificationSettings);
   const saving = useAction();
-  const save = (changed: Settings) =>
+  const saved = useRef(settings);
+  const latest = useRef(settings);
+  // A change is shown at once, so the next one includes it, even if its own request fails.
+  const save = (changed: Settings) => {
+    if (!saving.busy) {
+      saved.current = settings;
+    }
+    latest.current = changed;
+    store.setState({ notificationSettings: changed });
     void saving.run(async () => {
-      store.setState({ notificationSettings: changed });
       try {
         await client.api.setNotificationSettings(changed);
+        saved.current = changed;
       } catch (error) {
-        store.setState({ notificationSettings: settings });
+        if (latest.current === changed) {
+          store.setState({ notificationSettings: saved.current });
+        }
         throw error;
       }
     });
+  };
   return (
     <>
       <DeviceSettings />

@@ -23,14 +23,22 @@ export function PauseSetting() {
   const id = useId();
   const group = useRef<HTMLFieldSetElement>(null);
   const until = usePausedUntil();
-  const { save, error } = useSettingsChange();
-  const pause = (end: Date) => {
+  const { save, isBusy, error } = useSettingsChange();
+  const pause = (key: string, end: Date) => {
     const pausedUntil = end.toISOString();
-    void save({ pausedUntil }, (api) => api.pauseNotifications(pausedUntil));
+    void save(
+      key,
+      () => ({ pausedUntil }),
+      (api) => api.pauseNotifications(pausedUntil),
+    );
   };
   const resume = () => {
     group.current?.focus(); // The button disappears.
-    void save({ pausedUntil: undefined }, (api) => api.resumeNotifications());
+    void save(
+      "resume",
+      () => ({ pausedUntil: undefined }),
+      (api) => api.resumeNotifications(),
+    );
   };
   const time = until && (daysBetween(new Date(), until) ? dates.dateTime : dates.time)(until);
   return (
@@ -41,12 +49,16 @@ export function PauseSetting() {
       </p>
       <div className="mt-2 flex flex-wrap gap-2">
         {DURATIONS.map(([label, endAfter]) => (
-          <Button key={label} onClick={() => pause(endAfter(new Date()))}>
+          <Button
+            key={label}
+            busy={isBusy(label)}
+            onClick={() => pause(label, endAfter(new Date()))}
+          >
             {t(label)}
           </Button>
         ))}
         {until && (
-          <Button kind="primary" onClick={resume}>
+          <Button kind="primary" busy={isBusy("resume")} onClick={resume}>
             {t("notify.resume")}
           </Button>
         )}

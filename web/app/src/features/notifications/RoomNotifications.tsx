@@ -16,9 +16,9 @@ export default function RoomNotifications({ room }: { readonly room: Room }) {
   // The account's level applies unless the room overrides it.
 
   const general = useChatState((state) => defaultLevel(room, state.notificationSettings));
-  const { enqueue, error } = useAction();
+  const { run, error } = useAction();
   const save = (change: RoomNotificationSettings) =>
-    void enqueue(() => changeRoomSettings(chat, roomId, change));
+    void run(() => changeRoomSettings(chat, roomId, change));
 
   return (
     <section className="px-5 pb-3">

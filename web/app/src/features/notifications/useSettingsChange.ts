@@ -5,16 +5,19 @@ import { useAction } from "@kodama/ui/requests";
 /** Saves a part of the account's notification settings, and shows it once the server has it. */
 export function useSettingsChange() {
   const { client, store } = useChat();
-  const { run, busy, error } = useAction();
-  const save = (
-    change: Partial<NotificationSettings>,
-    request: (api: KodamaApi) => Promise<void>,
+  const { run, isBusy, error } = useAction();
+  /** `changeOf` gets the settings as they are after the earlier changes. */
+  const save = <Change extends Partial<NotificationSettings>>(
+    key: string,
+    changeOf: (known: NotificationSettings | null) => Change,
+    request: (api: KodamaApi, change: Change) => Promise<void>,
   ) =>
     run(async () => {
-      await request(client.api);
+      const change = changeOf(store.getState().notificationSettings);
+      await request(client.api, change);
       store.setState(({ notificationSettings: known }) => ({
         notificationSettings: known && { ...known, ...change },
       }));
-    });
-  return { save, busy, error };
+    }, key);
+  return { save, isBusy, error };
 }

@@ -119,7 +119,7 @@ export default function BrowseChannelsDialog({
                     <Button
                       {...LIST_ITEM}
                       kind={channel.joined ? "plain" : "primary"}
-                      disabled={opening.busy}
+                      busy={opening.busy}
                       aria-label={`${t(channel.joined ? "browse.open" : "browse.join")}: ${channel.name}`}
                       onClick={() => void open(channel)}
                       size="small"

@@ -143,7 +143,7 @@ function DirectDialog({ onClose }: { readonly onClose: () => void }) {
       const memberIds = others.map(({ userId }) => userId);
       const { roomId } = await chat.rooms.create({ roomType: "group", memberIds });
       navigate({ page: "room", roomId });
-    });
+    }, first.userId);
     if (done) {
       onClose();
     }
@@ -169,7 +169,7 @@ function DirectDialog({ onClose }: { readonly onClose: () => void }) {
       </DialogBody>
       <DialogActions>
         {users.length === 0 && (
-          <Button disabled={opening.busy} onClick={() => void open([chat.store.getState().self])}>
+          <Button busy={opening.busy} onClick={() => void open([chat.store.getState().self])}>
             {t("room.notes")}
           </Button>
         )}

@@ -52,7 +52,7 @@ export default function SharePage() {
         className="mb-2 h-11 w-full rounded-xl border border-edge bg-raise px-3.5 text-base placeholder:text-ink-faint"
       />
       {opening.error !== null && <ErrorNotice>{opening.error}</ErrorNotice>}
-      <ul>
+      <ul aria-busy={opening.busy} className="aria-busy:opacity-50">
         {destinations.map(({ key, title, room, user, open }) => (
           <li
             key={key}
@@ -60,7 +60,8 @@ export default function SharePage() {
               // Reuses the sidebar row, but intercepts the click to pass the share on.
               event.preventDefault();
               event.stopPropagation();
-              void opening.run(async () => choose((await open()).roomId));
+              // All rows have one key, because the share goes to one room.
+              void opening.run(async () => choose((await open()).roomId), "share");
             }}
           >
             {room ? (

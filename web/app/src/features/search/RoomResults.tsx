@@ -99,7 +99,8 @@ export function RoomResults({
       <Room room={room} open={false} how={how} />
     </li>
   );
-  const message = (user: User) => void opening.run(() => openDirect(chat, navigate, user, how));
+  const message = (user: User) =>
+    void opening.run(() => openDirect(chat, navigate, user, how), user.userId);
 
   return (
     <section

@@ -50,6 +50,7 @@ export default function EnrollmentForm({
       {enrolled ? (
         <RecoveryCodes
           codes={enrolled.recoveryCodes}
+          busy={busy}
           onSaved={() => void run(() => enter(enrolled.session))}
         />
       ) : setup ? (

@@ -128,7 +128,7 @@ export function StatusDialog({
         </DialogBody>
         <DialogActions>
           {present !== undefined && (
-            <Button kind="quiet" disabled={saving.busy} onClick={() => void put(true)}>
+            <Button kind="quiet" busy={saving.busy} onClick={() => void put(true)}>
               {t("status.clear")}
             </Button>
           )}

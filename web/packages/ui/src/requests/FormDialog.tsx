@@ -38,7 +38,8 @@ export function FormDialog({
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (isValid) {
-      void saving.run(async () => (await onSubmit()) !== false && onClose());
+      // Enter in a `MessageField` submits the form without a click on the busy button.
+      void saving.run(async () => (await onSubmit()) !== false && onClose(), "submit");
     }
   };
   return (

@@ -1,22 +1,52 @@
 import { act, renderHook } from "@testing-library/react";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { deferred } from "../../../../testing/deferred";
 import { useAction } from "./useAction";
 
-test("during a task, run drops another one, and enqueue runs them afterwards in order", async () => {
+test("runs tasks one at a time and in order, and is busy until the last has ended", async () => {
   const { result } = renderHook(() => useAction());
-  const { run, enqueue } = result.current;
-  const steps: string[] = [];
-  const task = (name: string) => async () => {
-    steps.push(`start ${name}`);
-    await Promise.resolve();
-    steps.push(`end ${name}`);
-  };
+  const [first, second] = [deferred(), deferred()];
+  const next = vi.fn(() => second.promise);
+
+  act(() => {
+    void result.current.run(() => first.promise);
+    void result.current.run(next);
+  });
+  expect(next).not.toHaveBeenCalled();
+  await act(async () => first.resolve());
+  expect(next).toHaveBeenCalledOnce();
+  expect(result.current.busy).toBe(true);
+  await act(async () => second.resolve());
+  expect(result.current.busy).toBe(false);
+});
+
+test("a call with the key of an unfinished task gets the outcome of that task", async () => {
+  const { result } = renderHook(() => useAction());
+  const { run } = result.current;
+  const response = deferred();
+  const task = vi.fn(() => response.promise);
+  const outcomes: Promise<boolean>[] = [];
+
+  act(() => void outcomes.push(run(task, "a"), run(task, "b"), run(task, "a"), run(task, "b")));
+  expect(["a", "b", "c"].map(result.current.isBusy)).toEqual([true, true, false]);
+  await act(async () => response.resolve());
+  expect(await Promise.all(outcomes)).toEqual([true, true, true, true]);
+  expect(task).toHaveBeenCalledTimes(2);
+
+  await act(() => run(task, "a"));
+  expect(task).toHaveBeenCalledTimes(3);
+});
+
+test("a waiting task runs after a failure, and does not hide its error", async () => {
+  const { result } = renderHook(() => useAction(String));
+  const { run } = result.current;
 
   const outcomes = await act(() =>
-    Promise.all([run(task("a")), run(task("b")), enqueue(task("c")), enqueue(task("d"))]),
+    Promise.all([run(() => Promise.reject("refused")), run(async () => undefined)]),
   );
+  expect(outcomes).toEqual([false, true]);
+  expect(result.current.error).toBe("refused");
 
-  expect(outcomes).toEqual([true, false, true, true]);
-  expect(steps).toEqual(["start a", "end a", "start c", "end c", "start d", "end d"]);
-  expect(result.current.busy).toBe(false);
+  await act(() => run(async () => undefined));
+  expect(result.current.error).toBeNull();
 });

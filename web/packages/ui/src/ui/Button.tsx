@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from "react";
+import type { ComponentProps, MouseEvent, ReactNode } from "react";
 import { cx } from "./classes";
 
 type Kind = "primary" | "plain" | "quiet" | "danger" | "quietDanger";
@@ -26,13 +26,20 @@ export function buttonClass(kind: Kind, size: keyof typeof SIZES): string {
   );
 }
 
-/** A text button. It is disabled while `busy`. */
+/** Also cancels the form submission that a click on the button or Enter in a field would cause. */
+function ignoreClick(event: MouseEvent): void {
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const BUSY = { "aria-busy": true, "aria-disabled": true, onClick: ignoreClick } as const;
+
+/** A text button. While `busy`, it is dimmed and ignores clicks, but keeps the focus. */
 export function Button({
   kind = "plain",
   size = "medium",
   busy = false,
   className,
-  disabled,
   children,
   ...rest
 }: ComponentProps<"button"> & {
@@ -43,10 +50,9 @@ export function Button({
   return (
     <button
       type="button"
-      aria-busy={busy || undefined}
       {...rest}
-      disabled={disabled === true || busy}
-      className={cx(buttonClass(kind, size), className)}
+      {...(busy && BUSY)}
+      className={cx(buttonClass(kind, size), busy && "cursor-not-allowed opacity-50", className)}
     >
       {children}
     </button>

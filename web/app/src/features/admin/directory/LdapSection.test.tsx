@@ -24,7 +24,7 @@ test("polls only while a sync runs, also after a failed request", async () => {
     .mockRejectedValueOnce(new Error("offline"))
     .mockResolvedValue({ configured: true, lastSync: STOPPED });
   await act(async () => showInChat(<LdapSection />, { admin: { ldap: { status } } }));
-  expect(screen.getByRole("button", { name: "Sync now" })).toBeDisabled();
+  expect(screen.getByRole("button", { name: "Sync now" })).toHaveAttribute("aria-disabled", "true");
   expect(screen.queryByRole("button", { name: "Force sync" })).toBeNull();
   for (let round = 0; round < 4; round++) {
     await act(() => vi.advanceTimersByTimeAsync(60_000));

@@ -56,7 +56,7 @@ export function AdminRoomRow({
           ) : (
             <MenuItem
               icon={<ArchiveRestore size={16} aria-hidden="true" />}
-              onSelect={() => void restoring.run(() => change({ archived: false }))}
+              onSelect={() => void restoring.run(() => change({ archived: false }), "restore")}
             >
               {t("admin.restore")}
             </MenuItem>

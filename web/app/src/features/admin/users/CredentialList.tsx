@@ -15,11 +15,11 @@ const KINDS = [
 /** A user's tokens, links and webhooks, each with a button that revokes it. */
 export function CredentialList({
   credentials,
-  busy,
+  isBusy,
   onRevoke,
 }: {
   readonly credentials: readonly UserCredential[];
-  readonly busy: boolean;
+  readonly isBusy: (credentialId: string) => boolean;
   readonly onRevoke: (credentialId: string) => void;
 }) {
   const t = useT();
@@ -32,7 +32,7 @@ export function CredentialList({
   return (
     <section className="my-3">
       <h3 className="font-semibold text-sm">{t("credentials.title")}</h3>
-      <ul aria-busy={busy} className="divide-y divide-line">
+      <ul className="divide-y divide-line">
         {credentials.map(({ credentialId, kind, name, createdAt }) => (
           <li key={credentialId} className="flex items-center gap-3 py-2 text-sm">
             <div className="min-w-0 flex-1">
@@ -41,7 +41,11 @@ export function CredentialList({
                 {`${dates.brief(new Date(createdAt), today)} ${name ?? ""}`}
               </p>
             </div>
-            <Button kind="quietDanger" busy={busy} onClick={() => onRevoke(credentialId)}>
+            <Button
+              kind="quietDanger"
+              busy={isBusy(credentialId)}
+              onClick={() => onRevoke(credentialId)}
+            >
               {t("credentials.revoke")}
             </Button>
           </li>

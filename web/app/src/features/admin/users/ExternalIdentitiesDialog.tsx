@@ -30,13 +30,13 @@ export function ExternalIdentitiesDialog({
   const identities = loaded.value;
   const [typed, setTyped] = useState("");
   const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
-  const { run, busy, error } = useAction(describeLinkError);
+  const { run, busy, isBusy, error } = useAction(describeLinkError);
 
   const end = (identityId: string) =>
     void run(async () => {
       await admin.endIdentity(user.userId, identityId);
       await loaded.reload();
-    });
+    }, identityId);
   const add = (event: FormEvent) => {
     event.preventDefault();
     const mark = typed.trim();
@@ -45,7 +45,7 @@ export function ExternalIdentitiesDialog({
         const who = mark.includes("@") ? { email: mark } : { subject: mark };
         loaded.set(await admin.expectIdentity(user.userId, { providerId, ...who }));
         setTyped("");
-      });
+      }, "add");
     }
   };
   return (
@@ -70,7 +70,7 @@ export function ExternalIdentitiesDialog({
                   {expected && <span>{t("identities.expected")}</span>}
                 </p>
               </div>
-              <Button kind="quietDanger" busy={busy} onClick={() => end(identityId)}>
+              <Button kind="quietDanger" busy={isBusy(identityId)} onClick={() => end(identityId)}>
                 {t("identities.end")}
               </Button>
             </li>
@@ -101,7 +101,12 @@ export function ExternalIdentitiesDialog({
             onChange={(event) => setTyped(event.target.value)}
             className="min-w-0 flex-1"
           />
-          <Button kind="primary" type="submit" busy={busy} className="mt-6.5 min-h-11 md:min-h-11">
+          <Button
+            kind="primary"
+            type="submit"
+            busy={isBusy("add")}
+            className="mt-6.5 min-h-11 md:min-h-11"
+          >
             {t("identities.add")}
           </Button>
         </form>

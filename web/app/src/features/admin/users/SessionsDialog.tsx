@@ -22,7 +22,7 @@ export function SessionsDialog({
   const isAdmin = useChatState((state) => state.self.admin === true);
   const dates = useDates();
   const today = useToday();
-  const { run, busy, error } = useAction();
+  const { run, busy, isBusy, error } = useAction();
   const { userId } = user;
   const loaded = useLoad(
     async (signal) => {
@@ -43,9 +43,9 @@ export function SessionsDialog({
   );
   const { sessions, credentials = [] } = loaded.value ?? {};
   const end = (signInId?: string) =>
-    void run(() => admin.endSignIn(userId, signInId).then(loaded.reload));
+    void run(() => admin.endSignIn(userId, signInId).then(loaded.reload), signInId ?? "all");
   const revoke = (id: string) =>
-    void run(() => admin.revokeCredential(userId, id).then(loaded.reload));
+    void run(() => admin.revokeCredential(userId, id).then(loaded.reload), `credential ${id}`);
   return (
     <Dialog open onClose={onClose} title={t("devices.title", { name: user.displayName })}>
       <DialogBody>
@@ -61,20 +61,28 @@ export function SessionsDialog({
                   {`${dates.brief(new Date(signIn.lastUsedAt), today)} ${signIn.address}`}
                 </p>
               </div>
-              <Button kind="quietDanger" busy={busy} onClick={() => end(signIn.signInId)}>
+              <Button
+                kind="quietDanger"
+                busy={isBusy(signIn.signInId) || isBusy("all")}
+                onClick={() => end(signIn.signInId)}
+              >
                 {t("devices.end")}
               </Button>
             </li>
           ))}
         </ul>
         {credentials.length > 0 && (
-          <CredentialList credentials={credentials} busy={busy} onRevoke={revoke} />
+          <CredentialList
+            credentials={credentials}
+            isBusy={(id) => isBusy(`credential ${id}`)}
+            onRevoke={revoke}
+          />
         )}
         <p className="text-fine text-ink-soft">{t("devices.endAll.hint")}</p>
       </DialogBody>
       <DialogActions>
         {sessions !== undefined && (
-          <Button kind="danger" busy={busy} onClick={() => end()}>
+          <Button kind="danger" busy={isBusy("all")} onClick={() => end()}>
             {t("devices.endAll")}
           </Button>
         )}

@@ -100,8 +100,9 @@ export function UserMenu({
             <MenuItem
               icon={<KeyRound size={16} aria-hidden="true" />}
               onSelect={() =>
-                void action.run(async () =>
-                  setLink(await api.admin.resetPassword(user.userId, { language })),
+                void action.run(
+                  async () => setLink(await api.admin.resetPassword(user.userId, { language })),
+                  "reset",
                 )
               }
             >
@@ -116,7 +117,7 @@ export function UserMenu({
                     <Shield size={16} aria-hidden="true" />
                   )
                 }
-                onSelect={() => void action.enqueue(() => change({ admin: !user.admin }))}
+                onSelect={() => void action.run(() => change({ admin: !user.admin }))}
               >
                 {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
               </MenuItem>
@@ -124,9 +125,7 @@ export function UserMenu({
             {!user.guest && (!user.admin || user.userManager) && (
               <MenuItem
                 icon={<UserCog size={16} aria-hidden="true" />}
-                onSelect={() =>
-                  void action.enqueue(() => change({ userManager: !user.userManager }))
-                }
+                onSelect={() => void action.run(() => change({ userManager: !user.userManager }))}
               >
                 {t(user.userManager ? "userTable.manager.revoke" : "userTable.manager.grant")}
               </MenuItem>
@@ -168,8 +167,13 @@ export function UserMenu({
             <MenuItem
               icon={<Download size={16} aria-hidden="true" />}
               onSelect={() =>
-                void action.run(async () =>
-                  downloadFile(`kodama-${user.username}.zip`, await api.admin.archive(user.userId)),
+                void action.run(
+                  async () =>
+                    downloadFile(
+                      `kodama-${user.username}.zip`,
+                      await api.admin.archive(user.userId),
+                    ),
+                  "archive",
                 )
               }
             >
@@ -196,7 +200,7 @@ export function UserMenu({
           (isAdmin || canUserManagerReactivate(user)) && (
             <MenuItem
               icon={<UserCheck size={16} aria-hidden="true" />}
-              onSelect={() => void action.enqueue(() => change({ deactivated: false }))}
+              onSelect={() => void action.run(() => change({ deactivated: false }))}
             >
               {t("admin.return")}
             </MenuItem>

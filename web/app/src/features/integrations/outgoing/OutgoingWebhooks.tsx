@@ -5,7 +5,7 @@ import { useT } from "@kodama/ui/i18n";
 import { LoadStatus } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { IntegrationDialog, UrlField } from "../IntegrationDialog";
-import { useIntegrations } from "../IntegrationList";
+import { type ChangeButton, useIntegrations } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
 
 /** Lists the room's outgoing webhooks, for room admins. */
@@ -28,12 +28,16 @@ export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) 
         <>
           <DeliveryFailures
             webhook={webhook}
-            onRetry={() => change(() => api.retryFailedDeliveries(roomId, webhook.listenerId))}
+            retry={change(`retry ${webhook.listenerId}`, () =>
+              api.retryFailedDeliveries(roomId, webhook.listenerId),
+            )}
           />
           {webhook.paused !== undefined && (
             <Paused
               webhook={webhook}
-              onConfirm={() => change(() => api.confirmOutgoingWebhook(roomId, webhook.listenerId))}
+              confirm={change(`confirm ${webhook.listenerId}`, () =>
+                api.confirmOutgoingWebhook(roomId, webhook.listenerId),
+              )}
             />
           )}
         </>
@@ -65,10 +69,10 @@ export function OutgoingWebhooksNotice({ room: { roomId } }: { readonly room: Ro
 /** Shows the whole URL, because the admin has to decide whether to trust it. */
 function Paused({
   webhook: { paused, url },
-  onConfirm,
+  confirm,
 }: {
   readonly webhook: OutgoingWebhook;
-  readonly onConfirm: () => void;
+  readonly confirm: ChangeButton;
 }) {
   const mayConfirm = usePermission("add_webhooks");
   const t = useT();
@@ -83,7 +87,7 @@ function Paused({
       {mayConfirm && (
         <>
           <p className="text-ink-faint">{t("outgoing.confirm.hint")}</p>
-          <Button size="small" onClick={onConfirm}>
+          <Button size="small" {...confirm}>
             {t("outgoing.confirm")}
           </Button>
         </>
@@ -95,10 +99,10 @@ function Paused({
 /** Shows a webhook's last error and its undelivered events, if any. */
 function DeliveryFailures({
   webhook: { error, untold },
-  onRetry,
+  retry,
 }: {
   readonly webhook: OutgoingWebhook;
-  readonly onRetry: () => void;
+  readonly retry: ChangeButton;
 }) {
   const t = useT();
   return (
@@ -111,7 +115,12 @@ function DeliveryFailures({
       {untold > 0 && (
         <div className="flex flex-wrap gap-x-2 text-fine text-ink-faint">
           <span>{t("outgoing.undelivered", { count: untold })}</span>
-          <button type="button" onClick={onRetry} className="underline">
+          <button
+            type="button"
+            aria-disabled={retry.busy}
+            onClick={retry.onClick}
+            className="underline aria-disabled:opacity-50"
+          >
             {t("outgoing.retry")}
           </button>
         </div>

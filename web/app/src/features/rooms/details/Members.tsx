@@ -79,14 +79,12 @@ export function Members({
             room={room}
             member={member}
             onRole={(role) =>
-              void changing.enqueue(() => chat.members.setRole(room.roomId, member.userId, role))
+              void changing.run(() => chat.members.setRole(room.roomId, member.userId, role))
             }
             onDirect={(direct) =>
-              void changing.enqueue(() =>
-                chat.members.setDirect(room.roomId, member.userId, direct),
-              )
+              void changing.run(() => chat.members.setDirect(room.roomId, member.userId, direct))
             }
-            onMessage={() => void changing.enqueue(() => openDirect(chat, navigate, member))}
+            onMessage={() => void changing.run(() => openDirect(chat, navigate, member))}
             onRemove={() => onChoose({ kind: "remove", member: withFullName(member) })}
             onBan={() => onChoose({ kind: "ban", member: withFullName(member) })}
             onTransferOwnership={() => onChoose({ kind: "handOver", member: withFullName(member) })}

@@ -43,8 +43,9 @@ function Sessions() {
   const today = useToday();
   const loaded = useLoad((signal) => api.signIns({ signal }), [api]);
   const sessions = loaded.value ?? [];
-  const { run, busy, error } = useAction();
-  const end = (task: () => Promise<void>) => run(() => task().then(loaded.reload));
+  const { run, busy, isBusy, error } = useAction();
+  const end = (key: string, task: () => Promise<void>) =>
+    run(() => task().then(loaded.reload), key);
   return (
     <section aria-busy={busy || loaded.loading}>
       <h3 className="mb-1 text-sm font-semibold">{t("security.signIns")}</h3>
@@ -63,8 +64,8 @@ function Sessions() {
             {!signIn.current && (
               <Button
                 kind="quietDanger"
-                busy={busy}
-                onClick={() => void end(() => api.endSignIn(signIn.signInId))}
+                busy={isBusy(signIn.signInId) || isBusy("others")}
+                onClick={() => void end(signIn.signInId, () => api.endSignIn(signIn.signInId))}
               >
                 {t("profile.signOut")}
               </Button>
@@ -73,7 +74,11 @@ function Sessions() {
         ))}
       </ul>
       {sessions.length > 2 && (
-        <Button className="mt-2" busy={busy} onClick={() => void end(() => api.endOtherSignIns())}>
+        <Button
+          className="mt-2"
+          busy={isBusy("others")}
+          onClick={() => void end("others", () => api.endOtherSignIns())}
+        >
           {t("security.endOthers")}
         </Button>
       )}

@@ -34,9 +34,11 @@ export function AuthenticatorSetup({
 
 export function RecoveryCodes({
   codes,
+  busy = false,
   onSaved,
 }: {
   readonly codes: readonly string[];
+  readonly busy?: boolean;
   readonly onSaved: () => void;
 }) {
   const t = useT();
@@ -48,7 +50,7 @@ export function RecoveryCodes({
         value={codes.join("\n")}
         lines={codes.length}
       />
-      <Button kind="primary" onClick={onSaved}>
+      <Button kind="primary" busy={busy} onClick={onSaved}>
         {t("twoFactor.kept")}
       </Button>
     </div>

@@ -44,7 +44,7 @@ export function AvatarField() {
           {self.pictureUrl !== undefined && (
             <Button
               kind="quiet"
-              disabled={changing.busy}
+              busy={changing.busy}
               onClick={() =>
                 void changing.run(() => chat.changeProfile((api) => api.removePicture()))
               }

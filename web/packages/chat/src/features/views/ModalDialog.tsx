@@ -116,13 +116,12 @@ function ViewForm({ view, stack, onSubmitted, onClose }: Props) {
           </span>
         </Button>
         {view.submit !== undefined && (
-          // Not disabled while it is busy, which would drop the focus. The second click of a
-          // double click must not submit the next view.
+          // The second click of a double click must not submit the next view.
           <Button
             kind="primary"
             type="submit"
-            aria-busy={sending.busy}
-            className="min-w-0 aria-busy:opacity-50"
+            busy={sending.busy}
+            className="min-w-0"
             onClick={(event) => event.detail > 1 && event.preventDefault()}
           >
             <span className="truncate">{view.submit}</span>

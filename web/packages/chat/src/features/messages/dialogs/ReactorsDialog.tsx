@@ -26,7 +26,7 @@ export default function ReactorsDialog({
     [changes, roomId, seq],
   );
   const reactions = loaded.value;
-  const { run, busy, error } = useAction();
+  const { run, isBusy, error } = useAction();
   const loadMore = ({ reaction, cursor }: ReactionGroup) =>
     run(async () => {
       const page = await changes.reactions(roomId, seq, { reaction, cursor, limit: 200 });
@@ -43,7 +43,7 @@ export default function ReactorsDialog({
             : reacted,
         ),
       );
-    });
+    }, reaction);
   return (
     <Dialog open onClose={onClose} title={t("message.reactors")}>
       <DialogBody isText>
@@ -56,7 +56,7 @@ export default function ReactorsDialog({
           <Reactors
             key={reacted.reaction}
             of={reacted}
-            busy={busy}
+            busy={isBusy(reacted.reaction)}
             onMore={() => void loadMore(reacted)}
           />
         ))}

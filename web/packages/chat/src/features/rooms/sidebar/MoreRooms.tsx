@@ -20,7 +20,7 @@ export default function MoreRooms() {
     const observer = new IntersectionObserver(
       (entries) => {
         if (entries.some((entry) => entry.isIntersecting)) {
-          void run(() => chat.rooms.loadMore());
+          void run(() => chat.rooms.loadMore(), cursor);
         }
       },
       { rootMargin: "200px" },
@@ -36,7 +36,7 @@ export default function MoreRooms() {
       {loading.error === null ? (
         <Spinner label={t("app.loading")} />
       ) : (
-        <Button kind="quiet" onClick={() => void run(() => chat.rooms.loadMore())}>
+        <Button kind="quiet" onClick={() => void run(() => chat.rooms.loadMore(), cursor)}>
           {t("app.more")}
         </Button>
       )}

@@ -78,7 +78,7 @@ export default function DateDialog({
             />
             <div className="grid grid-cols-2 gap-2">
               {presets.map(([label, day]) => (
-                <Button key={label} onClick={() => jump(day)}>
+                <Button key={label} busy={jumping.busy} onClick={() => jump(day)}>
                   {t(label)}
                 </Button>
               ))}
