@@ -1,6 +1,5 @@
 package io.kodama.core.audit;
 
-
 /** The audited actions that the core, the commands and all features can record. */
 public enum Action implements AuditAction {
   SETTINGS_CHANGED,
