@@ -21,6 +21,7 @@ class TableOwnershipTest {
       """
       app.backup: installation
       core: file_copies files imported_messages installation job_attempts link_preview_jobs
+      feature.admin: installation
       feature.compliance: removed_files rooms saved_messages
       feature.email: codes
       feature.groups: room_events room_members rooms
