@@ -56,7 +56,7 @@ const FEATURES: Dependencies = {
   ],
   drafts: [],
   emoji: [],
-  importexport: [],
+  importexport: ["invitations"],
   inbox: ["drafts", "listdetail", "messages", "notifications", "rooms"],
   input: ["channels", "drafts", "emoji", "integrations", "users"],
   integrations: [],

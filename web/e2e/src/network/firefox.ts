@@ -84,7 +84,8 @@ export class Firefox extends Engine {
         locator: { type: "accessibility", value: { role: "button", name } },
       });
       const outcome = await this.#send<ScriptResult>("script.callFunction", {
-        functionDeclaration: "(...all) => all.find((b) => b.isConnected && !b.disabled).click()",
+        functionDeclaration:
+          '(...all) => all.find((b) => b.isConnected && !b.matches(":disabled, [aria-disabled=true]")).click()',
         arguments: nodes,
         target: { context: this.#context },
         awaitPromise: false,

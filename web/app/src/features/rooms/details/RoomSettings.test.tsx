@@ -10,7 +10,12 @@ import { RoomSettings } from "./RoomSettings";
 function show(fields: Partial<Room>, guest = false) {
   const archive = vi.fn(async () => {});
   const chat = {
-    store: createChatStore({ userId: SELF, username: "self", displayName: "Self", guest }),
+    store: createChatStore({
+      userId: SELF,
+      username: "self",
+      displayName: "Self",
+      ...(guest && { guest }),
+    }),
     client: { api: { retention: () => new Promise(() => {}) } },
     rooms: { archive },
   } as unknown as Chat;

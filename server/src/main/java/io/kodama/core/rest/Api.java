@@ -86,7 +86,7 @@ public final class Api {
    * The order of calls does not matter: a literal path segment takes precedence over a parameter.
    */
   public void add(Routes routes) {
-    declared("", routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
+    declared(routes).forEach(endpoint -> endpoints.addAll(endpoint.withAlias()));
     parts.add(routes);
     currentValues.add(routes);
   }
@@ -102,7 +102,7 @@ public final class Api {
    */
   public void mount(String base, UnaryOperator<ApiResponse> format, Routes... routes) {
     EndpointTable table =
-        new EndpointTable(base, Stream.of(routes).flatMap(some -> declared(base, some)).toList());
+        new EndpointTable(base, Stream.of(routes).flatMap(this::declared).toList());
     mountHandler(base, routing -> dispatch(routing, table, format));
   }
 
@@ -159,7 +159,7 @@ public final class Api {
     return router;
   }
 
-  private Stream<Endpoint> declared(String base, Routes routes) {
+  private Stream<Endpoint> declared(Routes routes) {
     routes.auditDeclarations().forEach(auditDeclarations::putIfAbsent);
     return routes.endpoints().stream()
         .map(authentication::guardAccount)
