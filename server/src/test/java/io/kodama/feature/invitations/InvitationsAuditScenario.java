@@ -10,6 +10,7 @@ final class InvitationsAuditScenario extends AuditScenario {
 
   @Override
   protected void run() {
+    ben.post("/rooms/" + roomId + "/leave");
     TestResponse invite = ann.post("/invites", Map.of("room_ids", List.of(roomId.toString())));
     ben.post("/invites/" + invite.text("code") + "/accept");
     ann.post("/invites", Map.of());
