@@ -24,8 +24,13 @@ export function delayMs(seed: string, event: string): number {
  * Slows a page from its next navigation on. Responses that a service worker fetches are not delayed.
  *
  * @param seed should differ between the pages of a test
+ * @param holdResponse waits for a delay in milliseconds
  */
-export async function slowDown(page: Page, seed: string): Promise<void> {
+export async function slowDown(
+  page: Page,
+  seed: string,
+  holdResponse: (ms: number) => Promise<unknown> = pause,
+): Promise<void> {
   const frameDelays = Array.from({ length: FRAME_DELAYS }, (_, n) => delayMs(seed, `frame ${n}`));
   await page.addInitScript(delayFrames, frameDelays);
 
@@ -37,7 +42,7 @@ export async function slowDown(page: Page, seed: string): Promise<void> {
     const route = `${request.method} ${new URL(request.url).pathname.replace(/[^/]{20,}/g, "*")}`;
     const count = (counts.get(route) ?? 0) + 1;
     counts.set(route, count);
-    await pause(delayMs(seed, `${route} ${count}`));
+    await holdResponse(delayMs(seed, `${route} ${count}`));
     // The page may have closed, or cancelled the request.
     await devtools.send("Fetch.continueRequest", { requestId }).catch(() => undefined);
   });

@@ -9,7 +9,7 @@ import { expect, onTestFinished, test } from "../src/test.js";
 const NUMBERS = Array.from({ length: 100 }, (_, n) => String(n));
 
 /** Opens a slowed page of a server that sends each WebSocket the numbers and then closes it. */
-async function openSlowPage() {
+async function openSlowPage(holdResponse?: (ms: number) => Promise<unknown>) {
   const server = createServer((_, response) => response.end("ok"));
   new WebSocketServer({ server }).on("connection", (socket) => {
     for (const number of NUMBERS) {
@@ -20,7 +20,7 @@ async function openSlowPage() {
   await once(server.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => server.close());
   const page = await (await sharedBrowser()).newPage();
-  await slowDown(page, "1");
+  await slowDown(page, "1", holdResponse);
   await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
   return page;
 }
@@ -50,16 +50,18 @@ test("delayed frames keep their order, and arrive before the close event", async
 });
 
 test("a response is held for its delay", async () => {
-  const page = await openSlowPage();
-  const delayOf = (name: string) => delayMs("1", `GET /${name} 1`);
-  const [slowest = ""] = NUMBERS.toSorted((a, b) => delayOf(b) - delayOf(a));
+  let hold = async (_ms: number): Promise<unknown> => undefined;
+  const page = await openSlowPage((ms) => hold(ms));
+  const held = new Map<number, (value?: unknown) => void>();
+  hold = (ms) => new Promise((release) => held.set(ms, release));
+  const delay = delayMs("1", "GET /note 1");
 
-  const elapsedMs = await page.evaluate(async (name) => {
-    const start = performance.now();
-    await fetch(`/${name}`);
-    return performance.now() - start;
-  }, slowest);
+  await page.evaluate(() => {
+    void fetch("/note").then(() => document.body.append(" arrived"));
+  });
+  await expect.poll(() => held.has(delay)).toBe(true);
+  expect(await page.locator("body").textContent()).toBe("ok");
 
-  // A lower bound also holds on a busy machine.
-  expect(elapsedMs).toBeGreaterThan(delayOf(slowest) / 2);
+  held.get(delay)?.();
+  await expect(page.locator("body")).toHaveText("ok arrived");
 });
