@@ -36,6 +36,9 @@ test("shows the server's messages and keeps unsent text after a restore", {
   await open.page.routeWebSocket(/\/ws$/, (socket) =>
     isReachable ? socket.connectToServer() : socket.close(),
   );
+  await open.page.route(/\/ws\?polling=/, (route) =>
+    isReachable ? route.continue() : route.abort(),
+  );
   await open.openSignedIn(ann, `/r/${roomId}`);
   await closed.openSignedIn(ken, `/r/${roomId}`);
   await Promise.all([open, closed].map(({ page }) => message(page, "first").waitFor()));

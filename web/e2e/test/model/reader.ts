@@ -55,7 +55,8 @@ export class Reader {
   async watch(): Promise<void> {
     await this.#page.addInitScript(recordSeenMessages);
     // The browser's offline mode leaves the socket open until a ping times out.
-    await this.#page.route("**/api/**", (route) =>
+    // Without a WebSocket, the client would connect by long polling.
+    await this.#page.route(/\/api\/|\/ws\?polling=/, (route) =>
       this.#isOffline ? route.abort() : route.continue(),
     );
     await this.#page.routeWebSocket(/\/ws$/, (socket) =>
