@@ -282,6 +282,21 @@ describe("threads", () => {
     ]);
   });
 
+  it("keep the missed replies unread if the user replies before the page has caught up", async () => {
+    await server.connect();
+    await changeThreads(thread("r1", 1, 2));
+    const missed = message(2, { threadSeq: 1, userId: OTHER });
+    server.bodies["/rooms/r1/messages"] = { messages: [missed], hasMore: false, rev: 0 };
+    let clientId = "";
+    server.duringNextRequest = () => {
+      ({ clientId } = server.chat.client.send("r1", "answer", { threadSeq: 1 }));
+    };
+    await server.connect();
+    server.send({ type: "message", ...missed });
+    server.send({ type: "message", ...message(3, { threadSeq: 1, userId: SELF, clientId }) });
+    expect(await server.settle()).toContain("/rooms/r1/messages/1/thread/unread");
+  });
+
   it("that the user does not follow cause no request, until they are listed", async () => {
     await server.connect();
     server.send({ type: "message", ...message(2, { threadSeq: 1 }) });

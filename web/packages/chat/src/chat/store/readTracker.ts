@@ -52,8 +52,10 @@ export class ReadTracker {
   readonly #unreported = new Map<string, number>();
   /** The markers of open threads that have unread replies off screen. */
   readonly #keptMarkers = new Map<string, number>();
-  /** The markers of threads with an own reply that has waited for the connection. */
+  /** The markers of threads with an own reply that was written before the page had caught up. */
   readonly #delayedMarkers = new Map<string, number>();
+  /** Until the thread list has been loaded more often than this, it dates from before the connection. */
+  #reloadsAtConnect = -1;
 
   constructor(chat: ChatParts, userId: string) {
     this.#chat = chat;
@@ -167,11 +169,20 @@ export class ReadTracker {
   /** Call on each connect. A waiting reply can follow replies that this page has not received yet. */
   connected(): void {
     const { client, threads } = this.#chat;
+    this.#reloadsAtConnect = threads.list.reloads;
     for (const { roomId, threadSeq = 0, state } of client.outbox.get()) {
-      const thread = findThread(threads.list.items, roomId, threadSeq);
-      if (thread && state !== "refused") {
-        this.#delayedMarkers.set(`${roomId} ${threadSeq}`, thread.readSeq);
+      if (state !== "refused") {
+        this.replying(roomId, threadSeq);
       }
+    }
+  }
+
+  /** Call when a reply is queued. Right after a connect, it can also follow replies that the page lacks. */
+  replying(roomId: string, rootSeq: number): void {
+    const { list } = this.#chat.threads;
+    const thread = findThread(list.items, roomId, rootSeq);
+    if (thread && list.reloads === this.#reloadsAtConnect) {
+      this.#delayedMarkers.set(`${roomId} ${rootSeq}`, thread.readSeq);
     }
   }
 

@@ -30,6 +30,7 @@ export class ServerList<T> {
   /** The numbers of full loads that have started and ended. */
   #started = 0;
   #ended = 0;
+  #reloads = 0;
 
   constructor(key: string, refresher: Refresher, read: Read<T>) {
     this.#key = key;
@@ -43,6 +44,11 @@ export class ServerList<T> {
 
   get isLoading(): boolean {
     return this.#missed.size > 0;
+  }
+
+  /** The number of full loads that have replaced the items. */
+  get reloads(): number {
+    return this.#reloads;
   }
 
   loadSoon(): void {
@@ -128,6 +134,7 @@ export class ServerList<T> {
         cursor = page.nextCursor;
       } while (cursor !== undefined && ++pages < this.#pages);
       if (isLatest()) {
+        this.#reloads++;
         this.#set({ items, cursor }, missed);
       }
     } finally {

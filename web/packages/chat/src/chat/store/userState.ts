@@ -308,6 +308,8 @@ export function syncUserState(chat: UserStateParts): (() => void)[] {
       if (threadSeq !== undefined) {
         if (seq) {
           reads.replied(roomId, threadSeq, seq);
+        } else if (state === "queued") {
+          reads.replying(roomId, threadSeq);
         }
         return;
       }
