@@ -203,20 +203,23 @@ public record ProfileStore(ChatDatabase database) {
       throws SQLException {
     Status status = profile.status();
     WorkingHours hours = profile.workingHours();
-    UPSERT_PROFILE
-        .on(connection)
-        .set("user_id", user)
-        .set("reading", profile.reading())
-        .set("work_days", hours == null ? null : Rows.encodeDays(hours.days()))
-        .set("work_from", hours == null ? null : hours.from())
-        .set("work_to", hours == null ? null : hours.to())
-        .set("time_zone", hours == null ? null : hours.zone().getId())
-        .set("picture_id", profile.pictureId())
-        .set("status_emoji", status == null ? null : status.emoji())
-        .set("status_text", status == null ? null : status.text())
-        .set("status_until", status == null ? null : status.until())
-        .update();
-    new StoreEvent.UsersChanged(List.of(user)).publish(connection);
+    boolean changed =
+        UPSERT_PROFILE
+            .on(connection)
+            .set("user_id", user)
+            .set("reading", profile.reading())
+            .set("work_days", hours == null ? null : Rows.encodeDays(hours.days()))
+            .set("work_from", hours == null ? null : hours.from())
+            .set("work_to", hours == null ? null : hours.to())
+            .set("time_zone", hours == null ? null : hours.zone().getId())
+            .set("picture_id", profile.pictureId())
+            .set("status_emoji", status == null ? null : status.emoji())
+            .set("status_text", status == null ? null : status.text())
+            .set("status_until", status == null ? null : status.until())
+            .updateAny();
+    if (changed) {
+      new StoreEvent.UsersChanged(List.of(user)).publish(connection);
+    }
   }
 
   /** Returns the bytes of an avatar that is currently in use. */

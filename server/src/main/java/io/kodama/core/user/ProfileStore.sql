@@ -16,12 +16,15 @@ WHERE u.user_id = ANY (:user_ids)
 SELECT user_id FROM users WHERE user_id = :user_id AND NOT former FOR NO KEY UPDATE
 
 -- name: upsert_profile
-INSERT INTO profiles (user_id, reading, work_days, work_from, work_to, time_zone, picture_id, status_emoji, status_text,
+INSERT INTO profiles AS p (user_id, reading, work_days, work_from, work_to, time_zone, picture_id, status_emoji, status_text,
   status_until)
 VALUES (:user_id, :reading, :work_days, :work_from, :work_to, :time_zone, :picture_id, :status_emoji, :status_text, :status_until)
 ON CONFLICT (user_id) DO UPDATE SET reading = excluded.reading, work_days = excluded.work_days, work_from = excluded.work_from,
   work_to = excluded.work_to, time_zone = excluded.time_zone, picture_id = excluded.picture_id,
   status_emoji = excluded.status_emoji, status_text = excluded.status_text, status_until = excluded.status_until
+WHERE (p.reading, p.work_days, p.work_from, p.work_to, p.time_zone, p.picture_id, p.status_emoji, p.status_text, p.status_until)
+  IS DISTINCT FROM (excluded.reading, excluded.work_days, excluded.work_from, excluded.work_to, excluded.time_zone, excluded.picture_id,
+    excluded.status_emoji, excluded.status_text, excluded.status_until)
 
 -- name: delete_avatar
 DELETE FROM pictures WHERE user_id = :user_id
