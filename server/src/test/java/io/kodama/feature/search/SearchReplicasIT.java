@@ -131,6 +131,7 @@ class SearchReplicasIT {
   private void settle() {
     for (int i = 0; i < 3; i++) {
       for (Node node : nodes) {
+        TestJobs.run(node.connectionJob); // a stalled broker can time out a handshake
         node.local.index();
         node.updateLease();
       }
