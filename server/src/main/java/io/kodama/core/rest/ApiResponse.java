@@ -27,7 +27,11 @@ public record ApiResponse(int status, @Nullable Object body, Map<String, String>
   }
 
   /** A raw body that is not encoded as JSON. */
-  public record Bytes(Buffer bytes, String contentType) {}
+  public record Bytes(Buffer bytes, String contentType) {
+    public Bytes(byte[] bytes, String contentType) {
+      this(Buffer.buffer(bytes), contentType);
+    }
+  }
 
   /** A body that is too large to buffer and is streamed as it is written. */
   public record Stream(String contentType, BodyWriter writer) {}

@@ -7,7 +7,6 @@ import io.kodama.core.rest.ApiResponse.Bytes;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.user.ProfileStore;
-import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
 
@@ -45,6 +44,6 @@ public record AvatarImageRoutes(ProfileStore profiles, UploadPolicy uploads) imp
             .findAvatar(request.keyInPath("picture_id"), large)
             .orElseThrow(() -> ApiException.notFound("avatar with this picture_id"));
     uploads.requireDownloadable(bytes);
-    return new ApiResponse(200, new Bytes(Buffer.buffer(bytes), "image/jpeg"), IMAGE_HEADERS);
+    return new ApiResponse(200, new Bytes(bytes, "image/jpeg"), IMAGE_HEADERS);
   }
 }

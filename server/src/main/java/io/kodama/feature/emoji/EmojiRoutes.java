@@ -24,7 +24,6 @@ import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import io.kodama.platform.image.EmojiImageProcessor;
-import io.vertx.core.buffer.Buffer;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +165,6 @@ final class EmojiRoutes implements Routes {
     byte[] bytes = new byte[image.bytes().remaining()];
     image.bytes().get(bytes);
     uploads.requireDownloadable(bytes);
-    return new ApiResponse(
-        200, new Bytes(Buffer.buffer(bytes), image.contentType()), IMAGE_HEADERS);
+    return new ApiResponse(200, new Bytes(bytes, image.contentType()), IMAGE_HEADERS);
   }
 }
