@@ -36,7 +36,7 @@ export function setPreferences(change: Partial<Preferences>): void {
 
 /** Applies changes made in other tabs. Call once. */
 export function syncPreferences(): void {
-  addEventListener("storage", (event) => {
+  window.addEventListener("storage", (event) => {
     if (event.key === KEY) {
       usePreferences.setState(parse(event.newValue));
     }

@@ -98,7 +98,7 @@ export function currentTranslator(): Translate {
 /** Keeps `<html lang>` in sync with the language, across tabs. Call once. */
 export function syncLanguage(): void {
   useLanguage.subscribe(({ language }) => applyLanguage(language));
-  addEventListener("storage", ({ key, newValue }) => {
+  window.addEventListener("storage", ({ key, newValue }) => {
     if (key === LANGUAGE_KEY) {
       switchLanguage(newValue).catch(() => undefined);
     }
