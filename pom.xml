@@ -85,6 +85,7 @@
     <unthrottled.index>true</unthrottled.index>
     <!-- scripts/test sets a directory in memory, if there is room. -->
     <tests.tmpdir>${java.io.tmpdir}</tests.tmpdir>
+    <tests.heap>1g</tests.heap>
     <!-- Set by the profile coverage. -->
     <coverage.agent/>
     <!-- The default test tier. The profiles system-tier and long-tier select the others. -->
@@ -265,7 +266,7 @@
             <forkCount>1</forkCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <!-- With the default sizes, loading and compiling classes causes full collections. -->
-            <argLine>@{coverage.agent} -Xms512m -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} "-Djava.io.tmpdir=${tests.tmpdir}" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{coverage.agent} -Xms512m -Xmx${tests.heap} -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${huge.pages} ${short.jvm} ${password.cost} "-Djava.io.tmpdir=${tests.tmpdir}" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</argLine>
             <!-- JVM options for the servers that tests start. -->
             <environmentVariables>
               <KODAMA_JAVA_OPTS>${short.jvm} ${password.cost} ${shadow.reads}</KODAMA_JAVA_OPTS>

@@ -69,7 +69,8 @@ queue_system_tier() {
   ! has node || enqueue manual web-build manual 60 check_manual
   suite browser-system "$servers" - 900 browser_tests '--grep-invert=@journey|@long|cluster\.test\.ts' --workers=2
   suite browser-cluster "$servers" cluster 100 browser_tests e2e/test/cluster.test.ts '--grep-invert=@journey|@long'
-  suite server-system "$servers" - 1300 server_tests "${single[@]}" '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
+  # Its 150 classes share one JVM, and exhaust the default heap.
+  suite server-system "$servers" - 1300 server_tests "${single[@]}" -Dtests.heap=2g '-Dtests.classes=**/*Test.java,**/*IT.java,!**/kodama/platform/**'
   suite java-cluster "$servers" cluster 750 java_tests -Psystem-tier '-Dtests.included=system & cluster'
   queue_package_check
   suite server-platform "$servers" - 350 server_tests "${single[@]}" '-Dtests.classes=**/kodama/platform/**/*Test.java,**/kodama/platform/**/*IT.java'
