@@ -60,7 +60,7 @@ test("a response is held for its delay", async () => {
     void fetch("/note").then(() => document.body.append(" arrived"));
   });
   await expect.poll(() => held.has(delay)).toBe(true);
-  expect(await page.locator("body").textContent()).toBe("ok");
+  await expect(page.locator("body")).toHaveText("ok");
 
   held.get(delay)?.();
   await expect(page.locator("body")).toHaveText("ok arrived");
