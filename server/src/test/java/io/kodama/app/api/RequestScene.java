@@ -259,7 +259,7 @@ final class RequestScene implements AutoCloseable {
     values.put("next_totp_code", app.code(now, 1));
   }
 
-  /** Returns the ticket of a sign-in that needs a second step. */
+  /** Returns the ticket of a sign-in that needs two-factor authentication. */
   private String startSignIn() {
     return TestEnrollment.login(server, value("username")).text("ticket");
   }
