@@ -1,16 +1,22 @@
 import { randomUUID } from "node:crypto";
-import { KodamaClient, TokenSession } from "@kodama/client";
+import { type ClientOptions, KodamaClient, TokenSession } from "@kodama/client";
 import WebSocket from "ws";
 import type { Account } from "./accounts.js";
 import { onTestFinished } from "./test.js";
 
 /** Starts a client for one test, and records the texts that it receives. */
-export async function recordingClient(baseUrl: string, user: Account, send = fetch) {
+export async function recordingClient(
+  baseUrl: string,
+  user: Account,
+  send = fetch,
+  options: Partial<ClientOptions> = {},
+) {
   const session = await TokenSession.open({ baseUrl, token: async () => user.token, fetch: send });
   const client = new KodamaClient({
     session,
     deviceId: randomUUID(),
     webSocket: WebSocket as never,
+    ...options,
   });
   onTestFinished(() => client.close());
   const texts: string[] = [];

@@ -1,7 +1,10 @@
-import { account, direct, stored } from "../src/accounts.js";
+import { once } from "node:events";
+import WebSocket from "ws";
+import { account, direct, sendMany, stored } from "../src/accounts.js";
 import { delivery, numberedMessages, sendMessage, Visitor } from "../src/browser.js";
+import { recordingClient } from "../src/recording-client.js";
 import { sharedServer } from "../src/shared-server.js";
-import { expect, test } from "../src/test.js";
+import { expect, onTestFinished, test } from "../src/test.js";
 
 const url = sharedServer.url;
 
@@ -46,3 +49,30 @@ for (const lost of ["send", "ack"] as const) {
     expect(await stored(ann, roomId)).toEqual(texts);
   });
 }
+
+test("should stay connected when the server processes an abandoned hello late", async () => {
+  const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
+  const { roomId } = await direct(ann, ken);
+  const held: string[] = [];
+  // No frame passes, so the client sends another hello by long polling.
+  class StalledSocket extends WebSocket {
+    override send(frame: string) {
+      held.push(frame);
+    }
+  }
+  const { texts, online } = await recordingClient(url, ann, fetch, {
+    webSocket: StalledSocket as never,
+    timing: { stableAfterMs: Number.POSITIVE_INFINITY },
+  });
+  expect(online()?.transport).toBe("polling");
+
+  const late = new WebSocket(`${url.replace("http", "ws")}/ws`, "kodama.v1");
+  onTestFinished(() => late.terminate());
+  await once(late, "open");
+  late.send(String(held.find((frame) => frame.includes('"hello"'))));
+
+  // The client takes its device back.
+  expect((await once(late, "close"))[0]).toBe(4409);
+  await sendMany(url, ken, roomId, ["after"]);
+  await expect.poll(() => texts).toEqual(["after"]);
+});

@@ -13,6 +13,8 @@ export interface ConnectionEnd {
   /** The error code that the server sent instead of a welcome, if any. */
   readonly refusal?: ErrorCode | undefined;
   readonly finding?: WebSocketFinding;
+  /** Whether a hello got no response, so that the server may still process it. */
+  readonly hasAbandonedHello?: boolean;
 }
 
 export interface ConnectionOptions extends TransportOptions {
@@ -50,6 +52,8 @@ export class Connection implements FrameSender {
   readonly #watchdog = new Timer();
   #resolveEnded!: (end: ConnectionEnd) => void;
   #isClosed = false;
+  /** The hellos of the handshake that have no response. The fallback to polling sends a second. */
+  #unansweredHellos = 0;
   #welcomedAtMs: number | undefined;
   #errorCode: ErrorCode | undefined;
   #heartbeatMs = 0;
@@ -62,9 +66,17 @@ export class Connection implements FrameSender {
       this.#resolveEnded = resolve;
     });
     this.#transport = new Transport(options, {
-      onOpen: () => this.#sendHello(options.token),
+      onOpen: () => {
+        this.#unansweredHellos++;
+        this.#sendHello(options.token);
+      },
       onMessage: (data) => this.#onMessage(data),
-      onClose: (code, cause) => this.close(code, cause),
+      onClose: (code, cause) => {
+        if (this.#welcomedAtMs === undefined && code !== CloseCode.ABNORMAL) {
+          this.#unansweredHellos--;
+        }
+        this.close(code, cause);
+      },
     });
     this.#watchdog.set(options.timing.welcomeTimeoutMs, () =>
       this.close(CloseCode.ABNORMAL, "welcome timeout"),
@@ -118,8 +130,14 @@ export class Connection implements FrameSender {
     this.#transport.close();
     const since = this.#welcomedAtMs;
     const uptimeMs = since === undefined ? undefined : monotonicMs() - since;
-    const { finding } = this.#transport;
-    this.#resolveEnded({ code, cause, uptimeMs, refusal: this.#errorCode, finding });
+    this.#resolveEnded({
+      code,
+      cause,
+      uptimeMs,
+      refusal: this.#errorCode,
+      finding: this.#transport.finding,
+      hasAbandonedHello: this.#unansweredHellos > 0,
+    });
   }
 
   #onMessage(data: unknown): void {
@@ -151,7 +169,10 @@ export class Connection implements FrameSender {
   }
 
   #onWelcome(heartbeatMs: number): void {
-    this.#welcomedAtMs ??= monotonicMs();
+    if (this.#welcomedAtMs === undefined) {
+      this.#welcomedAtMs = monotonicMs();
+      this.#unansweredHellos--;
+    }
     this.#heartbeatMs = Math.max(1, heartbeatMs);
     this.#scheduleCheck(this.#heartbeatMs);
   }

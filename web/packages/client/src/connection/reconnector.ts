@@ -49,6 +49,8 @@ interface RetryState {
   redirectAtMs: number | undefined;
   /** The number of server-requested reconnects since the last stable connection. */
   redirects: number;
+  /** Whether a hello was abandoned since the last stable connection. */
+  hasAbandonedHello: boolean;
   finding?: WebSocketFinding;
 }
 
@@ -90,6 +92,7 @@ export class Reconnector {
       rejections: 0,
       redirectAtMs: undefined,
       redirects: 0,
+      hasAbandonedHello: false,
     };
     while (!this.#isStopped) {
       this.#setConnecting(attempt.backoff.failures + 1);
@@ -127,17 +130,23 @@ export class Reconnector {
   }
 
   #shouldReconnect(end: ConnectionEnd, attempt: RetryState): boolean {
+    attempt.hasAbandonedHello ||= end.hasAbandonedHello === true;
+    if ((end.uptimeMs ?? 0) >= this.#options.timing.stableAfterMs) {
+      attempt.backoff.reset();
+      attempt.redirects = 0;
+      attempt.hasAbandonedHello = false;
+    }
     if (end.code === CloseCode.REPLACED) {
-      this.stop("replaced");
-      return false;
+      // A busy server can process this client's abandoned hello after its next one.
+      if (!attempt.hasAbandonedHello) {
+        this.stop("replaced");
+        return false;
+      }
+      attempt.hasAbandonedHello = false;
     }
     if (end.code === CloseCode.UNAUTHENTICATED && attempt.rejections >= MAX_REJECTED_TOKENS) {
       this.stop("unauthenticated");
       return false;
-    }
-    if ((end.uptimeMs ?? 0) >= this.#options.timing.stableAfterMs) {
-      attempt.backoff.reset();
-      attempt.redirects = 0;
     }
     return true;
   }

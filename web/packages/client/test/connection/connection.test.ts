@@ -151,6 +151,40 @@ describe("disconnecting", () => {
     await ann.online();
   });
 
+  describe("after an abandoned hello", () => {
+    let ann: TestClient;
+    let seen: string[];
+
+    beforeEach(async () => {
+      server.faults.incoming = (_, connection) =>
+        connection === server.history[0] ? "ignore" : "take";
+      ann = await new TestClient(server, "ann").online();
+      seen = states(ann.client);
+    });
+
+    it("should reconnect once if it is replaced", async () => {
+      server.closeAll(4409);
+      await until(() => expect(seen).toEqual(["waiting 4409", "connecting", "online"]));
+      server.closeAll(4409);
+      await until(() => expect(ann.status).toBe("stopped"));
+    });
+
+    it("should not reconnect if a stable connection is replaced", async () => {
+      await elapse(FAST.stableAfterMs);
+      server.closeAll(4409);
+      await until(() => expect(seen).toEqual(["stopped"]));
+    });
+  });
+
+  it("should not reconnect if it is replaced after the server rejected a hello", async () => {
+    server.faults.incoming = (_, connection) =>
+      connection === server.history[0] ? { close: 1013 } : "take";
+    const ann = await new TestClient(server, "ann").online();
+    const seen = states(ann.client);
+    server.closeAll(4409);
+    await until(() => expect(seen).toEqual(["stopped"]));
+  });
+
   it("should report the device limit until another device disconnects", async () => {
     server.maxDevices = 1;
     const first = await new TestClient(server, "ann").online();

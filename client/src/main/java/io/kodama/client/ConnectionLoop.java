@@ -64,6 +64,9 @@ final class ConnectionLoop implements Runnable {
   private int failures;
   private int requestedReconnects;
 
+  /** Whether a hello got no response since the last stable connection. */
+  private boolean hasAbandonedHello;
+
   /** The error message that the server sent instead of a welcome. */
   private String rejectionMessage = "";
 
@@ -207,7 +210,17 @@ final class ConnectionLoop implements Runnable {
       return ConnectionOutcome.lost("failed to get a token: " + e);
     }
     ConnectionOutcome outcome = connect(target, token);
-    return isClosing() ? closed() : outcome;
+    if (isClosing()) {
+      return closed();
+    }
+    if (hasAbandonedHello
+        && outcome instanceof ConnectionOutcome.Stopped(Reason reason, String cause)
+        && reason == Reason.REPLACED) {
+      // A busy server can process this client's abandoned hello after its next one.
+      hasAbandonedHello = false;
+      return new ConnectionOutcome.Lost(CloseCode.REPLACED, cause, Duration.ZERO, false);
+    }
+    return outcome;
   }
 
   private ConnectionOutcome connect(Target target, AccessToken token) throws InterruptedException {
@@ -256,7 +269,12 @@ final class ConnectionLoop implements Runnable {
     opened.readTimeout(settings.time().realTime(settings.network().responseTimeout()));
     rejectionMessage = "";
     while (!greeting.isComplete()) {
-      codec.parsePosts(opened.receive(new WebSocket.Watcher() {}), greeting);
+      try {
+        codec.parsePosts(opened.receive(new WebSocket.Watcher() {}), greeting);
+      } catch (IOException e) {
+        hasAbandonedHello |= !(e instanceof ClosedByPeerException);
+        throw e;
+      }
       for (ServerFrame.Refusal error : greeting.drainErrors()) {
         rejectionMessage = error.message();
         dispatcher.reportError(
@@ -327,6 +345,7 @@ final class ConnectionLoop implements Runnable {
       if (System.nanoTime() - since >= settings.backoff().cap().toNanos()) {
         failures = 0;
         requestedReconnects = 0;
+        hasAbandonedHello = false;
       }
     }
   }

@@ -84,6 +84,29 @@ class ReconnectIT extends ClientFixture {
   }
 
   @Test
+  void shouldReconnectOnceWhenReplacedAfterUnansweredHello() {
+    AtomicInteger hellos = new AtomicInteger();
+    setBehaviour(
+        new FakeServerBehaviour() {
+          @Override
+          public boolean onHello(FakeConnection connection, ClientFrame.Hello hello) {
+            if (hellos.incrementAndGet() == 1) {
+              connection.drop();
+            } else {
+              connection.close(CloseCode.REPLACED);
+            }
+            return false;
+          }
+        });
+    KodamaClient client = connect(builder());
+
+    assertThat(awaitStopped(client).reason()).isEqualTo(Reason.REPLACED);
+    assertThat(recorder.states(Waiting.class))
+        .extracting(Waiting::closeCode)
+        .containsExactly(CloseCode.ABNORMAL, CloseCode.REPLACED);
+  }
+
+  @Test
   void shouldReconnectWithFreshTokenWhenRejected() {
     List<TokenSupplier.Need> needs = new CopyOnWriteArrayList<>();
     setBehaviour(
