@@ -10,7 +10,7 @@ import {
 } from "@playwright/test";
 import { watchForBareText } from "../../testing/bare-text.js";
 import { sharedContexts } from "./chromium.js";
-import { SLOW_SEED, slowDown } from "./slow-mode.js";
+import { SLOW_SEED, slowDown, throttle } from "./slow-mode.js";
 
 export interface ContextOptions extends BrowserContextOptions {
   readonly initScripts?: readonly (() => void)[];
@@ -43,6 +43,9 @@ export async function openPage(
   url: string,
   { isNew, ...options }: ContextOptions,
 ): Promise<Page> {
+  if (SLOW_SEED) {
+    await throttle(browser, SLOW_SEED);
+  }
   if (isNew) {
     const context = await newContext(browser, url, options);
     unpooled.push(context);

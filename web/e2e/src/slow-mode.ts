@@ -3,13 +3,14 @@
 
 import { createHash } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Page } from "@playwright/test";
+import type { Browser, Page } from "@playwright/test";
 
 /** Undefined unless the run is in slow mode. */
 export const SLOW_SEED = process.env["TEST_SLOW_SEED"] || undefined;
 
 const MAX_DELAY_MS = 400;
-const CPU_SLOWDOWN = 2;
+/** A browser runs for this long, and is then suspended for as long on average. */
+const TIME_SLICE_MS = 25;
 /** The delays of a connection's frames repeat after this many. */
 const FRAME_DELAYS = 61;
 
@@ -47,7 +48,40 @@ export async function slowDown(
     await devtools.send("Fetch.continueRequest", { requestId }).catch(() => undefined);
   });
   await devtools.send("Fetch.enable", { patterns: [{ requestStage: "Response" }] });
-  await devtools.send("Emulation.setCPUThrottlingRate", { rate: CPU_SLOWDOWN });
+}
+
+const throttled = new WeakSet<Browser>();
+
+/**
+ * Halves the speed of a browser until it exits, by suspending its processes for up to 100 ms at a
+ * time. Chromium's own throttling spins, so that each idle page would take half a core.
+ */
+export async function throttle(browser: Browser, seed: string): Promise<void> {
+  if (throttled.has(browser)) {
+    return;
+  }
+  throttled.add(browser);
+  const devtools = await browser.newBrowserCDPSession();
+  const { processInfo } = await devtools.send("SystemInfo.getProcessInfo");
+  await devtools.detach();
+  // Playwright starts each browser in a process group of its own.
+  for (const { id } of processInfo.filter(({ type }) => type === "browser")) {
+    void suspendRepeatedly(-id, seed).catch((error) => {
+      if (error.code !== "ESRCH") {
+        throw error;
+      }
+    });
+  }
+}
+
+/** Fails with `ESRCH` when the processes have exited. */
+async function suspendRepeatedly(group: number, seed: string): Promise<never> {
+  for (let slice = 0; ; slice++) {
+    await pause(TIME_SLICE_MS, undefined, { ref: false });
+    process.kill(group, "SIGSTOP");
+    await pause(delayMs(seed, `slice ${slice}`) / 4);
+    process.kill(group, "SIGCONT");
+  }
 }
 
 /** Delays the incoming frames and the end of each WebSocket, in order. Runs in the page. */
