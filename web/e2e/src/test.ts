@@ -8,6 +8,7 @@ import { releaseContexts, testPages } from "./contexts.js";
 import { SLOW_SEED } from "./slow-mode.js";
 
 const POLL_INTERVAL_MS = 50;
+const NOTICES = "[role=alert], [role=status]";
 
 const cleanups: (() => unknown)[] = [];
 
@@ -17,7 +18,7 @@ export const test = baseTest.extend<{ cleanUp: undefined }>({
     async ({}, use, info) => {
       await use(undefined);
       if (hasFailed(info)) {
-        await attachScreenshots(info);
+        await attachPages(info);
       }
       // A page that stays open keeps rendering and reconnecting during later tests.
       const errors = await runAll([releaseContexts, ...cleanups.splice(0).reverse()]);
@@ -82,14 +83,21 @@ async function runAll(actions: readonly (() => unknown)[]): Promise<unknown[]> {
   return errors;
 }
 
-/** Adds each page to the trace. Playwright's option would also capture the idle contexts. */
-async function attachScreenshots(info: TestInfo): Promise<void> {
+/**
+ * Adds each page to the trace, and its notices to the log. Playwright's option would also capture
+ * the idle contexts.
+ */
+async function attachPages(info: TestInfo): Promise<void> {
   for (const [index, page] of testPages().entries()) {
     const path = info.outputPath(`page-${index + 1}.png`);
-    // A page that hangs or has crashed has no screenshot.
-    await page.screenshot({ path, timeout: 10_000 }).then(
-      () => info.attachments.push({ name: page.url(), path, contentType: "image/png" }),
-      () => undefined,
-    );
+    try {
+      await page.screenshot({ path, timeout: 10_000 });
+      info.attachments.push({ name: page.url(), path, contentType: "image/png" });
+      const notices = (await page.locator(NOTICES).allInnerTexts()).filter(Boolean);
+      const body = `Notices on page ${index + 1}: ${JSON.stringify(notices)}`;
+      await info.attach("notices", { body });
+    } catch {
+      // A page that hangs or has crashed has neither.
+    }
   }
 }

@@ -25,6 +25,10 @@ record Failure(String suite, String name, String trace) {
   private static final Pattern FRAME = Pattern.compile("\\s*(at |❯ )");
   private static final Pattern FOREIGN_FRAME = Pattern.compile("\\tat (?!io\\.kodama\\.)");
 
+  /** Playwright's list of a failure's files. Its trace contains them all. */
+  private static final Pattern ATTACHMENT =
+      Pattern.compile("\\s*(attachment #.*|Error Context: .*|Usage:|─+|\\S+\\.(png|zip))");
+
   /**
    * Returns one line for each failure, with its cause. If there are too many, each suite gets one
    * line. If there are still too many, the last line lists the remaining suites.
@@ -44,11 +48,12 @@ record Failure(String suite, String name, String trace) {
     return lines;
   }
 
-  /** Returns the name and the trace, without the stack frames of Java libraries. */
+  /** Returns the name and the trace, without attachments and the stack frames of Java libraries. */
   String detail() {
     return trace
         .lines()
         .filter(line -> !line.isBlank() && !FOREIGN_FRAME.matcher(line).lookingAt())
+        .filter(ATTACHMENT.asMatchPredicate().negate())
         .limit(MAX_DETAIL_LINES)
         .map(line -> "\n      " + truncate(line))
         .collect(joining("", suite + " " + name, ""));

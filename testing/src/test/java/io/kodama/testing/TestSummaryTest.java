@@ -66,6 +66,30 @@ class TestSummaryTest {
   }
 
   @Test
+  void shouldOmitTheAttachmentsOfAPlaywrightFailure() throws IOException {
+    add(
+        """
+        <testsuite><testcase classname="chat.test.ts" name="sends"><failure>Error: timeout
+        attachment #1: page (image/png) ───
+        traces/page-1.png
+        ───
+        attachment #2: notices (text/plain) ───
+        Notices on page 1: ["Offline"]
+        Error Context: traces/error-context.md
+        traces/trace.zip
+        Usage:
+        npx playwright show-trace traces/trace.zip
+        </failure></testcase></testsuite>
+        """);
+
+    assertThat(printed())
+        .containsSequence(
+            "      Error: timeout",
+            "      Notices on page 1: [\"Offline\"]",
+            "      npx playwright show-trace traces/trace.zip");
+  }
+
+  @Test
   void shouldPrintTheCauseOfAFailure() throws IOException {
     add(
         """
