@@ -8,7 +8,7 @@ export const COMMON = defineConfig({
   outputDir: "target/traces",
   workers: 1,
   retries: 0,
-  timeout: 300_000,
+  timeout: SLOW_SEED ? 600_000 : 300_000,
   expect: { timeout: TIMEOUT_MS },
   reporter: "list",
   use: { actionTimeout: TIMEOUT_MS, navigationTimeout: TIMEOUT_MS },
