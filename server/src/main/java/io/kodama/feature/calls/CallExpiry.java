@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Applies timeouts and changes of rooms and accounts to calls. Any number of processes can run it.
@@ -11,7 +12,7 @@ import java.util.List;
  *
  * <p>Clients cannot reconnect while the server or its database is down, but their media still
  * flows. Participants therefore expire only after this job has run without interruption for a whole
- * {@link CallStore#RECONNECT_TIMEOUT}.
+ * {@link CallStore#RECONNECT_TIMEOUT}, not counting the startup, when the port is still closed.
  */
 final class CallExpiry {
 
@@ -20,13 +21,15 @@ final class CallExpiry {
 
   private final CallStore store;
   private final CallService calls;
+  private final BooleanSupplier hasStarted;
   private final InstantSource clock;
   private Instant lastRun = Instant.MIN;
   private Instant graceEnd = Instant.MAX;
 
-  CallExpiry(CallStore store, CallService calls, InstantSource clock) {
+  CallExpiry(CallStore store, CallService calls, BooleanSupplier hasStarted, InstantSource clock) {
     this.store = store;
     this.calls = calls;
+    this.hasStarted = hasStarted;
     this.clock = clock;
   }
 
@@ -47,7 +50,7 @@ final class CallExpiry {
 
   private void recordProgress() {
     Instant now = clock.instant();
-    if (now.isAfter(lastRun.plus(MAX_GAP))) {
+    if (!hasStarted.getAsBoolean() || now.isAfter(lastRun.plus(MAX_GAP))) {
       graceEnd = now.plus(CallStore.RECONNECT_TIMEOUT);
     }
     lastRun = now;

@@ -29,7 +29,8 @@ public record CallsFeature(CoreServices core) implements Feature {
   @Override
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
-      CallExpiry expiry = new CallExpiry(store(), service(), core.clock());
+      CallExpiry expiry =
+          new CallExpiry(store(), service(), core.readiness()::hasStarted, core.clock());
       ChangeSignal changes = core.database().commitMonitor().changes("calls");
       core.jobs().poll(EXPIRY, changes, expiry::runOnce);
       core.jobs().drain(MESSAGES, changes, _ -> store().backlog(), outbox()::runOnce);

@@ -36,6 +36,10 @@ public final class Readiness {
     started = true;
   }
 
+  public boolean hasStarted() {
+    return started;
+  }
+
   /** Returns why a load balancer should avoid this process, or empty if it is serving. */
   Optional<String> notServingReason() {
     if (draining) {

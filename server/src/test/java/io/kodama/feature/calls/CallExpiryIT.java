@@ -24,7 +24,9 @@ class CallExpiryIT {
   private final ApiUser ann = calls.ann;
   private final ApiUser bob = calls.bob;
   private Instant now = Instant.EPOCH;
-  private final CallExpiry expiry = new CallExpiry(calls.store, calls.service, () -> now);
+  private boolean hasStarted = true;
+  private final CallExpiry expiry =
+      new CallExpiry(calls.store, calls.service, () -> hasStarted, () -> now);
 
   private void runFor(int seconds) {
     for (int i = 0; i < seconds; i += 5) {
@@ -60,6 +62,21 @@ class CallExpiryIT {
     expect(200, bob.get(calls.path("/call")));
 
     runFor(10);
+
+    assertThat(calls.latest().state()).isEqualTo(Call.State.ENDED);
+  }
+
+  @Test
+  void shouldLetParticipantsReconnectAfterASlowStartup() {
+    calls.join(ann);
+    disconnectAll();
+    hasStarted = false;
+    runFor(60);
+    hasStarted = true;
+    runFor(30);
+    expect(200, bob.get(calls.path("/call")));
+
+    runFor(5);
 
     assertThat(calls.latest().state()).isEqualTo(Call.State.ENDED);
   }
