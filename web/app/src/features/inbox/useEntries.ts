@@ -36,12 +36,12 @@ export function useEntries(filter: Filter): Entries {
     return () => clearTimeout(timer);
   }, []);
 
-  const list: Pick<ServerList<unknown>, "load"> = (
+  const list: Pick<ServerList<unknown>, "load" | "loadIfMissing"> = (
     filter === "mentions" ? chat.mentions : chat.threads
   ).list;
   const listed = filter === "mentions" ? mentions : threads;
   // The page load requests the list. This repeats a request that has failed, to show the reason.
-  const retry = useLoad(() => list.load(), [list], {
+  const retry = useLoad(() => list.loadIfMissing(), [list], {
     enabled: !listed && hasWaited,
     refresh: false,
   });

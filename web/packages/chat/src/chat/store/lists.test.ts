@@ -23,7 +23,7 @@ function openSaved() {
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
   const api = { myState: vi.fn(), savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
-  return { changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
+  return { api, changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
 }
 
 test("a saved message appears immediately at the top", async () => {
@@ -63,6 +63,22 @@ test("a saved message that is deleted while the list loads is not shown", async 
   saved.changed(message(1, { messageType: "deleted", rev: 1 }));
   await loading;
   expect(saved.list.items).toEqual([]);
+});
+
+test("a missing list waits for the load in flight", async () => {
+  const { api, saved } = openSaved();
+  void saved.list.load();
+  await saved.list.loadIfMissing();
+  expect(seqs(saved.list)).toEqual([1]);
+  expect(api.savedMessages).toHaveBeenCalledOnce();
+});
+
+test("a missing list repeats a load that fails", async () => {
+  const { api, saved } = openSaved();
+  api.savedMessages.mockRejectedValueOnce(new Error("offline"));
+  void saved.list.load();
+  await saved.list.loadIfMissing();
+  expect(seqs(saved.list)).toEqual([1]);
 });
 
 test("only the server decides who is mentioned", () => {

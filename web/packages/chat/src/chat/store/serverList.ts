@@ -31,6 +31,7 @@ export class ServerList<T> {
   #started = 0;
   #ended = 0;
   #reloads = 0;
+  #latestLoad: Promise<unknown> | undefined;
 
   constructor(key: string, refresher: Refresher, read: Read<T>) {
     this.#key = key;
@@ -58,7 +59,16 @@ export class ServerList<T> {
   /** Fetches the loaded pages again, and with `more` the next one too. */
   load(more = false): Promise<unknown> {
     this.#pages += Number(more);
-    return this.#refresher.runNow(this.#key, this.#fetch);
+    this.#latestLoad = this.#refresher.runNow(this.#key, this.#fetch);
+    return this.#latestLoad;
+  }
+
+  /** Waits for a load in flight, whose response another would discard, and loads if the list is still missing. */
+  async loadIfMissing(): Promise<void> {
+    await this.#latestLoad?.catch(() => undefined);
+    if (!this.store.getState().list) {
+      await this.load();
+    }
   }
 
   /** Appends the next page without fetching the loaded ones again. */
