@@ -8,7 +8,8 @@ import type { Browser, Page } from "@playwright/test";
 /** Undefined unless the run is in slow mode. */
 export const SLOW_SEED = process.env["TEST_SLOW_SEED"] || undefined;
 
-const MAX_DELAY_MS = 400;
+/** Longer than the waits after which the app retries or falls back, as a stall of a busy machine is. */
+const MAX_DELAY_MS = 2_000;
 /** A browser runs for this long, and is then suspended for as long on average. */
 const TIME_SLICE_MS = 25;
 /** The delays of a connection's frames repeat after this many. */
@@ -16,9 +17,11 @@ const FRAME_DELAYS = 61;
 
 /** Returns the delay of an event. Most are short, so that the few long ones are overtaken. */
 export function delayMs(seed: string, event: string): number {
-  const fraction =
-    createHash("sha256").update(`${seed} ${event}`).digest().readUInt32BE() / 2 ** 32;
-  return Math.round(MAX_DELAY_MS * fraction ** 3);
+  return Math.round(MAX_DELAY_MS * fraction(seed, event) ** 5);
+}
+
+function fraction(seed: string, event: string): number {
+  return createHash("sha256").update(`${seed} ${event}`).digest().readUInt32BE() / 2 ** 32;
 }
 
 /**
@@ -53,7 +56,7 @@ export async function slowDown(
 const throttled = new WeakSet<Browser>();
 
 /**
- * Halves the speed of a browser until it exits, by suspending its processes for up to 100 ms at a
+ * Halves the speed of a browser until it exits, by suspending its processes for up to 50 ms at a
  * time. Chromium's own throttling spins, so that each idle page would take half a core.
  */
 export async function throttle(browser: Browser, seed: string): Promise<void> {
@@ -79,7 +82,7 @@ async function suspendRepeatedly(group: number, seed: string): Promise<never> {
   for (let slice = 0; ; slice++) {
     await pause(TIME_SLICE_MS, undefined, { ref: false });
     process.kill(group, "SIGSTOP");
-    await pause(delayMs(seed, `slice ${slice}`) / 4);
+    await pause(2 * TIME_SLICE_MS * fraction(seed, `slice ${slice}`));
     process.kill(group, "SIGCONT");
   }
 }
