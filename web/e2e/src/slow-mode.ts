@@ -12,8 +12,8 @@ export const SLOW_SEED = process.env["TEST_SLOW_SEED"] || undefined;
 const MAX_DELAY_MS = 2_000;
 /** A browser runs for this long, and is then suspended for as long on average. */
 const TIME_SLICE_MS = 25;
-/** The delays of a connection's frames repeat after this many. */
-const FRAME_DELAYS = 61;
+/** After this many frames, a page's delays repeat at a tenth, so that hundreds of round trips end in time. */
+const FRAME_DELAYS = 31;
 
 /** Returns the delay of an event. Most are short, so that the few long ones are overtaken. */
 export function delayMs(seed: string, event: string): number {
@@ -99,7 +99,8 @@ function delayFrames(delays: readonly number[]): void {
       const hold = (event: Event, copy: () => Event) => {
         if (event.isTrusted) {
           event.stopImmediatePropagation();
-          const due = wait(delays[count++ % delays.length]);
+          const delay = delays[count % delays.length] ?? 0;
+          const due = wait(count++ < delays.length ? delay : delay / 10);
           // As in a browser, each event has a task of its own.
           previous = Promise.all([previous, due])
             .then(() => wait())
