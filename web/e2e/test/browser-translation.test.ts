@@ -8,6 +8,7 @@ import {
   openDetails,
   sendMessage,
   sidebar,
+  storedMessage,
   Visitor,
 } from "../src/browser.js";
 import { sharedServer } from "../src/shared-server.js";
@@ -65,7 +66,7 @@ test("keeps working correctly while the browser translates the page", async () =
   await page.getByRole("heading", { name: "Coffee", level: 1 }).waitFor();
   await page.getByText("‹Private channel · 3 members›").waitFor();
   await sendMessage(page, "A first word");
-  await message(page, "A first word").waitFor();
+  await storedMessage(page, "A first word").waitFor();
   await ken.api.deleteRoom(group.roomId);
   await composer(page).waitFor({ state: "detached" });
 

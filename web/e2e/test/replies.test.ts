@@ -8,6 +8,7 @@ import {
   messageToolsReady,
   sendMessage,
   sidebar,
+  storedMessage,
   Visitor,
 } from "../src/browser.js";
 import type { ContextOptions } from "../src/contexts.js";
@@ -94,7 +95,7 @@ test("shows new mentions and replies, and opens a thread as a page on a phone", 
     isMobile: true,
   });
   await sendMessage(page, "At noon");
-  await message(page, "At noon").waitFor();
+  await storedMessage(page, "At noon").waitFor();
   await page.getByRole("link", { name: "Back" }).tap();
   await send("Where?", 2);
   await send(`@${ann.username}さん、where?`);
