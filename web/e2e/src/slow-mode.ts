@@ -67,7 +67,7 @@ export async function throttle(browser: Browser, seed: string): Promise<void> {
   const devtools = await browser.newBrowserCDPSession();
   const { processInfo } = await devtools.send("SystemInfo.getProcessInfo");
   await devtools.detach();
-  // Playwright starts each browser in a process group of its own.
+  // Playwright makes each browser the leader of a new process group.
   for (const { id } of processInfo.filter(({ type }) => type === "browser")) {
     void suspendRepeatedly(-id, seed).catch((error) => {
       if (error.code !== "ESRCH") {
