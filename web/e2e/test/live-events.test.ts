@@ -80,6 +80,8 @@ async function openDocument(): Promise<readonly [Page, Page]> {
   execFileSync("npm", ["run", "prestart"], { cwd: join(EXAMPLES, "document"), stdio: "ignore" });
   const pages = await visitTwice(await start("document"));
   await Promise.all(pages.map((page) => page.getByText("online").waitFor()));
+  // A page shows cursors once it has loaded the document, which may have an earlier test's text.
+  await Promise.all(pages.map((page) => page.getByText(/is on line/).waitFor()));
   return pages;
 }
 
