@@ -383,7 +383,7 @@ public final class Server implements AutoCloseable {
     WebUi ui = startupTasks.ui();
     new TeamNamePoller(core, ui::setServerName).start();
     Manual manual = Manual.besideServer(startupTasks.vertx(), config.http().basePath());
-    return new SiteRouter(api.router(startupTasks.vertx()), ui, manual);
+    return new SiteRouter(api.paths(), api.router(startupTasks.vertx()), ui, manual);
   }
 
   /** Starts ACME. Must run before the certificate is first read. */

@@ -20,10 +20,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,6 +160,23 @@ public final class Api {
     router.errorHandler(404, routing -> fail(routing, ApiException.notFound("call")));
     router.errorHandler(500, Api::failInternally);
     return router;
+  }
+
+  /**
+   * Returns a test for the paths that belong to the API and not to the web app. {@link #BASE} and
+   * each mount reserve their first segment. Call it after all routes are added.
+   */
+  public Predicate<String> paths() {
+    Set<String> reserved =
+        Stream.concat(Stream.of(BASE, "/" + DESCRIPTION), mounts.keySet().stream())
+            .map(Api::firstSegment)
+            .collect(Collectors.toUnmodifiableSet());
+    return path -> reserved.contains(firstSegment(path));
+  }
+
+  private static String firstSegment(String path) {
+    int end = path.indexOf('/', 1);
+    return end < 0 ? path : path.substring(0, end);
   }
 
   private Stream<Endpoint> declared(Routes routes) {

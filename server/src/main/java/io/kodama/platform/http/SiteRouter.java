@@ -3,7 +3,7 @@ package io.kodama.platform.http;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Routes the requests of the API role to the HTTP API, the manual or, for all other paths, the web
@@ -11,22 +11,20 @@ import java.util.List;
  */
 public final class SiteRouter implements Handler<HttpServerRequest> {
 
-  private static final String API = "/api";
-  private static final List<String> API_PREFIXES =
-      List.of(
-          API + "/",
-          "/scim/",
-          "/slack/",
-          "/oauth/",
-          "/.well-known/oauth-",
-          "/.well-known/openid-configuration");
-  private static final String API_DESCRIPTION = "/openapi.yaml";
-
+  private final Predicate<String> isApi;
   private final Handler<HttpServerRequest> api;
   private final WebUi ui;
   private final Handler<HttpServerRequest> manual;
 
-  public SiteRouter(Handler<HttpServerRequest> api, WebUi ui, Handler<HttpServerRequest> manual) {
+  /**
+   * @param isApi whether a path belongs to the API
+   */
+  public SiteRouter(
+      Predicate<String> isApi,
+      Handler<HttpServerRequest> api,
+      WebUi ui,
+      Handler<HttpServerRequest> manual) {
+    this.isApi = isApi;
     this.api = api;
     this.ui = ui;
     this.manual = manual;
@@ -35,7 +33,7 @@ public final class SiteRouter implements Handler<HttpServerRequest> {
   @Override
   public void handle(HttpServerRequest request) {
     String path = request.path();
-    if (!isRead(request) || path == null || isApi(path)) {
+    if (!isRead(request) || path == null || isApi.test(path)) {
       api.handle(request);
     } else if (Manual.serves(path)) {
       manual.handle(request);
@@ -46,11 +44,5 @@ public final class SiteRouter implements Handler<HttpServerRequest> {
 
   private static boolean isRead(HttpServerRequest request) {
     return HttpMethod.GET.equals(request.method()) || HttpMethod.HEAD.equals(request.method());
-  }
-
-  private static boolean isApi(String path) {
-    return path.equals(API)
-        || path.equals(API_DESCRIPTION)
-        || API_PREFIXES.stream().anyMatch(path::startsWith);
   }
 }

@@ -75,6 +75,7 @@ class WebUiIT {
             "");
     SiteRouter site =
         new SiteRouter(
+            path -> path.startsWith("/api/"),
             request -> request.response().setStatusCode(418).end("api"),
             ui,
             request -> request.response().end("manual"));
@@ -250,7 +251,7 @@ class WebUiIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/api", "/api/v1/users/me", "/api/none", "/openapi.yaml"})
+  @ValueSource(strings = {"/api/v1/users/me", "/api/none"})
   void shouldPassApiPathsToApi(String path) throws Exception {
     assertThat(get(path, "Accept", "text/html").statusCode()).isEqualTo(418);
   }
