@@ -12,7 +12,6 @@ import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.MessageReceipt;
-import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.ChangePage;
@@ -39,25 +38,14 @@ public record MessageChangeRoutes(
   /** The path of a single message. */
   public static final String MESSAGE_PATH = "/rooms/:room_id/messages/:seq";
 
-  /** The fields that only the request that sends a message can set. */
-  public static final String SEND_OPTIONS =
-      "room_id client_id message_type quote_seq thread_seq in_room quiet buttons confirm forward file_ids data";
-
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("PATCH", MESSAGE_PATH, WRITE, this::edit)
-            .readOnly(readOnlyFields())
+            .readOnly(MessageFields.inEdit().readWith(this::read))
             .notAudited(Exemption.CONVERSATION),
         Endpoint.of("DELETE", MESSAGE_PATH, WRITE, this::delete).audited(Action.MESSAGE_DELETED),
         Endpoint.of("GET", "/rooms/:room_id/changes", READ, this::listChanges));
-  }
-
-  private ReadOnlyFields readOnlyFields() {
-    return ReadOnlyFields.inUpdate("seq message_id user_id timestamp " + SEND_OPTIONS)
-        .changing(
-            "poll mentions group_mentions files confirmations forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies")
-        .readWith(this::read);
   }
 
   public record EditMessageRequest(@Nullable String content, @Nullable Long rev) {}

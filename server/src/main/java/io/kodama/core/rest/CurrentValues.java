@@ -1,8 +1,6 @@
 package io.kodama.core.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.platform.runtime.Json;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
@@ -49,19 +47,21 @@ public final class CurrentValues {
   /**
    * Returns those of the fields whose value in the body differs from the current one.
    *
-   * @param changing those of the fields that may have an {@linkplain StaleValues outdated value}
+   * @param tolerance accepts some of the differences
    */
   List<String> findChanged(
-      ApiRequest request, String path, JsonNode body, List<String> fields, List<String> changing) {
+      ApiRequest request,
+      String path,
+      JsonNode body,
+      List<String> fields,
+      ReadOnlyFields.Tolerance tolerance) {
     if (fields.isEmpty()) {
       return fields;
     }
     JsonNode resource = read(request, path);
     return fields.stream()
         .filter(field -> !isSame(body.path(field), resource.path(field)))
-        .filter(field -> !isSameOption(field, body.path(field), resource))
-        .filter(
-            field -> !changing.contains(field) || !StaleValues.mayBeStale(field, body, resource))
+        .filter(field -> !tolerance.accepts(field, body, resource))
         .filter(field -> !matches(comparisons.get(path + " " + field), request, body.path(field)))
         .toList();
   }
@@ -83,31 +83,11 @@ public final class CurrentValues {
         JsonNode.class);
   }
 
-  /** The options of a message are sent in one form and returned in another. */
-  private static boolean isSameOption(String field, JsonNode sent, JsonNode message) {
-    return switch (field) {
-      case "confirm" -> sent.booleanValue() && message.has("confirmations");
-      case "file_ids" ->
-          message.has("files")
-              && isSame(sent, Json.JSON.valueToTree(message.path("files").findValues("file_id")));
-      // A forward from a private room does not reveal its source.
-      case "forward" ->
-          message.path("forwarded") instanceof ObjectNode source
-              && (!source.has("room_id") || isSame(sent, source));
-      case "poll" ->
-          message.path(field) instanceof ObjectNode poll
-              && isSame(
-                  sent,
-                  poll.deepCopy().set("options", Json.JSON.valueToTree(poll.findValues("text"))));
-      default -> false;
-    };
-  }
-
   /**
-   * Typed clients fill omitted fields with defaults, drop unknown ones, and format times
-   * differently.
+   * Returns whether a value was sent back unchanged. Typed clients fill omitted fields with
+   * defaults, drop unknown ones, and format times differently.
    */
-  private static boolean isSame(JsonNode sent, JsonNode current) {
+  public static boolean isSame(JsonNode sent, JsonNode current) {
     if (sent.isObject() && current.isObject()) {
       return sent.propertyStream()
           .allMatch(field -> isSame(field.getValue(), current.path(field.getKey())));
@@ -133,7 +113,8 @@ public final class CurrentValues {
         && sent.asText().contains(Api.BASE + "/");
   }
 
-  static boolean isBlank(JsonNode value) {
+  /** Returns whether a value is absent, null, false, zero or empty. */
+  public static boolean isBlank(JsonNode value) {
     return switch (value.getNodeType()) {
       case BOOLEAN -> !value.asBoolean();
       case NUMBER -> value.asDouble() == 0;

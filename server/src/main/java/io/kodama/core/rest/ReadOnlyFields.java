@@ -3,6 +3,7 @@ package io.kodama.core.rest;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -18,6 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Endpoint#readOnly(ReadOnlyFields)}.
  */
 public final class ReadOnlyFields {
+  /** Decides whether a field is accepted although it differs from its current value. */
+  @FunctionalInterface
+  public interface Tolerance {
+    /**
+     * @param sent the body of the request
+     * @param current the stored resource
+     */
+    boolean accepts(String field, JsonNode sent, JsonNode current);
+  }
+
   private final List<String> fields;
 
   /** Null for an update. */
@@ -25,7 +36,8 @@ public final class ReadOnlyFields {
 
   private final Map<String, String> advice = new HashMap<>();
   private final Map<String, Function<JsonNode, String>> defaults = new HashMap<>();
-  private List<String> changing = List.of();
+  private final Map<String, Tolerance> changing = new LinkedHashMap<>();
+  private Tolerance equivalent = (_, _, _) -> false;
   private Endpoint.@Nullable Handler reader;
 
   private ReadOnlyFields(String fields, @Nullable String newResource) {
@@ -52,7 +64,18 @@ public final class ReadOnlyFields {
    * is sent back, which its other fields identify.
    */
   public ReadOnlyFields changing(String names) {
-    changing = List.of(names.split(" "));
+    return changing(names, (_, _, _) -> true);
+  }
+
+  /** Adds changing fields for which the resource shows whether a value may be stale. */
+  public ReadOnlyFields changing(String names, Tolerance mayBeStale) {
+    Stream.of(names.split(" ")).forEach(name -> changing.put(name, mayBeStale));
+    return this;
+  }
+
+  /** Recognizes the unchanged fields that are sent in one form and returned in another. */
+  public ReadOnlyFields equivalentIf(Tolerance isEquivalent) {
+    equivalent = isEquivalent;
     return this;
   }
 
@@ -85,12 +108,22 @@ public final class ReadOnlyFields {
     JsonNode body = parse(request);
     if (newResource == null) {
       List<String> sent =
-          Stream.concat(fields.stream(), changing.stream()).filter(body::hasNonNull).toList();
-      List<String> mayBeStale = fields.stream().anyMatch(body::hasNonNull) ? changing : List.of();
-      reject(current.findChanged(request, path, body, sent, mayBeStale), "changed", "Omit it.");
+          Stream.concat(fields.stream(), changing.keySet().stream())
+              .filter(body::hasNonNull)
+              .toList();
+      reject(
+          current.findChanged(request, path, body, sent, this::tolerates), "changed", "Omit it.");
     } else {
       reject(findSet(body.at(newResource)), "set", "Omit it, or set it with PATCH afterwards.");
     }
+  }
+
+  private boolean tolerates(String field, JsonNode sent, JsonNode current) {
+    Tolerance mayBeStale = changing.get(field);
+    return equivalent.accepts(field, sent, current)
+        || (mayBeStale != null
+            && fields.stream().anyMatch(sent::hasNonNull)
+            && mayBeStale.accepts(field, sent, current));
   }
 
   private void reject(List<String> rejected, String verb, String defaultAdvice) {

@@ -60,7 +60,14 @@ public record RoomManagementRoutes(
   private ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
             "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private managed external_id")
-        .changing("owner archived_at members_count last_message_at files_count files_bytes")
+        // The field that writes the value decides, also when the request is repeated.
+        .changing(
+            "owner",
+            (_, sent, current) ->
+                sent.hasNonNull("owner_id")
+                    || sent.at("/owner/user_id").equals(current.at("/owner/user_id")))
+        .changing("archived_at", (_, sent, _) -> sent.hasNonNull("archived"))
+        .changing("members_count last_message_at files_count files_bytes")
         .readWith(request -> ApiResponse.ok(AdminRoomView.of(requireRoom(request))));
   }
 

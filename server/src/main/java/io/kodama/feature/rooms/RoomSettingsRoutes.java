@@ -2,6 +2,7 @@ package io.kodama.feature.rooms;
 
 import static io.kodama.core.rest.Permission.USER_WRITE;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomGuard;
 import io.kodama.core.api.RoomViews;
@@ -60,9 +61,18 @@ public record RoomSettingsRoutes(
     return ReadOnlyFields.inUpdate(
             "room_id room_type created_at role retention_days member_ids owner_id managed external_id data equal_rights notification_settings")
         .changing(
-            "peers slow_mode_until included members_count last_seq last_rev read_seq unread last_message peer unread_mentions mentions unread_threads")
+            "peers slow_mode_until included members_count last_message peer unread_mentions mentions unread_threads")
+        .changing("last_seq last_rev read_seq unread", RoomSettingsRoutes::isEarlierCount)
         .instead("retention_days", "PUT /rooms/{room_id}/retention")
         .instead("notification_settings", "PUT /rooms/{room_id}/notifications");
+  }
+
+  /** The counters only grow, and {@code unread} changes with any of them. */
+  private static boolean isEarlierCount(String field, JsonNode sent, JsonNode current) {
+    List<String> counters =
+        field.equals("unread") ? List.of("last_seq", "last_rev", "read_seq") : List.of(field);
+    return !current.has(field)
+        || counters.stream().anyMatch(one -> sent.path(one).asLong() < current.path(one).asLong());
   }
 
   public record UpdateRoomRequest(

@@ -2,7 +2,7 @@ package io.kodama.feature.scheduled;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.kodama.core.api.MessageChangeRoutes;
+import io.kodama.core.api.MessageFields;
 import io.kodama.core.api.MessageRoutes.SendMessageRequest;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Exemption;
@@ -74,7 +74,8 @@ public record ScheduledMessageRoutes(
 
   private ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
-            "scheduled_id poll " + MessageChangeRoutes.SEND_OPTIONS + " state reason")
+            "scheduled_id poll " + MessageFields.SEND_OPTIONS + " state reason")
+        .equivalentIf(MessageFields::isSameOption)
         .readWith(
             request ->
                 ApiResponse.ok(

@@ -1,6 +1,7 @@
 package io.kodama.feature.notifications.email;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
@@ -49,13 +50,17 @@ public record EmailNotificationRoutes(
         Endpoint.of("PATCH", "/users/me/notifications/email", Permission.USER_WRITE, this::update)
             .readOnly(
                 ReadOnlyFields.inUpdate("available delay_s email")
-                    .changing("language_tag")
+                    .changing("language_tag", EmailNotificationRoutes::changesLanguage)
                     .instead("email", "PUT /users/me/email"))
             .notAudited(Exemption.PERSONAL),
         Endpoint.unauthenticated(
             "GET", UNSUBSCRIBE_PATH + ":token", request -> page(userOfToken(request))),
         Endpoint.unauthenticated("POST", UNSUBSCRIBE_PATH + ":token", this::unsubscribe)
             .notAudited(Exemption.PERSONAL));
+  }
+
+  private static boolean changesLanguage(String field, JsonNode sent, JsonNode current) {
+    return sent.hasNonNull("language") && !sent.path("language").equals(current.path("language"));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)
