@@ -1,6 +1,14 @@
 import { useChat, useChatState } from "@kodama/chat";
 import type { NotificationSettings as Settings } from "@kodama/client";
-import { Button, ErrorNotice, SegmentedControl, Setting, Switch, WeekdayPicker } from "@kodama/ui";
+import {
+  Button,
+  ErrorNotice,
+  SegmentedControl,
+  Setting,
+  Switch,
+  TimeInput,
+  WeekdayPicker,
+} from "@kodama/ui";
 import { type Sound, setPreferences, usePreferences } from "@kodama/ui/browser";
 import { useLanguage, useT } from "@kodama/ui/i18n";
 import { useAction, useLoad } from "@kodama/ui/requests";
@@ -163,13 +171,15 @@ function QuietHours({
       <Setting label={t("notify.quiet")} hint={t("notify.quiet.hint")}>
         {quiet !== null && (
           <div className="order-last flex w-full items-center gap-2 md:order-none md:w-auto">
-            <Time
+            <TimeInput
+              className="flex-1"
               label={t("notify.quiet.from")}
               value={quiet.from}
               onChange={(from) => from !== quiet.to && set({ ...quiet, from })}
             />
             <span aria-hidden="true">–</span>
-            <Time
+            <TimeInput
+              className="flex-1"
               label={t("notify.quiet.to")}
               value={quiet.to}
               onChange={(to) => to !== quiet.from && set({ ...quiet, to })}
@@ -192,25 +202,5 @@ function QuietHours({
         </Setting>
       )}
     </>
-  );
-}
-
-function Time({
-  label,
-  value,
-  onChange,
-}: {
-  readonly label: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}) {
-  return (
-    <input
-      type="time"
-      aria-label={label}
-      value={value}
-      onChange={(event) => event.target.value !== "" && onChange(event.target.value)}
-      className="h-10 min-w-0 flex-1 rounded-lg border border-edge bg-raise px-3 md:h-9"
-    />
   );
 }

@@ -45,3 +45,4 @@ export {
 } from "./routes";
 export { clearStorage, readStorage, storageKeys, WORKER_CACHE, writeStorage } from "./storage";
 export { tabId, useTabId } from "./tabId";
+export { useNow } from "./useNow";

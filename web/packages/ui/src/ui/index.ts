@@ -45,6 +45,7 @@ export {
   type Shortcut,
 } from "./shortcuts";
 export { TextAreaField } from "./TextAreaField";
+export { TimeInput } from "./TimeInput";
 export { TimeZoneNote } from "./TimeZoneNote";
 export { useLongPress } from "./useLongPress";
 export { hueOf, userColor } from "./userColor";

@@ -1,5 +1,6 @@
 import { useChat } from "@kodama/chat";
 import { cx, Empty, SegmentedControl, Spinner } from "@kodama/ui";
+import { useNow } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { ChartNoAxesCombined, ShieldX } from "lucide-react";
 import { type ReactNode, use, useState } from "react";
@@ -11,7 +12,7 @@ import { Pipeline } from "./Pipeline";
 import { ProcessTable } from "./ProcessTable";
 import { formatMilliseconds, formatNumber } from "./scale";
 
-import { type MetricsState, useMetrics, useNow } from "./useMetrics";
+import { type MetricsState, useMetrics } from "./useMetrics";
 
 /** After this long without a response, the page shows the age of its data. */
 const STALE_MS = 7_000;
@@ -25,7 +26,7 @@ const LEFT_MARGIN_MS = 5_000;
 /** The administrators' operations dashboard: the live message pipeline and its last 15 minutes. */
 export default function OperationsPage() {
   const watched = useMetrics(useChat().client);
-  const now = useNow();
+  const now = useNow(1_000);
   return (
     <div className="relative">
       <Freshness watched={watched} now={now} />

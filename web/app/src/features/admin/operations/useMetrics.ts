@@ -1,6 +1,6 @@
 import { ProblemError, type Session, type StoredFiles } from "@kodama/client";
 import { useLoad } from "@kodama/ui/requests";
-import { useEffect, useRef, useState } from "react";
+import { useRef } from "react";
 import { usePolling } from "../../../requests/usePolling";
 import { type Process, readMetrics, type Sample, withSamples } from "./metrics";
 
@@ -61,14 +61,4 @@ export function useMetrics(session: Pick<Session, "api">): MetricsState {
     ...(code === 404 && { status: "absent" }),
     files: files.value ?? null,
   };
-}
-
-/** Returns the current time, updated every second. */
-export function useNow(): number {
-  const [now, setNow] = useState(() => Date.now());
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  return now;
 }

@@ -1,5 +1,6 @@
 import { useChatState } from "@kodama/chat";
 import { type CallSnapshot, formatClock } from "@kodama/chat/calls";
+import { useNow } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { useEffect, useState } from "react";
 import { useStore } from "zustand";
@@ -54,11 +55,7 @@ function useRings(roomId: string): boolean {
 }
 
 function Elapsed({ since }: { readonly since: number }) {
-  const [now, setNow] = useState(Date.now);
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), 1_000);
-    return () => clearInterval(timer);
-  }, []);
+  const now = useNow(1_000);
   return (
     <span role="timer" translate="no" className="tabular">
       {formatClock((now - since) / 1_000)}

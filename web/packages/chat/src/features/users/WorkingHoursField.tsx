@@ -1,5 +1,5 @@
 import type { WorkingHours } from "@kodama/client";
-import { Switch, TimeZoneNote, WeekdayPicker } from "@kodama/ui";
+import { Switch, TimeInput, TimeZoneNote, WeekdayPicker } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { useId } from "react";
 
@@ -37,13 +37,13 @@ export function WorkingHoursField({
             onChange={(days) => onChange({ ...hours, days })}
           />
           <div className="flex items-center gap-2">
-            <Time
+            <TimeInput
               label={t("profile.hours.from")}
               value={hours.from}
               onChange={(from) => from !== hours.to && onChange({ ...hours, from })}
             />
             <span aria-hidden="true">–</span>
-            <Time
+            <TimeInput
               label={t("profile.hours.to")}
               value={hours.to}
               onChange={(to) => to !== hours.from && onChange({ ...hours, to })}
@@ -58,25 +58,5 @@ export function WorkingHoursField({
         />
       )}
     </fieldset>
-  );
-}
-
-function Time({
-  label,
-  value,
-  onChange,
-}: {
-  readonly label: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
-}) {
-  return (
-    <input
-      type="time"
-      aria-label={label}
-      value={value}
-      onChange={(event) => event.target.value !== "" && onChange(event.target.value)}
-      className="h-10 min-w-0 rounded-lg border border-edge bg-raise px-3 md:h-9"
-    />
   );
 }

@@ -1,13 +1,12 @@
 import type { Message, ReactorPage } from "@kodama/client";
-import { Avatar, Button, Dialog, DialogBody, ErrorNotice } from "@kodama/ui";
+import { Button, Dialog, DialogBody, ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useChat } from "../../../chat/context";
 import { useUsers } from "../../../chat/store/useUsers";
 import { EmojiGlyph } from "../../emoji/EmojiGlyph";
-import { ProfileButton } from "../../users/ProfileButton";
-import { AccountBadge } from "../../users/UserBadges";
 import { reactionName } from "../Reactions";
+import { UserItem } from "./UserItem";
 
 type ReactionGroup = ReactorPage["reactions"][number] & { readonly cursor?: string | undefined };
 
@@ -86,19 +85,8 @@ function Reactors({
         <span className="tabular text-fine text-ink-faint">{of.count}</span>
       </h3>
       <ul>
-        {users.map(({ userId, displayName }) => (
-          <li key={userId}>
-            <ProfileButton
-              userId={userId}
-              className="flex min-h-9 max-w-full items-center gap-2.5 rounded-lg hover:underline"
-            >
-              <Avatar id={userId} name={displayName} size="tiny" />
-              <bdi translate="no" className="truncate">
-                {displayName}
-              </bdi>
-              <AccountBadge userId={userId} />
-            </ProfileButton>
-          </li>
+        {users.map((user) => (
+          <UserItem key={user.userId} user={user} />
         ))}
       </ul>
       {of.count > users.length && (

@@ -1,12 +1,11 @@
 import { isInRoom, type Message } from "@kodama/client";
-import { Avatar, Dialog, DialogBody, SegmentedControl } from "@kodama/ui";
+import { Dialog, DialogBody, SegmentedControl } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { useChat } from "../../../chat/context";
-import { ProfileButton } from "../../users/ProfileButton";
-import { AccountBadge } from "../../users/UserBadges";
 import type { MessageDialogProps } from "./openDialog";
+import { UserItem } from "./UserItem";
 
 /** The tabs of each kind of list. The first one opens. */
 const STATES = {
@@ -82,23 +81,13 @@ function Readers({
         {count === undefined ? "" : t("readers.count", { count })}
       </p>
       <ul aria-label={t(`readers.${state}`)}>
-        {pages.items.map(({ userId, displayName, username }) => (
-          <li key={userId}>
-            <ProfileButton
-              userId={userId}
-              className="flex min-h-9 max-w-full items-center gap-2.5 rounded-lg hover:underline"
-            >
-              <Avatar id={userId} name={displayName} size="tiny" />
-              <bdi translate="no" className="truncate">
-                {displayName}
-              </bdi>
-              <AccountBadge userId={userId} />
-              <bdi
-                translate="no"
-                className="truncate text-fine text-ink-faint"
-              >{`@${username}`}</bdi>
-            </ProfileButton>
-          </li>
+        {pages.items.map((user) => (
+          <UserItem key={user.userId} user={user}>
+            <bdi
+              translate="no"
+              className="truncate text-fine text-ink-faint"
+            >{`@${user.username}`}</bdi>
+          </UserItem>
         ))}
       </ul>
       <LoadMore pages={pages} />

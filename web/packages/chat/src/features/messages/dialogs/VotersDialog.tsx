@@ -1,14 +1,13 @@
 import type { Message } from "@kodama/client";
-import { Avatar, Dialog, DialogBody } from "@kodama/ui";
+import { Dialog, DialogBody } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { isEmptyList, LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback } from "react";
 import { useChat } from "../../../chat/context";
 import { useUsers } from "../../../chat/store/useUsers";
 import { usePlainText } from "../../../content/useSummary";
-import { ProfileButton } from "../../users/ProfileButton";
-import { AccountBadge } from "../../users/UserBadges";
 import type { MessageDialogProps } from "./openDialog";
+import { UserItem } from "./UserItem";
 
 /** Lists all voters of each option of a poll that is not anonymous. */
 export default function VotersDialog({ message, onClose }: MessageDialogProps) {
@@ -56,19 +55,8 @@ function Voters({
       </h3>
       {isEmptyList(pages) && <p className="text-ink-soft">{t("poll.voters.none")}</p>}
       <ul>
-        {users.map(({ userId, displayName }) => (
-          <li key={userId}>
-            <ProfileButton
-              userId={userId}
-              className="flex min-h-9 max-w-full items-center gap-2.5 rounded-lg hover:underline"
-            >
-              <Avatar id={userId} name={displayName} size="tiny" />
-              <bdi translate="no" className="truncate">
-                {displayName}
-              </bdi>
-              <AccountBadge userId={userId} />
-            </ProfileButton>
-          </li>
+        {users.map((user) => (
+          <UserItem key={user.userId} user={user} />
         ))}
       </ul>
       {!isComplete && <LoadMore pages={pages} />}
