@@ -1,9 +1,8 @@
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { directImports } from "./build/entries.ts";
+import { TEST_FROM_SOURCES } from "./build/sources.ts";
 import { texts } from "./build/texts/plugin.ts";
-// biome-ignore lint/style/noRestrictedImports: this file configures the tests of that workspace
-import { SOURCES } from "./e2e/src/sources.ts";
 import { TierJUnitReporter } from "./junit-reporter.ts";
 
 const TESTS = "{src,test}/**/*.test.{ts,tsx}";
@@ -79,7 +78,7 @@ export default defineConfig({
       }),
       app("app-isolated", { include: NEEDS_OWN_WINDOW, isolate: true }),
       {
-        ...SOURCES,
+        ...TEST_FROM_SOURCES,
         plugins: [directImports(), texts()],
         root: `${import.meta.dirname}/e2e`,
         test: {

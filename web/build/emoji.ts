@@ -1,9 +1,8 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import type { Plugin } from "vite";
-// biome-ignore lint/style/noRestrictedImports: `@kodama/ui/text/romaji`; Vite's configuration cannot load TypeScript by a package name
-import { toRomaji } from "../packages/ui/src/text/romaji.ts";
+import type * as Romaji from "@kodama/ui/text/romaji";
+import { type Plugin, runnerImport } from "vite";
 import { READINGS } from "./readings.ts";
 import { TAGS } from "./texts/catalogs.ts";
 
@@ -50,13 +49,13 @@ export function emoji(): Plugin {
   return {
     name: "kodama-emoji",
     resolveId: (id) => (id.startsWith(MODULE_ID) ? `\0${id}` : undefined),
-    load(id) {
+    async load(id) {
       if (id === `\0${MODULE_ID}`) {
         // With this name, the service worker caches only the user's language.
         const loaders = TAGS.filter(localeOf).map(
           (tag) => `"${tag}": () => import("${MODULE_ID}/texts-${tag}-emoji")`,
         );
-        return `export default ${JSON.stringify(lines())}; export const keywords = {${loaders}};`;
+        return `export default ${JSON.stringify(await lines())}; export const keywords = {${loaders}};`;
       }
       const tag = /:emoji\/texts-(.+)-emoji$/.exec(id)?.[1];
       return tag && `export default ${JSON.stringify(keywordLines(tag))};`;
@@ -83,7 +82,9 @@ function keywordLines(tag: string): string {
     .join("\n");
 }
 
-function lines(): string {
+async function lines(): Promise<string> {
+  // Node.js loads the packages that a Vite configuration imports, and cannot read TypeScript.
+  const { module } = await runnerImport<typeof Romaji>(read.resolve("@kodama/ui/text/romaji"));
   const english = new Map(data<Emoji[]>("en/compact").map((emoji) => [emoji.hexcode, emoji]));
   const names = ["en/shortcodes/github", "en/shortcodes/emojibase"].map(data<Shortcodes>);
   const sounds = data<Shortcodes>("ja/shortcodes/cldr");
@@ -94,7 +95,7 @@ function lines(): string {
       const own = [label, ...tags, ...more];
       const text = own.map((word) => READINGS.get(word) ?? "");
       const words = [...own, ...text, other?.label ?? "", ...(other?.tags ?? [])];
-      const sound = toRomaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
+      const sound = module.toRomaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
       return [
         unicode,
         [...new Set(names.flatMap((codes) => codes[hexcode] ?? []))].join(" "),
