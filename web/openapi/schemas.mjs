@@ -27,10 +27,32 @@ export function fail(message) {
   throw new Error(`web/openapi/typescript-types.yaml: ${message}`);
 }
 
-function bodyOf(api, id, part) {
-  const operation = Object.values(api.paths)
+/** Returns all operations, including the deprecated aliases. */
+export function operations(api) {
+  return Object.values(api.paths)
     .flatMap(Object.values)
-    .find(({ operationId }) => operationId === id);
+    .filter(({ operationId }) => operationId);
+}
+
+/** Returns the schema and the examples of a request or response, or undefined if it is not JSON. */
+export function jsonContent(api, body) {
+  return resolve(api, body)?.content?.["application/json"];
+}
+
+/** Returns the nodes that a node contains or refers to, at any depth. */
+export function reachable(api, reference, found = new Set()) {
+  const node = resolve(api, reference);
+  if (node && typeof node === "object" && !found.has(node)) {
+    found.add(node);
+    for (const child of Object.values(node)) {
+      reachable(api, child, found);
+    }
+  }
+  return found;
+}
+
+function bodyOf(api, id, part) {
+  const operation = operations(api).find(({ operationId }) => operationId === id);
   const body = part === "request" ? operation?.requestBody : operation?.responses[part];
-  return resolve(api, resolve(api, body)?.content["application/json"].schema);
+  return resolve(api, jsonContent(api, body)?.schema);
 }

@@ -1,26 +1,21 @@
 // Generates the TypeScript client's types from the schemas of the OpenAPI description.
 // openapi-typescript cannot do this: the client has its own type names and camelCase fields.
 import { createComments } from "./comments.mjs";
-import { camelCase, fail, locate, resolve } from "./schemas.mjs";
+import { camelCase, fail, locate, operations, reachable, resolve } from "./schemas.mjs";
 
 const HEADER = `// Generated from docs/openapi and web/openapi/typescript-types.yaml by
 // \`npm run generate --prefix web\`. Do not edit.
 `;
 
 /**
- * Returns the source of a module that exports each listed type.
+ * Returns the source of a module that exports a type for each schema of an object or enum.
  *
  * @param api the parsed OpenAPI description
  * @param table the parsed typescript-types.yaml, which explains its own format
  */
 export function typescript(api, table) {
-  const types = ["responses", "requests"].flatMap((section) =>
-    Object.entries(table[section] ?? {}).map(([name, entry]) => {
-      const options = typeof entry === "string" ? { from: entry } : entry;
-      const schemas = [options.from].flat().map((location) => locate(api, location));
-      return { ...options, name, schemas, isRequest: section === "requests" };
-    }),
-  );
+  const listed = listedTypes(api, table);
+  const types = [...listed, ...defaultTypes(api, listed, table.unexported?.split(" ") ?? [])];
   const commentOf = createComments(api);
 
   function declare(type) {
@@ -132,4 +127,36 @@ export function typescript(api, table) {
 
   const sorted = types.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   return [HEADER, ...sorted.map(declare)].join("\n");
+}
+
+function listedTypes(api, table) {
+  return ["responses", "requests"].flatMap((section) =>
+    Object.entries(table[section] ?? {}).map(([name, entry]) => {
+      const options = typeof entry === "string" ? { from: entry } : entry;
+      const schemas = [options.from].flat().map((location) => locate(api, location));
+      return { ...options, name, schemas, isRequest: section === "requests" };
+    }),
+  );
+}
+
+/** Names each other object and enum after its schema. It is a request if no response has it. */
+function defaultTypes(api, listed, unexported) {
+  const excluded = new Set([
+    ...listed.flatMap(({ schemas }) => schemas),
+    ...unexported.map((name) => locate(api, name)),
+  ]);
+  const schemasIn = (part) =>
+    reachable(
+      api,
+      operations(api).map((one) => one[part]),
+    );
+  const [requests, responses] = [schemasIn("requestBody"), schemasIn("responses")];
+  return Object.entries(api.components.schemas)
+    .filter(([, schema]) => (schema.properties || schema.enum) && !excluded.has(schema))
+    .map(([name, schema]) => {
+      if (listed.some((type) => type.name === name)) {
+        fail(`Another type is named ${name}. Rename the schema ${name}.`);
+      }
+      return { name, schemas: [schema], isRequest: requests.has(schema) && !responses.has(schema) };
+    });
 }

@@ -60,3 +60,23 @@ test.each([
 ])("a faulty entry is rejected: %j", (entry, message) => {
   expect(() => generate({ responses: { Memo: entry } })).toThrow(message);
 });
+
+test("a schema of an object is exported under its own name unless it is listed", () => {
+  expect(generate({}).match(/^export .*/gm)).toEqual(["export interface Note {"]);
+  expect(generate({ unexported: "Note" })).toBe("");
+});
+
+test("a schema that only requests have is a request type", () => {
+  const post = { operationId: "addNote", requestBody: { $ref: "#/components/schemas/Note" } };
+
+  expect(typescript({ ...API, paths: { "/notes": { post } } }, {})).toContain(
+    "dueAt?: string | undefined;",
+  );
+  expect(typescript({ ...API, paths: { ...API.paths, "/other": { post } } }, {})).toContain(
+    "dueAt?: string | null;",
+  );
+});
+
+test("a schema cannot take the name of a listed type", () => {
+  expect(() => generate({ responses: { Note: "listNotes:200" } })).toThrow("Rename the schema");
+});
