@@ -6,13 +6,13 @@ type ProofBody = PasskeyResponse & { readonly password: string };
 const proofOf = ({ password, ticket, credential }: ProofBody): Proof =>
   password || { ticket, credential };
 
-/** The client's method for each `operationId`, called with the fields of a request. */
-export const CALLS = {
+/**
+ * The calls of the methods that differ from their operation in name or parameters, by
+ * `operationId`. A method that is named after its operation needs no entry.
+ */
+export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> = {
   getServer: (api) => api.server(),
   setUpServer: (api, body: Parameters<Api["setUp"]>[0]) => api.setUp(body),
-  register: (api, body: Parameters<Api["register"]>[0]) => api.register(body),
-  login: (api, body: Parameters<Api["login"]>[0]) => api.login(body),
-  resetPassword: (api, body: Parameters<Api["resetPassword"]>[0]) => api.resetPassword(body),
   makeReset: (api) => api.admin.resetPassword("1"),
   refresh: (api, { refreshToken }: { refreshToken: string }) => api.refresh(refreshToken),
   logout: (api, { refreshToken }: { refreshToken: string }) => api.logout(refreshToken),
@@ -124,24 +124,17 @@ export const CALLS = {
   getExport: (api) => api.admin.export("1"),
   beginImport: (api) => api.admin.beginImport(new Blob(["[LINE]"]), { dryRun: true }),
   getImport: (api) => api.admin.import("1"),
-  invite: (api, body: Parameters<Api["invite"]>[0]) => api.invite(body),
   sendInvitationEmails: (api, body: Parameters<Api["sendInvites"]>[0]) => api.sendInvites(body),
   listInvites: (api) => api.invites(),
   getInvitation: (api) => api.invitation("4bxl0k3w8qk1t9z5"),
   getUsage: (api) => api.admin.usage(2),
-  applyUserAction: (api, body: Parameters<Api["admin"]["applyUserAction"]>[0]) =>
-    api.admin.applyUserAction(body),
   listPeople: (api) => api.admin.people({ query: "a" }),
-  changePerson: (api, body: Parameters<Api["admin"]["changePerson"]>[1]) =>
-    api.admin.changePerson("1", body),
   listCredentials: (api) => api.admin.credentials("1"),
   listUserPasskeys: (api) => api.admin.passkeys("1"),
   removeUserPasskey: (api) => api.admin.removePasskey("1", "2"),
   listSignInsOfUser: (api) => api.admin.signIns("1"),
   previewPeople: (api) => api.admin.previewPeople(new Blob(["name,mail"])),
   getSettings: (api) => api.admin.settings(),
-  changeSettings: (api, body: Parameters<Api["admin"]["changeSettings"]>[0]) =>
-    api.admin.changeSettings(body),
   getRetention: (api) => api.retention("5"),
   putRetention: (api, { retentionDays }: { retentionDays: number }) =>
     api.setRetention("5", retentionDays),
@@ -152,7 +145,6 @@ export const CALLS = {
   makeHold: (api, body: Parameters<Api["admin"]["hold"]>[0]) => api.admin.hold(body),
   listHolds: (api) => api.admin.holds(),
   listAudit: (api) => api.admin.audit(),
-  createRoom: (api, body: Parameters<Api["createRoom"]>[0]) => api.createRoom(body),
   listRooms: (api) => api.rooms(),
   getRoom: (api) => api.room("5"),
   changeRoom: (api, body: Parameters<Api["updateRoom"]>[1]) => api.updateRoom("5", body),
@@ -160,7 +152,6 @@ export const CALLS = {
   listMembers: (api) => api.members("5"),
   listEvents: (api) => api.events("5"),
   putMember: (api, { role }: { role: "member" }) => api.putMember("5", "1", role),
-  sendMessage: (api, body: Parameters<Api["sendMessage"]>[1]) => api.sendMessage("5", body),
   listMessages: (api) => api.messages("5"),
   getMessage: (api) => api.changes.message("5", 12),
   editMessage: (api, { content, rev }: { content: string; rev: number }) =>
@@ -185,8 +176,6 @@ export const CALLS = {
   markInboxRead: (api, body: Parameters<Api["inbox"]["markRead"]>[0]) => api.inbox.markRead(body),
   markInboxUnread: (api, body: Parameters<Api["inbox"]["markUnread"]>[0]) =>
     api.inbox.markUnread(body),
-  markMentionsRead: (api, body: Parameters<Api["markMentionsRead"]>[1]) =>
-    api.markMentionsRead("5", body),
   listMentions: (api) => api.mentions(),
   listThreads: (api) => api.threads.list(),
   markThreadRead: (api, { seq }: { seq: number }) => api.threads.markRead("5", 12, seq),
@@ -227,8 +216,6 @@ export const CALLS = {
   sendEvents: (api, { events }: { events: Parameters<Api["admin"]["sendEvents"]>[0] }) =>
     api.admin.sendEvents(events),
   listIdentitiesOfUser: (api) => api.admin.identities("1"),
-  expectIdentity: (api, body: Parameters<Api["admin"]["expectIdentity"]>[1]) =>
-    api.admin.expectIdentity("1", body),
   listAllRooms: (api) => api.admin.rooms.list({ state: "ownerless" }),
   changeKeptRoom: (api, body: Parameters<Api["admin"]["rooms"]["change"]>[1]) =>
     api.admin.rooms.change("5", body),
@@ -282,7 +269,6 @@ export const CALLS = {
   updateScheduledMessage: (api, body: Parameters<Api["scheduled"]["update"]>[1]) =>
     api.scheduled.update("9", body),
   saveMessage: (api, { remindAt }: { remindAt: string }) => api.setReminder("9", remindAt),
-  sendTestNotification: (api) => api.sendTestNotification(),
   getMessageDelivery: (api) => api.messageDelivery("5", 12),
   listUserDeliveries: (api) => api.admin.deliveries("1"),
   getEmailNotificationSettings: (api) => api.emailNotificationSettings(),
@@ -308,4 +294,4 @@ export const CALLS = {
   leaveCall: (api, { sessionId }: { sessionId: string }) => api.calls.leave("5", sessionId),
   declineCall: (api, { callId }: { callId: string }) => api.calls.decline("5", callId),
   getCallRelay: (api) => api.admin.callRelay(),
-} satisfies Record<string, (api: Api, body: never) => Promise<unknown>>;
+};

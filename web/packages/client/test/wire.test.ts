@@ -12,6 +12,7 @@ import {
   schemaViolations,
 } from "./fake/examples.js";
 import { atEnd, startServer, until } from "./fake/harness.js";
+import { OPERATIONS } from "./fake/operations.js";
 
 const clientFrames = examples<FrameExample>("client-frames.json").filter((one) => !one.refused);
 
@@ -67,13 +68,29 @@ describe("the frame examples in docs/wire", () => {
   });
 });
 
-const exchanges = examples<Exchange>("http.json");
+const edgeCases = examples<Exchange>("http.json");
+const exchanges = [...edgeCases, ...examples<Exchange>("http-openapi.json")];
+
+/** The operations with a JSON body that only other programs call. */
+const WITHOUT_METHOD = ["ready", "writeByWebhook", "askAsAssistant"];
+
+/** Calls the method that is named after an operation, with its path parameters and its body. */
+function callByName(api: KodamaApi, id: string, body: unknown): Promise<unknown> {
+  const path = OPERATIONS.get(id)?.path ?? "";
+  const owner = path.startsWith("/admin/") ? api.admin : api;
+  expect(owner, `Add the method ${id}`).toHaveProperty(id);
+  const parameters = [...path.matchAll(/\{\w+\}/g)].map(() => "5");
+  return Reflect.apply(Reflect.get(owner, id), owner, [...parameters, body]);
+}
 
 describe("the HTTP examples in docs/wire", () => {
-  it("should cover every operation that this client supports", () => {
-    expect(new Set(exchanges.map((one) => one.operation))).toEqual(
-      new Set([...Object.keys(CALLS), "ready", "writeByWebhook", "askAsAssistant"]),
+  it("should cover every operation that has a JSON body or a listed call", () => {
+    const withJson = [...OPERATIONS].filter(([, { hasJson }]) => hasJson).map(([id]) => id);
+    const uncovered = [...withJson, ...Object.keys(CALLS), ...WITHOUT_METHOD].filter(
+      (id) => !exchanges.some(({ operation }) => operation === id),
     );
+
+    expect(uncovered, "Add `examples` to each JSON body in docs/openapi").toEqual([]);
   });
 
   it.each([
@@ -93,7 +110,7 @@ describe("the HTTP examples in docs/wire", () => {
       ...(method === "POST" && { body }),
     });
 
-    const known = exchanges.filter((one) => one.operation === operation && one.status < 400);
+    const known = edgeCases.filter((one) => one.operation === operation && one.status < 400);
     expect(response.status).toBe(200);
     expect(
       schemaViolations(
@@ -103,20 +120,23 @@ describe("the HTTP examples in docs/wire", () => {
     ).toEqual([]);
   });
 
-  it.each(exchanges.filter((one) => one.operation in CALLS))(
+  it.each(exchanges.filter((one) => !WITHOUT_METHOD.includes(one.operation)))(
     "should be serialized and parsed: $operation, $case",
     async ({ operation, request, status, answer, means = answer }) => {
+      let target = "";
       let written: unknown;
       const api = new KodamaApi({
         baseUrl: "http://127.0.0.1:1",
-        fetch: async (_, init) => {
+        fetch: async (url, init) => {
+          target = `${init?.method} ${new URL(String(url)).pathname}`;
           written = typeof init?.body === "string" ? JSON.parse(init.body) : undefined;
           const type = status < 400 ? "application/json" : "application/problem+json";
           const headers = { "Content-Type": type };
           return new Response(answer ? JSON.stringify(answer) : null, { status, headers });
         },
       });
-      const call = CALLS[operation as keyof typeof CALLS](api, fromWire(request) as never);
+      const body = fromWire(request) as never;
+      const call = CALLS[operation]?.(api, body) ?? callByName(api, operation, body);
 
       if (status >= 400) {
         await expect(call).rejects.toMatchObject({ status, code: answer?.["code"] });
@@ -124,6 +144,8 @@ describe("the HTTP examples in docs/wire", () => {
         return;
       }
       const read = await call;
+      const { method, path } = OPERATIONS.get(operation) ?? {};
+      expect(target).toMatch(RegExp(`^${method} /api/v1${path?.replace(/\{\w+\}/g, "[^/]+")}$`));
       expect(written).toEqual(request);
       if (means) {
         const fields = fromWire(means) as object;

@@ -1,19 +1,13 @@
-import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { parse } from "yaml";
 import { KodamaApi } from "../../src/index.js";
-
-type Operations = Record<string, { readonly deprecated?: boolean }>;
-
-const specification = readFileSync(new URL("../../../../../docs/openapi.yaml", import.meta.url));
-const paths: Record<string, Operations> = parse(String(specification), { maxAliasCount: -1 }).paths;
+import { OPERATIONS } from "../fake/operations.js";
 
 it("should call the current path of each operation that has a deprecated alias", async () => {
   const requests: [method: string, path: string][] = [];
   const api = new KodamaApi({
     baseUrl: "http://127.0.0.1:1",
     fetch: async (url, init) => {
-      requests.push([String(init?.method).toLowerCase(), String(url).replace(/.*\/v1/, "")]);
+      requests.push([String(init?.method), String(url).replace(/.*\/v1/, "")]);
       return Response.json({});
     },
   });
@@ -36,9 +30,8 @@ it("should call the current path of each operation that has a deprecated alias",
   ]);
 
   const isCurrent = ([method, path]: [string, string]) =>
-    Object.entries(paths).some(
-      ([template, { [method]: operation }]) =>
-        template.replace(/\{\w+\}/g, "1") === path && operation && !operation.deprecated,
+    [...OPERATIONS.values()].some(
+      (one) => one.method === method && one.path.replace(/\{\w+\}/g, "1") === path,
     );
   expect(requests).toHaveLength(14);
   expect(requests.filter((request) => !isCurrent(request))).toEqual([]);

@@ -53,8 +53,10 @@ class ApiClientGenerationTest {
   }
 
   static Stream<JsonNode> responses() throws IOException {
-    return JSON.readTree(Path.of("../docs/wire/http.json").toFile())
-        .valueStream()
+    return Stream.of(
+            JSON.readTree(Path.of("../docs/wire/http.json").toFile()),
+            JSON.readTree(Path.of("../docs/wire/http-openapi.json").toFile()))
+        .flatMap(JsonNode::valueStream)
         .filter(example -> example.get("status").intValue() < 300)
         .filter(example -> example.path("answer").isObject());
   }

@@ -111,6 +111,7 @@ class ReleaseScriptsTest {
                 "docs/openapi.yaml", PROPERTY,
                 "docs/asyncapi.yaml", PROPERTY,
                 "docs/wire/http.json", PROPERTY,
+                "docs/wire/http-openapi.json", PROPERTY,
                 "docs/install/kubernetes.md", "/kodama:(\\d\\S+)"));
     // The sources of the generated docs/openapi.yaml.
     patterns.put("docs/openapi/index.yaml", PROPERTY);

@@ -27,9 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the server parses the example requests in {@code docs/wire}, and that the examples
- * match the specification. The tests of each hand-written client require an example of its
- * operations. {@link ValidatingApiClient} validates responses against the specification in every
- * API test.
+ * match the specification. The tests of the TypeScript client require an example of each operation
+ * with a JSON body. {@link ValidatingApiClient} validates responses against the specification in
+ * every API test.
  */
 class ApiWireExamplesTest {
 
@@ -51,7 +51,7 @@ class ApiWireExamplesTest {
   }
 
   static Stream<JsonNode> exchanges() {
-    return WireExamples.of("http.json");
+    return Stream.of("http.json", "http-openapi.json").flatMap(WireExamples::of);
   }
 
   static Stream<JsonNode> requests() {
