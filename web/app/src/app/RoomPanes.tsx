@@ -1,15 +1,12 @@
 import { useChatState } from "@kodama/chat";
 import { MESSAGE_SLOTS, Tools } from "@kodama/chat/conversation";
 import { cx } from "@kodama/ui";
-import { HiddenContext } from "@kodama/ui/browser";
+import { HiddenContext, whenIdle } from "@kodama/ui/browser";
 import { memo, Suspense, useEffect, useState } from "react";
 import { Pins } from "../features/messages/Pins";
 import { dismissNotifications } from "../features/notifications/push";
 import { type KeptPanes, keepPane, NO_PANES } from "./keptPanes";
 import { RoomPage } from "./RoomPage";
-
-/** The delay before the next room is mounted, in browsers without `requestIdleCallback`. */
-const IDLE_DELAY_MS = 100;
 
 export interface RoomPosition {
   readonly roomId: string;
@@ -54,13 +51,6 @@ export function RoomPanes({
       })}
     </div>
   );
-}
-
-function whenIdle(run: () => void): () => void {
-  const request = globalThis.requestIdleCallback?.(run);
-  const timer = request === undefined ? setTimeout(run, IDLE_DELAY_MS) : undefined;
-  return () =>
-    request === undefined ? clearTimeout(timer) : globalThis.cancelIdleCallback?.(request);
 }
 
 const Pane = memo(function Pane({

@@ -46,3 +46,4 @@ export {
 export { clearStorage, readStorage, storageKeys, WORKER_CACHE, writeStorage } from "./storage";
 export { tabId, useTabId } from "./tabId";
 export { useNow } from "./useNow";
+export { whenIdle } from "./whenIdle";

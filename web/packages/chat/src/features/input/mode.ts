@@ -1,13 +1,11 @@
 import { withTexts } from "@kodama/ui";
-import { readStorage, usePrefersRichText, writeStorage } from "@kodama/ui/browser";
+import { readStorage, usePrefersRichText, whenIdle, writeStorage } from "@kodama/ui/browser";
 import { type ComponentType, useEffect, useState } from "react";
 import { create } from "zustand";
 import { loadParser } from "../../markdown/parse";
 import type { RichFieldProps } from "./rich/RichField";
 
 const TOOLBAR_KEY = "kodama.toolbar";
-/** The editor loads after this time even if the page is never idle. */
-const MAX_IDLE_WAIT_MS = 1_000;
 /** The pause in typing after which the editor may replace the text area. */
 const PAUSE_MS = 500;
 
@@ -78,14 +76,4 @@ export function useEditor() {
     },
     onFocus: () => isWanted && hasFailed && void loadEditor(),
   };
-}
-
-/** Returns a function that cancels the call. Safari has no idle callbacks. */
-function whenIdle(run: () => unknown): () => void {
-  if (typeof requestIdleCallback === "function") {
-    const id = requestIdleCallback(run, { timeout: MAX_IDLE_WAIT_MS });
-    return () => cancelIdleCallback(id);
-  }
-  const id = setTimeout(run, MAX_IDLE_WAIT_MS / 4);
-  return () => clearTimeout(id);
 }
