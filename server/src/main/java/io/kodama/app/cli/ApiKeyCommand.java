@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -48,15 +47,7 @@ import picocli.CommandLine.Spec;
       ApiKeyCommand.ListAll.class,
       ApiKeyCommand.Revoke.class
     })
-final class ApiKeyCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create, list or revoke.");
-  }
+final class ApiKeyCommand extends CommandGroup {
 
   /** The base class of the subcommands, which opens and closes the installation. */
   abstract static class ApiKeySubcommand implements Callable<Integer> {

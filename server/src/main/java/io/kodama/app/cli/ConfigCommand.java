@@ -19,31 +19,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows and changes the runtime settings, whether or not the server is running. */
 @Command(
     name = "config",
     description = "Manage runtime settings: policies, email, single sign-on and LDAP.",
     subcommands = {ConfigCommand.Show.class, ConfigCommand.Store.class, ConfigCommand.Unset.class})
-final class ConfigCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: list, set or unset.");
-  }
+final class ConfigCommand extends CommandGroup {
 
   private static boolean isUnder(String key, String prefix) {
     return key.equals(prefix) || key.startsWith(prefix + ".");

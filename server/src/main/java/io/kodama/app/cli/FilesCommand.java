@@ -6,28 +6,15 @@ import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Manages file storage, whether or not the server is running. */
 @Command(
     name = "files",
     description = "Manage the storage of uploaded files.",
     subcommands = FilesCommand.Move.class)
-final class FilesCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: move.");
-  }
+final class FilesCommand extends CommandGroup {
 
   private enum Destination {
     S3,

@@ -16,15 +16,11 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Manages user groups, whether or not the server is running. A server then updates their rooms. */
 @Command(
@@ -39,16 +35,7 @@ import picocli.CommandLine.Spec;
       GroupCommand.Remove.class,
       GroupCommand.Rooms.class
     })
-final class GroupCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(),
-        "Missing subcommand: list, create, delete, members, add, remove or rooms.");
-  }
+final class GroupCommand extends CommandGroup {
 
   @Command(
       name = "list",

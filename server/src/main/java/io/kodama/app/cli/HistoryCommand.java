@@ -7,29 +7,17 @@ import io.kodama.core.audit.Action;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
-import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Manages where messages are stored, whether or not the servers are running. */
 @Command(
     name = "history",
     description = "Manage message storage in PostgreSQL and Cassandra.",
     subcommands = {HistoryCommand.Move.class, HistoryCommand.Check.class})
-final class HistoryCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: move or check.");
-  }
+final class HistoryCommand extends CommandGroup {
 
   private enum Destination {
     CASSANDRA,

@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -43,16 +42,7 @@ import picocli.CommandLine.Spec;
       IdentityCommand.Claim.class,
       IdentityCommand.DismissLoss.class
     })
-final class IdentityCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(),
-        "Missing subcommand: new-id, claim or dismiss-loss.");
-  }
+final class IdentityCommand extends CommandGroup {
 
   /** Opens only the database, because the configured Cassandra keyspace may be the original's. */
   abstract static class DatabaseCommand implements Callable<Integer> {

@@ -23,33 +23,21 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Creates invitations, whether or not the server is running. */
 @Command(
     name = "invite",
     description = "Manage invitation links.",
     subcommands = InviteCommand.Create.class)
-final class InviteCommand implements Runnable {
+final class InviteCommand extends CommandGroup {
 
   private static final int MAX_DAYS = 30;
   private static final int MAX_USES = 10_000;
   private static final int CHANNEL_SEARCH_LIMIT = 100;
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: create.");
-  }
 
   /** Prints only the link, for use in scripts. */
   @Command(

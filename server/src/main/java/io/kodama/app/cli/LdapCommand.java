@@ -24,7 +24,6 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Tests the LDAP settings and syncs the directory, whether or not the server is running. */
@@ -32,16 +31,8 @@ import picocli.CommandLine.Spec;
     name = "ldap",
     description = "Test the LDAP connection and sync users and groups.",
     subcommands = {LdapCommand.Check.class, LdapCommand.Sync.class})
-final class LdapCommand implements Runnable {
+final class LdapCommand extends CommandGroup {
   private static final InstantSource CLOCK = InstantSource.system();
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: test or sync.");
-  }
 
   private static LdapConfig ldap(Config config) throws StartupException {
     return config

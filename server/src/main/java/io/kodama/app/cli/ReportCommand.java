@@ -22,13 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Works through the moderation queue, whether or not the server is running. */
 @Command(
@@ -39,16 +35,8 @@ import picocli.CommandLine.Spec;
       ReportCommand.Close.class,
       ReportCommand.Reopen.class
     })
-final class ReportCommand implements Runnable {
+final class ReportCommand extends CommandGroup {
   private static final int PAGE_SIZE = 500;
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: list, close or reopen.");
-  }
 
   @Command(
       name = "list",

@@ -11,28 +11,15 @@ import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.runtime.WritableDirectory;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Manages the search index while the server is running. */
 @Command(
     name = "search",
     description = "Manage the search index.",
     subcommands = SearchCommand.Rebuild.class)
-final class SearchCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: rebuild.");
-  }
+final class SearchCommand extends CommandGroup {
 
   @Command(
       name = "rebuild",

@@ -22,21 +22,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows and changes the server-wide settings, whether or not the server is running. */
 @Command(
     name = "team",
     description = "Manage team settings, such as the team name, registration and quotas.",
     subcommands = {TeamCommand.Show.class, TeamCommand.Set.class})
-final class TeamCommand implements Runnable {
+final class TeamCommand extends CommandGroup {
 
   /** Maps each name to its key in the configuration file. */
   private static final Map<String, String> KEYS = keys();
@@ -45,8 +41,6 @@ final class TeamCommand implements Runnable {
   private static final String MEETING_URL_TEMPLATE = "meeting-url-template";
   private static final String WORDS = "blocked-words";
   private static final String WORDS_FILE = "blocked-words-file";
-
-  @Spec private @Nullable CommandSpec spec;
 
   private static Map<String, String> keys() {
     Map<String, String> keys = new LinkedHashMap<>();
@@ -61,12 +55,6 @@ final class TeamCommand implements Runnable {
     keys.put("email-domains", "team.email-domains");
     keys.put("offline-storage", "team.offline-storage");
     return keys;
-  }
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(), "Missing subcommand: show or set.");
   }
 
   private static TeamSettingsService settingsService(Installation installation, Config config) {

@@ -35,11 +35,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Manages accounts and resets passwords, whether or not the server is running. */
 @Command(
@@ -53,16 +50,7 @@ import picocli.CommandLine.Spec;
       UserCommand.Deactivate.class,
       UserCommand.Reactivate.class
     })
-final class UserCommand implements Runnable {
-
-  @Spec private @Nullable CommandSpec spec;
-
-  @Override
-  public void run() {
-    throw new ParameterException(
-        Objects.requireNonNull(spec).commandLine(),
-        "Missing subcommand: list, create, set, reset, deactivate or reactivate.");
-  }
+final class UserCommand extends CommandGroup {
 
   private static User requireUser(CoreStores stores, String name) throws StartupException {
     return stores
