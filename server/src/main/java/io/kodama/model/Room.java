@@ -31,32 +31,6 @@ public record Room(
   /** In code points. */
   public static final int MAX_TOPIC_LENGTH = 250;
 
-  /** Creates a room without a topic. */
-  public Room(
-      RoomId roomId,
-      RoomType type,
-      @Nullable String name,
-      int membersCount,
-      long lastSeq,
-      long lastRev,
-      Instant createdAt,
-      boolean archived,
-      int slowModeSeconds) {
-    this(
-        roomId,
-        type,
-        name,
-        membersCount,
-        lastSeq,
-        lastRev,
-        createdAt,
-        archived,
-        slowModeSeconds,
-        "",
-        PostsFrom.MEMBERS,
-        false);
-  }
-
   /** Creates a room with the default settings. */
   public Room(
       RoomId roomId,

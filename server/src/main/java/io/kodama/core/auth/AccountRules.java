@@ -10,9 +10,6 @@ import java.util.regex.Pattern;
 public final class AccountRules {
 
   /** In code points. */
-  public static final int MAX_USERNAME_LENGTH = UsernameSyntax.MAX_LENGTH;
-
-  /** In code points. */
   public static final int MAX_DISPLAY_NAME_LENGTH = 64;
 
   /** In code points. */

@@ -77,11 +77,7 @@ public interface MessageChangeStore {
         @Nullable String source,
         @Nullable String blocks,
         boolean interrupted)
-        implements Change {
-      public FinishStream(String content, List<Button> buttons, @Nullable String source) {
-        this(content, buttons, source, null, false);
-      }
-    }
+        implements Change {}
 
     record Delete() implements Change {}
 

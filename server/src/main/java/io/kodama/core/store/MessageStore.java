@@ -57,16 +57,9 @@ public interface MessageStore {
   MessagePage readPage(RoomId room, PageRange range, int limit, RoomHead known);
 
   /**
-   * Returns a page of the selected messages of a room. {@code hasMore} and the limit count only
-   * selected messages.
-   */
-  MessagePage readPage(
-      RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known);
-
-  /**
    * Returns a page with the given fields.
    *
-   * @param selection null for all messages
+   * @param selection null for all messages; {@code hasMore} and the limit count only selected ones
    */
   MessagePage readPage(
       RoomId room,

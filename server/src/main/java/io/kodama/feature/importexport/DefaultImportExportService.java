@@ -99,7 +99,8 @@ final class DefaultImportExportService implements ImportExportService {
                     ImportFileFetcher.NONE,
                     null,
                     dryRun,
-                    progress)
+                    progress,
+                    _ -> {})
                 .toJson());
     return id;
   }

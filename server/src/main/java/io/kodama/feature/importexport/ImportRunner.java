@@ -51,22 +51,6 @@ public final class ImportRunner {
    * @param userList a user list that maps the export's users, or null
    * @param dryRun whether this is a dry run that changes nothing
    * @param progress receives progress messages
-   */
-  public static ImportReport run(
-      CoreStores stores,
-      LongSupplier ids,
-      InstantSource clock,
-      Config config,
-      ImportFile file,
-      ImportFileFetcher fetcher,
-      @Nullable Path userList,
-      boolean dryRun,
-      Consumer<String> progress)
-      throws StartupException {
-    return run(stores, ids, clock, config, file, fetcher, userList, dryRun, progress, _ -> {});
-  }
-
-  /**
    * @param skipped receives a line for every record that is skipped or fails
    */
   public static ImportReport run(

@@ -324,24 +324,13 @@ public record UserAdminStore(ChatDatabase database) {
       this(displayName, email, admin, status, guest, expiry, userManager, Map.of());
     }
 
-    /** An update that keeps the user manager role. */
-    public Update(
-        Optional<String> displayName,
-        Optional<String> email,
-        Optional<Boolean> admin,
-        Optional<StatusChange> status,
-        Optional<Boolean> guest,
-        Optional<Expiry> expiry) {
-      this(displayName, email, admin, status, guest, expiry, Optional.empty());
-    }
-
     /** An update that keeps the account's restrictions. */
     public Update(
         Optional<String> displayName,
         Optional<String> email,
         Optional<Boolean> admin,
         Optional<StatusChange> status) {
-      this(displayName, email, admin, status, Optional.empty(), Optional.empty());
+      this(displayName, email, admin, status, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns an update that only grants or revokes the user manager role. */

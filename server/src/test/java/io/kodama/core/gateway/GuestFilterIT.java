@@ -62,6 +62,7 @@ class GuestFilterIT {
             Optional.empty(),
             Optional.empty(),
             Optional.of(true),
+            Optional.empty(),
             Optional.empty());
     new UserAdminService(
             new UserAdminStore(FIXTURE.database),

@@ -312,9 +312,15 @@ public abstract class RepliesContractTest {
     List<Message> earlier = whole.stream().filter(m -> m.seq() < seq).toList();
     RoomHead known = Objects.requireNonNull(stores().messages().findHeads(List.of(room)).get(room));
     MessagePage after =
-        stores().messages().readPage(room, selection, new PageRange.After(seq), limit, known);
+        stores()
+            .messages()
+            .readPage(
+                room, selection, new PageRange.After(seq), limit, known, MessageFields.CLIENT);
     MessagePage before =
-        stores().messages().readPage(room, selection, new PageRange.Before(seq), limit, known);
+        stores()
+            .messages()
+            .readPage(
+                room, selection, new PageRange.Before(seq), limit, known, MessageFields.CLIENT);
 
     assertThat(after.messages()).isEqualTo(later.stream().limit(limit).toList());
     assertThat(after.hasMore()).isEqualTo(later.size() > limit);

@@ -106,12 +106,6 @@ final class FakeMessageStore implements MessageStore {
 
   @Override
   public MessagePage readPage(
-      RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public MessagePage readPage(
       RoomId room,
       @Nullable MessageSelection selection,
       PageRange range,

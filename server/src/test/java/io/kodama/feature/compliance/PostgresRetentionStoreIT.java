@@ -9,6 +9,7 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
@@ -208,7 +209,12 @@ class PostgresRetentionStoreIT {
           selection == null
               ? store.messages.readPage(room, new PageRange.Newest(), 10, RoomHead.START)
               : store.messages.readPage(
-                  room, selection, new PageRange.Newest(), 10, RoomHead.START);
+                  room,
+                  selection,
+                  new PageRange.Newest(),
+                  10,
+                  RoomHead.START,
+                  MessageFields.CLIENT);
       assertThat(newest.messages())
           .extracting(Message::seq)
           .containsExactly(26L, 27L, 28L, 29L, 30L);

@@ -252,6 +252,7 @@ final class TestTeam implements AutoCloseable {
         ImportFileFetcher.NONE,
         people,
         isDryRun,
+        _ -> {},
         _ -> {});
   }
 

@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -164,7 +165,7 @@ class CallPushIT {
     room = FIXTURE.room(RoomType.GROUP, Stream.concat(users.stream(), others.stream()).toList());
     Instant now = FIXTURE.now();
     LocalTime time = LocalTime.ofInstant(now, ZoneOffset.UTC);
-    QuietHours quiet = new QuietHours(time.minus(HOUR), time.plus(HOUR), ZoneOffset.UTC);
+    QuietHours quiet = new QuietHours(time.minus(HOUR), time.plus(HOUR), ZoneOffset.UTC, Set.of());
     DeviceStore devices = FIXTURE.devices;
     devices.setRoomPreferences(
         room, bob, new RoomNotificationSettings(NotificationLevel.MENTIONS, now.minus(HOUR)));

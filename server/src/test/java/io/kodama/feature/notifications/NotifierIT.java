@@ -397,7 +397,8 @@ class NotifierIT {
     fixture.devices.setPreferences(
         users.get(1),
         new NotificationPreferences(
-            NotificationLevel.ALL, new QuietHours(end.minusHours(1), end, ZoneOffset.UTC)));
+            NotificationLevel.ALL,
+            new QuietHours(end.minusHours(1), end, ZoneOffset.UTC, Set.of())));
 
     fixture.send(room, users.get(0), "psst");
     awaitNotifications(users.get(1), 1);

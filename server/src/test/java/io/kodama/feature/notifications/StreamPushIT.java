@@ -45,7 +45,8 @@ class StreamPushIT {
       settle(fixture);
       assertThat(fixture.service.sent).isEmpty();
 
-      fixture.change(room, 1, bot, new Change.FinishStream("The answer", List.of(), null));
+      fixture.change(
+          room, 1, bot, new Change.FinishStream("The answer", List.of(), null, null, false));
       settle(fixture);
       fixture.change(room, 1, bot, new Change.Pin(true));
       settle(fixture);

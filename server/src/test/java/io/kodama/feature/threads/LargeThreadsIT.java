@@ -8,6 +8,7 @@ import io.kodama.core.room.ReadPositions;
 import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
@@ -183,7 +184,13 @@ class LargeThreadsIT {
     MessagePage page =
         store
             .messages()
-            .readPage(room, new MessageSelection.InRoom(), range, limit, RoomHead.START);
+            .readPage(
+                room,
+                new MessageSelection.InRoom(),
+                range,
+                limit,
+                RoomHead.START,
+                MessageFields.CLIENT);
 
     assertThat(page.messages())
         .as("%s", range)

@@ -8,9 +8,6 @@ final class RedisDeliveryKeys {
 
   static final String GATEWAYS = "kodama:delivery:gateways";
 
-  /** Must match the prefix in the Lua scripts. */
-  static final String ROOM_PREFIX = "kodama:delivery:room:";
-
   private RedisDeliveryKeys() {}
 
   /** Returns a gateway's channel. */

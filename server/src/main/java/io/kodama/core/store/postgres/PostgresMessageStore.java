@@ -148,12 +148,6 @@ public final class PostgresMessageStore implements MessageStore {
 
   @Override
   public MessagePage readPage(
-      RoomId room, MessageSelection selection, PageRange range, int limit, RoomHead known) {
-    return readPage(room, selection, range, limit, known, MessageFields.CLIENT);
-  }
-
-  @Override
-  public MessagePage readPage(
       RoomId room,
       @Nullable MessageSelection selection,
       PageRange range,

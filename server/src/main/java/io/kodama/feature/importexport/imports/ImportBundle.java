@@ -80,10 +80,6 @@ public interface ImportBundle extends AutoCloseable {
     };
   }
 
-  static ImportBundle ofFile(Path manifest) {
-    return ofFile(manifest, StandardCharsets.UTF_8);
-  }
-
   static ImportBundle ofFile(Path manifest, Charset charset) {
     Path folder = manifest.toAbsolutePath().resolveSibling("").normalize();
     return new ImportBundle() {

@@ -55,33 +55,6 @@ public record PushNotification(
     record RingStop(long callId, StopReason reason) implements Cause {}
   }
 
-  /** Creates a notification without a summary of other rooms. */
-  public PushNotification(
-      UserId userId,
-      DeviceId deviceId,
-      RoomId roomId,
-      long seq,
-      int count,
-      String title,
-      String body,
-      boolean urgent,
-      Duration lifetime) {
-    this(
-        userId,
-        deviceId,
-        roomId,
-        seq,
-        count,
-        title,
-        body,
-        urgent,
-        lifetime,
-        null,
-        null,
-        null,
-        new Cause.NewMessages());
-  }
-
   /**
    * Returns the collapse key. It is the same for all new messages of a room, so a later one
    * replaces an earlier one.

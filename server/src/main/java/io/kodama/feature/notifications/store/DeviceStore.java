@@ -266,11 +266,6 @@ public record DeviceStore(ChatDatabase database) {
       days = Set.copyOf(days);
     }
 
-    /** Creates quiet hours that are the same on all days. */
-    public QuietHours(LocalTime from, LocalTime to, ZoneId zone) {
-      this(from, to, zone, Set.of());
-    }
-
     /**
      * Returns the end of the quiet period that contains a time, or empty if the time is not quiet.
      */

@@ -305,10 +305,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
     open(ROOM);
 
     long seconds =
-        redis
-            .adminClients
-            .send(commands -> commands.ttl(RedisDeliveryKeys.ROOM_PREFIX + ROOM))
-            .join();
+        redis.adminClients.send(commands -> commands.ttl(TestRedis.ROOM_PREFIX + ROOM)).join();
 
     assertThat(seconds).isBetween(21_000L, 21_600L);
   }
@@ -316,7 +313,7 @@ class RedisDeliveryIT extends DeliveryContractTest {
   @Test
   void shouldRenewRoomRegistrationsPeriodically() {
     open(ROOM);
-    redis.adminClients.send(commands -> commands.del(RedisDeliveryKeys.ROOM_PREFIX + ROOM)).join();
+    redis.adminClients.send(commands -> commands.del(TestRedis.ROOM_PREFIX + ROOM)).join();
 
     time().runUntil(() -> !redis.registeredGateways(ROOM).isEmpty());
   }

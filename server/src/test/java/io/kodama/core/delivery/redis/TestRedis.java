@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
 /** A Redis server for one test class, with separate clients for inspecting it. */
 final class TestRedis implements AutoCloseable {
 
+  /** Must match the prefix in the Lua scripts. */
+  static final String ROOM_PREFIX = "kodama:delivery:room:";
+
   /** Long enough that no lease expires in real time. */
   static final Duration LEASE = Duration.ofHours(1);
 
@@ -94,10 +97,7 @@ final class TestRedis implements AutoCloseable {
 
   /** Returns the gateways registered for a room, whether live or not. */
   Set<GatewayAddress> registeredGateways(RoomId room) {
-    return adminClients
-        .send(commands -> commands.smembers(RedisDeliveryKeys.ROOM_PREFIX + room))
-        .join()
-        .stream()
+    return adminClients.send(commands -> commands.smembers(ROOM_PREFIX + room)).join().stream()
         .map(RedisClients::text)
         .map(GatewayAddress::parse)
         .collect(Collectors.toSet());
@@ -110,9 +110,7 @@ final class TestRedis implements AutoCloseable {
         rooms.stream()
             .map(
                 room ->
-                    adminClients.send(
-                        commands ->
-                            commands.sismember(RedisDeliveryKeys.ROOM_PREFIX + room, address)))
+                    adminClients.send(commands -> commands.sismember(ROOM_PREFIX + room, address)))
             .toList();
     Set<RoomId> registered = new HashSet<>();
     for (int i = 0; i < rooms.size(); i++) {
@@ -128,9 +126,7 @@ final class TestRedis implements AutoCloseable {
         Arrays.stream(addresses)
             .mapToObj(address -> Long.toString(address).getBytes(US_ASCII))
             .toArray(byte[][]::new);
-    adminClients
-        .send(commands -> commands.sadd(RedisDeliveryKeys.ROOM_PREFIX + room, members))
-        .join();
+    adminClients.send(commands -> commands.sadd(ROOM_PREFIX + room, members)).join();
   }
 
   /** Waits until all the inboxes are ready. */

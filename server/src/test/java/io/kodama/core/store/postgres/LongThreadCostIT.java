@@ -9,6 +9,7 @@ import io.kodama.core.store.AppendOutcome;
 import io.kodama.core.store.MemoryRemoteMessageStore;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessageSelection;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
@@ -160,7 +161,9 @@ class LongThreadCostIT {
               new PageRange.After(5_000))) {
         measure(
             prefix + selection + " " + range,
-            _ -> store.messages.readPage(ROOM, selection, range, 200, RoomHead.START));
+            _ ->
+                store.messages.readPage(
+                    ROOM, selection, range, 200, RoomHead.START, MessageFields.CLIENT));
       }
     }
   }

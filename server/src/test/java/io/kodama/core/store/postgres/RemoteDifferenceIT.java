@@ -343,7 +343,9 @@ public class RemoteDifferenceIT {
           List.of(new MessageSelection.InRoom(), new MessageSelection.InThread(seq))) {
         assertSameResult(
             selection.toString(),
-            store -> store.messages.readPage(room, selection, range, limit, RoomHead.START));
+            store ->
+                store.messages.readPage(
+                    room, selection, range, limit, RoomHead.START, MessageFields.CLIENT));
       }
     }
     List<Message> all =

@@ -274,7 +274,7 @@ class OutgoingWebhookDeliveryIT {
     send("later");
     change(new Change.React("x", true));
     deliver();
-    change(new Change.FinishStream("final", List.of(), null));
+    change(new Change.FinishStream("final", List.of(), null, null, false));
     deliver();
 
     assertThat(received()).containsExactly("later", "final");

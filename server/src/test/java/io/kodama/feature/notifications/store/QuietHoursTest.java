@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class QuietHoursTest {
 
   private static QuietHours hours(String from, String to, String zone) {
-    return new QuietHours(LocalTime.parse(from), LocalTime.parse(to), ZoneId.of(zone));
+    return new QuietHours(LocalTime.parse(from), LocalTime.parse(to), ZoneId.of(zone), Set.of());
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.kodama.feature.importexport.imports.SourceMessage;
 import io.kodama.feature.importexport.imports.SourceRoom;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,8 @@ class MattermostSourceTest {
     try {
       Files.writeString(above.resolve("secret"), "not theirs");
       Path file = Files.write(folder.resolve("export.jsonl"), lines);
-      return RecordingImportSink.from(new MattermostSource(ImportBundle.ofFile(file)));
+      return RecordingImportSink.from(
+          new MattermostSource(ImportBundle.ofFile(file, StandardCharsets.UTF_8)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

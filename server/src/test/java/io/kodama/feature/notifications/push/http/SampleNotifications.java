@@ -22,7 +22,11 @@ public final class SampleNotifications {
           "花見",
           "3 new messages, Ann: on my way",
           true,
-          Duration.ofHours(2));
+          Duration.ofHours(2),
+          null,
+          null,
+          null,
+          new Cause.NewMessages());
 
   /** The largest possible notification, with names and excerpt in four-byte characters. */
   public static final PushNotification LARGEST =
