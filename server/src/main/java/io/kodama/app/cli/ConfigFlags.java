@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -162,14 +163,15 @@ final class ConfigFlags {
     if (file != null) {
       sources.file(file);
     }
-    return sources.environment(environment).commandLine(flags(parsed));
+    return sources.environment(environment).commandLine(flags(parsed, _ -> true));
   }
 
-  private static Map<String, String> flags(ParseResult parsed) {
+  /** Returns the values that the command line gives for the selected settings, by key. */
+  static Map<String, String> flags(ParseResult parsed, Predicate<Setting<?>> applies) {
     Map<String, String> flags = new HashMap<>();
     for (Setting<?> setting : SettingsCatalog.all()) {
       String value = parsed.matchedOptionValue("--" + setting.key(), null);
-      if (value != null) {
+      if (value != null && applies.test(setting)) {
         flags.put(setting.key(), value);
       }
     }

@@ -32,7 +32,7 @@ final class TargetClusterConfig {
         .environment(variables(environment, setting -> S3_SECRETS.contains(setting.key())))
         .file(file)
         .environment(variables(environment, TargetClusterConfig::isService))
-        .commandLine(serviceFlags(parsed))
+        .commandLine(ConfigFlags.flags(parsed, TargetClusterConfig::isService))
         .sharing("db.url"::equals) // the source's, in a move to an embedded server
         .load();
   }
@@ -52,16 +52,5 @@ final class TargetClusterConfig {
                 .flatMap(setting -> Stream.of(setting.variable(), setting.variable() + "_FILE"))
                 .toList());
     return selected;
-  }
-
-  private static Map<String, String> serviceFlags(ParseResult parsed) {
-    Map<String, String> flags = new HashMap<>();
-    for (Setting<?> setting : SettingsCatalog.all()) {
-      String value = parsed.matchedOptionValue("--" + setting.key(), null);
-      if (value != null && isService(setting)) {
-        flags.put(setting.key(), value);
-      }
-    }
-    return flags;
   }
 }

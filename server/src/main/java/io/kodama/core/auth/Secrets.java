@@ -1,10 +1,10 @@
 package io.kodama.core.auth;
 
 import io.kodama.core.store.TokenHash;
+import io.kodama.platform.runtime.Hashes;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.text.Normalizer;
 import java.util.Base64;
@@ -80,18 +80,10 @@ public final class Secrets {
 
   public static TokenHash hash(String secret) {
     MessageDigest pooled = IDLE_DIGESTS.poll();
-    MessageDigest sha256 = pooled == null ? newDigest() : pooled;
+    MessageDigest sha256 = pooled == null ? Hashes.sha256() : pooled;
     byte[] digest = sha256.digest(secret.getBytes(StandardCharsets.UTF_8));
     IDLE_DIGESTS.offer(sha256);
     return new TokenHash(BASE64.encodeToString(digest));
-  }
-
-  private static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
-    }
   }
 
   /** Returns 256 random bits in base64url. */

@@ -14,11 +14,10 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.media.FileName;
+import io.kodama.platform.runtime.Hashes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -179,10 +178,6 @@ public final class UploadPolicy {
   }
 
   private static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return HexFormat.of().formatHex(Hashes.sha256().digest(bytes));
   }
 }

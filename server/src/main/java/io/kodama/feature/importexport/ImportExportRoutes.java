@@ -94,7 +94,7 @@ record ImportExportRoutes(
               name,
               request.queryFlag("dry_run"),
               parseTimeZone(request),
-              parseEncoding(request.queryText("encoding")));
+              ImportEncoding.ofParameter(request.queryText("encoding")));
       if (!request.queryFlag("dry_run")) {
         audit.add(Action.IMPORT_STARTED.on(id), clock.instant());
       }
@@ -110,13 +110,6 @@ record ImportExportRoutes(
           "The server could not store the export. See the server's log, then try again.",
           RETRY_AFTER);
     }
-  }
-
-  private static @Nullable ImportEncoding parseEncoding(@Nullable String name) {
-    return name == null
-        ? null
-        : ImportEncoding.named(name)
-            .orElseThrow(() -> ApiException.invalid("encoding must be " + ImportEncoding.NAMES));
   }
 
   private static ZoneId parseTimeZone(ApiRequest request) {

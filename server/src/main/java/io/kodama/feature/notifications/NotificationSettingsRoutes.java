@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.api.RoomChangePublisher;
 import io.kodama.core.api.RoomNotificationsView;
+import io.kodama.core.api.ScheduleFields;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.delivery.StateChange.Topic;
 import io.kodama.core.rest.ApiException;
@@ -24,17 +25,13 @@ import io.kodama.feature.notifications.store.DeviceStore.NotificationPreferences
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
 import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.model.NotificationLevel;
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +43,7 @@ public record NotificationSettingsRoutes(
     InstantSource clock)
     implements Routes {
 
-  private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
+  private static final ScheduleFields QUIET_HOURS = new ScheduleFields("quiet_hours", "22:30");
 
   @Override
   public List<Endpoint> endpoints() {
@@ -115,14 +112,12 @@ public record NotificationSettingsRoutes(
     QuietHours toQuietHours() {
       QuietHours hours =
           new QuietHours(
-              parseTime(from, "quiet_hours.from"),
-              parseTime(to, "quiet_hours.to"),
-              parseTimeZone(timeZone),
+              QUIET_HOURS.time(from, "from"),
+              QUIET_HOURS.time(to, "to"),
+              QUIET_HOURS.timeZone(timeZone),
               days == null
                   ? Set.of()
-                  : days.stream()
-                      .map(NotificationSettingsRoutes::parseDay)
-                      .collect(Collectors.toSet()));
+                  : days.stream().map(QUIET_HOURS::day).collect(Collectors.toSet()));
       if (hours.from().equals(hours.to())) {
         throw ApiException.invalid("quiet_hours must start and end at different times");
       }
@@ -180,28 +175,6 @@ public record NotificationSettingsRoutes(
       case "none" -> NotificationLevel.NONE;
       default -> throw ApiException.invalid("level must be all, mentions or none");
     };
-  }
-
-  private static LocalTime parseTime(@Nullable String text, String name) {
-    if (!TIME.matcher(RequestFields.required(text, name)).matches()) {
-      throw ApiException.invalid(name + " must be a time such as 22:30");
-    }
-    return LocalTime.parse(text);
-  }
-
-  private static DayOfWeek parseDay(@Nullable Integer number) {
-    if (number == null || number < 1 || number > 7) {
-      throw ApiException.invalid("quiet_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
-    }
-    return DayOfWeek.of(number);
-  }
-
-  private static ZoneId parseTimeZone(@Nullable String text) {
-    try {
-      return ZoneId.of(RequestFields.required(text, "quiet_hours.time_zone"));
-    } catch (DateTimeException e) {
-      throw ApiException.invalid("quiet_hours.time_zone must be a time zone such as Asia/Tokyo");
-    }
   }
 
   /** Parses a time, restricted to years that every store and client can represent. */

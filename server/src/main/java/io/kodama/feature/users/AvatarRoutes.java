@@ -18,12 +18,9 @@ import io.kodama.core.user.ProfileStore.Avatar;
 import io.kodama.model.UserId;
 import io.kodama.platform.image.AvatarProcessor;
 import io.kodama.platform.image.AvatarProcessor.Outcome;
+import io.kodama.platform.runtime.Hashes;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +30,6 @@ public final class AvatarRoutes implements Routes {
   /** Large enough for a phone photo. */
   public static final int MAX_BODY_BYTES = 12 * 1024 * 1024;
 
-  private static final int ID_BYTES = 16;
   private static final Duration RESIZE_TIMEOUT = Duration.ofSeconds(10);
 
   private final ProfileStore profiles;
@@ -112,15 +108,6 @@ public final class AvatarRoutes implements Routes {
   }
 
   private static String avatarId(UserId user, ByteBuffer avatar) {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      sha.update(ByteBuffer.allocate(Long.BYTES).putLong(user.value()).flip());
-      sha.update(avatar.duplicate());
-      return Base64.getUrlEncoder()
-          .withoutPadding()
-          .encodeToString(Arrays.copyOf(sha.digest(), ID_BYTES));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available", e);
-    }
+    return Hashes.contentId(ByteBuffer.allocate(Long.BYTES).putLong(user.value()).array(), avatar);
   }
 }

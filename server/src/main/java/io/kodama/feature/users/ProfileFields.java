@@ -1,5 +1,6 @@
 package io.kodama.feature.users;
 
+import io.kodama.core.api.ScheduleFields;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.store.Profile.Status;
@@ -9,8 +10,6 @@ import io.kodama.model.Normalization;
 import io.kodama.model.ReactionText;
 import io.kodama.model.VisibleText;
 import java.text.Normalizer;
-import java.time.DateTimeException;
-import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -20,7 +19,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +30,7 @@ public final class ProfileFields {
   private static final int MAX_STATUS_CODE_POINTS = 100;
 
   private static final Duration MAX_STATUS_DURATION = Duration.ofDays(366);
-  private static final Pattern TIME = Pattern.compile("([01][0-9]|2[0-3]):[0-5][0-9]");
+  private static final ScheduleFields WORKING_HOURS = new ScheduleFields("working_hours", "09:30");
   private static final Status NO_STATUS = new Status(null, null, null);
   private static final WorkingHours NO_HOURS =
       new WorkingHours(Set.of(), LocalTime.MIN, LocalTime.MIN, ZoneId.of("UTC"));
@@ -135,39 +133,16 @@ public final class ProfileFields {
     if (fields.days() == null || fields.days().isEmpty()) {
       return NO_HOURS;
     }
-    LocalTime from = parseTime(fields.from(), "working_hours.from");
-    LocalTime to = parseTime(fields.to(), "working_hours.to");
+    LocalTime from = WORKING_HOURS.time(fields.from(), "from");
+    LocalTime to = WORKING_HOURS.time(fields.to(), "to");
     if (from.equals(to)) {
       throw ApiException.invalid("working_hours must start and end at different times");
     }
     return new WorkingHours(
-        fields.days().stream().map(ProfileFields::parseDay).collect(Collectors.toSet()),
+        fields.days().stream().map(WORKING_HOURS::day).collect(Collectors.toSet()),
         from,
         to,
-        parseTimeZone(fields.timeZone()));
-  }
-
-  private static DayOfWeek parseDay(@Nullable Integer number) {
-    if (number == null || number < 1 || number > 7) {
-      throw ApiException.invalid(
-          "working_hours.days must be numbers from 1 (Monday) to 7 (Sunday)");
-    }
-    return DayOfWeek.of(number);
-  }
-
-  private static LocalTime parseTime(@Nullable String text, String name) {
-    if (!TIME.matcher(RequestFields.required(text, name)).matches()) {
-      throw ApiException.invalid(name + " must be a time such as 09:30");
-    }
-    return LocalTime.parse(text);
-  }
-
-  private static ZoneId parseTimeZone(@Nullable String text) {
-    try {
-      return ZoneId.of(RequestFields.required(text, "working_hours.time_zone"));
-    } catch (DateTimeException e) {
-      throw ApiException.invalid("working_hours.time_zone must be a time zone such as Asia/Tokyo");
-    }
+        WORKING_HOURS.timeZone(fields.timeZone()));
   }
 
   private static boolean isSingleLine(String text, int maxLength) {

@@ -59,7 +59,8 @@ record UserListRoutes(UserAdminService users) implements Routes {
     if (file.length > MAX_BYTES) {
       throw ApiException.invalid("The user list exceeds the maximum size of 1 MiB.");
     }
-    return switch (UserList.parse(file, parseEncoding(request.queryText("encoding")))) {
+    return switch (UserList.parse(
+        file, ImportEncoding.ofParameter(request.queryText("encoding")))) {
       case Result.Users(ImportEncoding encoding, List<Entry> entries) ->
           ApiResponse.ok(new PreviewResponse(encoding.wireName(), views(entries)));
       case Result.NotText(String reason) ->
@@ -108,12 +109,5 @@ record UserListRoutes(UserAdminService users) implements Routes {
 
   private static String wireName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static @Nullable ImportEncoding parseEncoding(@Nullable String name) {
-    return name == null
-        ? null
-        : ImportEncoding.named(name)
-            .orElseThrow(() -> ApiException.invalid("encoding must be " + ImportEncoding.NAMES));
   }
 }

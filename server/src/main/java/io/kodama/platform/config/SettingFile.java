@@ -1,5 +1,6 @@
 package io.kodama.platform.config;
 
+import io.kodama.platform.runtime.FileOwner;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -52,14 +53,6 @@ public final class SettingFile {
             file,
             System.getProperty("user.name"),
             inaccessible.equals(file) ? "it" : inaccessible,
-            ownerSuffix(inaccessible));
-  }
-
-  private static String ownerSuffix(Path path) {
-    try {
-      return ", which is owned by " + Files.getOwner(path).getName();
-    } catch (IOException | UnsupportedOperationException e) {
-      return "";
-    }
+            FileOwner.describe(inaccessible));
   }
 }

@@ -25,6 +25,15 @@ public record FileOwner(int user, int group) {
         (int) Files.getAttribute(file, GROUP, NOFOLLOW_LINKS));
   }
 
+  /** Returns a clause that names a file's owner in an error message, or "" if it is unknown. */
+  public static String describe(Path file) {
+    try {
+      return ", which is owned by " + Files.getOwner(file).getName();
+    } catch (IOException | UnsupportedOperationException e) {
+      return "";
+    }
+  }
+
   public boolean isRoot() {
     return user == ROOT;
   }

@@ -56,7 +56,7 @@ public final class WritableDirectory {
             .formatted(
                 user,
                 existing,
-                describeOwner(existing),
+                FileOwner.describe(existing),
                 existing.equals(directory) ? "" : "sudo mkdir -p " + directory + " && ",
                 user,
                 directory)
@@ -74,13 +74,5 @@ public final class WritableDirectory {
       existing = up;
     }
     return existing;
-  }
-
-  private static String describeOwner(Path path) {
-    try {
-      return ", which is owned by " + Files.getOwner(path).getName();
-    } catch (IOException e) {
-      return "";
-    }
   }
 }

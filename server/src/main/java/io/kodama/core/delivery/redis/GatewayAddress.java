@@ -1,9 +1,8 @@
 package io.kodama.core.delivery.redis;
 
+import io.kodama.platform.runtime.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * A gateway's address in Redis: 63 bits of the SHA-256 of its id. Redis stores it in eight bytes
@@ -16,13 +15,8 @@ record GatewayAddress(long value) {
   static final GatewayAddress ALL = new GatewayAddress(0);
 
   static GatewayAddress of(String gatewayId) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(gatewayId.getBytes(StandardCharsets.UTF_8));
-      return new GatewayAddress(ByteBuffer.wrap(digest).getLong() & Long.MAX_VALUE);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
-    }
+    byte[] digest = Hashes.sha256().digest(gatewayId.getBytes(StandardCharsets.UTF_8));
+    return new GatewayAddress(ByteBuffer.wrap(digest).getLong() & Long.MAX_VALUE);
   }
 
   static GatewayAddress parse(String text) {

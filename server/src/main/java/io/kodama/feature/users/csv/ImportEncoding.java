@@ -1,5 +1,6 @@
 package io.kodama.feature.users.csv;
 
+import io.kodama.core.rest.ApiException;
 import io.kodama.platform.runtime.StrictText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -50,6 +51,13 @@ public enum ImportEncoding {
     return Arrays.stream(values())
         .filter(encoding -> encoding.wireName().equals(wireName))
         .findFirst();
+  }
+
+  /** Parses the optional {@code encoding} parameter of a request. */
+  public static @Nullable ImportEncoding ofParameter(@Nullable String name) {
+    return name == null
+        ? null
+        : named(name).orElseThrow(() -> ApiException.invalid("encoding must be " + NAMES));
   }
 
   public String wireName() {
