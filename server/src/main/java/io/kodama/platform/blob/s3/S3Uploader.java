@@ -1,11 +1,16 @@
 package io.kodama.platform.blob.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.input.BoundedInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -67,7 +72,16 @@ final class S3Uploader {
 
   private static RequestBody body(Path file, long from, long length) {
     return RequestBody.fromContentProvider(
-        () -> FileRangeInputStream.open(file, from, length), length, CONTENT_TYPE);
+        () -> openRange(file, from, length), length, CONTENT_TYPE);
+  }
+
+  private static InputStream openRange(Path file, long from, long length) {
+    try {
+      InputStream rest = Channels.newInputStream(FileChannel.open(file).position(from));
+      return BoundedInputStream.builder().setInputStream(rest).setMaxCount(length).get();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Returns the part size for a file, rounded up to whole MiB. */
