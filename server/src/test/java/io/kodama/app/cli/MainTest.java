@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -38,6 +39,14 @@ class MainTest {
 
     assertThat(out.toString()).isEmpty();
     assertThat(err.toString()).contains("Usage: kodama");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"files, move", "team, show or set", "apikey, 'create, list or revoke'"})
+  void shouldListTheSubcommandsIfNoneIsGiven(String command, String choices) {
+    assertThat(execute(command)).isEqualTo(2);
+
+    assertThat(err.toString()).contains("Missing subcommand: " + choices + ".");
   }
 
   @Test
