@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The importers are many classes in one package, which the rule for packages does not check. */
+/** Import and export have large packages, whose insides the rule for packages does not check. */
 @Tag("system")
 class ImporterCyclesTest {
 
@@ -28,12 +28,12 @@ class ImporterCyclesTest {
 
   @Test
   void shouldHaveNoCycleBetweenSourceFiles() {
-    Path importers = Path.of("target/classes/io/kodama/feature/importexport/imports");
+    Path classes = Path.of("target/classes/io/kodama/feature/importexport");
 
     slices()
         .assignedFrom(new SourceFiles())
         .should()
         .beFreeOfCycles()
-        .check(new ClassFileImporter().importPath(importers));
+        .check(new ClassFileImporter().importPath(classes));
   }
 }

@@ -4,6 +4,7 @@ import io.kodama.app.Installation;
 import io.kodama.core.audit.Action;
 import io.kodama.feature.importexport.ExportRunner;
 import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
 import java.io.PrintWriter;
@@ -39,7 +40,7 @@ final class ExportCommand extends InstallationCommand {
         "mattermost: Mattermost's bulk import format. html: static pages to read without a server.",
         "Default: ${DEFAULT-VALUE}"
       })
-  private Exporter.OutputFormat kind = Exporter.OutputFormat.KODAMA;
+  private OutputFormat kind = OutputFormat.KODAMA;
 
   @Option(
       names = "--room",

@@ -5,10 +5,11 @@ import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.feature.importexport.ExportRunStore.ExportRun;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.Exporter.Progress;
 import io.kodama.feature.importexport.exports.Exporter.Selection;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
@@ -39,9 +40,6 @@ final class DefaultImportExportService implements ImportExportService {
 
   /** An export without progress for this long has lost its server or was never downloaded. */
   private static final Duration STALE_AFTER = Duration.ofHours(1);
-
-  /** Well below the ten minutes after which the API reports a stale import as failed. */
-  static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(30);
 
   private final Config config;
   private final CoreStores stores;
@@ -113,7 +111,7 @@ final class DefaultImportExportService implements ImportExportService {
   @Override
   public void exportRooms(OutputStream out, ExportFormat format, UserId viewer, List<RoomId> rooms)
       throws IOException {
-    write(out, format, new Selection(Exporter.Scope.MEMBER, viewer, rooms), _ -> {});
+    write(out, format, new Selection(ExportScope.MEMBER, viewer, rooms), _ -> {});
   }
 
   private void write(
@@ -125,7 +123,7 @@ final class DefaultImportExportService implements ImportExportService {
         config,
         blobStore,
         out,
-        Exporter.OutputFormat.valueOf(format.name()),
+        OutputFormat.valueOf(format.name()),
         selection,
         progress);
   }
@@ -180,10 +178,7 @@ final class DefaultImportExportService implements ImportExportService {
     State end = State.FAILED;
     try {
       write(
-          out,
-          export.kind(),
-          new Selection(Exporter.Scope.SERVER, null, rooms),
-          recorder::onProgress);
+          out, export.kind(), new Selection(ExportScope.SERVER, null, rooms), recorder::onProgress);
       end = State.DONE;
     } finally {
       recorder.save(recorder.last, end);

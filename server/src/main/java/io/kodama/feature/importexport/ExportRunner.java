@@ -10,12 +10,13 @@ import io.kodama.feature.attachments.SharedBlobStore;
 import io.kodama.feature.attachments.StoredFileScanner;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.exports.ExportDependencies;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.Exporter;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.exports.Exporter.Summary;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.sidebar.SidebarStore;
@@ -72,7 +73,10 @@ public final class ExportRunner {
       BlobStores.Backend storage =
           BlobStores.open(config, new Metrics(), clock, lifecycle).orElse(null);
       UserId member = username == null ? null : findUser(stores, username);
-      Scope scope = username != null ? Scope.MEMBER : rooms.isEmpty() ? Scope.SERVER : Scope.ROOMS;
+      ExportScope scope =
+          username != null
+              ? ExportScope.MEMBER
+              : rooms.isEmpty() ? ExportScope.SERVER : ExportScope.ROOMS;
       List<RoomId> selected = selectRooms(stores, rooms, member);
       stores
           .audit()
@@ -119,8 +123,8 @@ public final class ExportRunner {
       Selection selection,
       Consumer<Exporter.Progress> progress)
       throws IOException {
-    Exporter.Ports ports =
-        new Exporter.Ports(
+    ExportDependencies ports =
+        new ExportDependencies(
             new ExportStore(stores.database()),
             stores.rooms(),
             stores.messages(),

@@ -24,8 +24,9 @@ final class ImportQueue {
 
   private static final String NO_REPORT = "{}";
   private static final Job JOB = Job.of("import", Duration.ofMinutes(1), Job.Option.LONG_RUNNING);
-  private static final Job HEARTBEAT =
-      Job.delayed("import-heartbeat", DefaultImportExportService.HEARTBEAT_INTERVAL);
+
+  /** Runs well within the ten minutes after which the API reports a stale import as failed. */
+  private static final Job HEARTBEAT = Job.delayed("import-heartbeat", Duration.ofSeconds(30));
 
   /** One import. */
   interface Task {

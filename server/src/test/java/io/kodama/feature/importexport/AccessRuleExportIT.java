@@ -10,8 +10,8 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.feature.groups.Group;
 import io.kodama.feature.groups.GroupStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.ExportScope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.Role;
@@ -103,7 +103,7 @@ class AccessRuleExportIT {
     team.send(id, ann, "text", "Lunch?");
 
     try (TestTeam to = new TestTeam(folder)) {
-      to.importFrom(team.export(format, Scope.SERVER));
+      to.importFrom(team.export(format, ExportScope.SERVER));
 
       assertThat(
               new RoomListReader(to.stores.database())
@@ -116,7 +116,7 @@ class AccessRuleExportIT {
 
   @Test
   void shouldImportEachRuleOnceAndNeverMergeGroups() throws Exception {
-    Path zip = team.export(OutputFormat.KODAMA, Scope.SERVER);
+    Path zip = team.export(OutputFormat.KODAMA, ExportScope.SERVER);
     try (TestTeam to = new TestTeam(folder)) {
       new GroupStore(to.stores.database())
           .change(
@@ -147,7 +147,7 @@ class AccessRuleExportIT {
 
   @Test
   void shouldDiscloseNothingInPartialExports() throws Exception {
-    Path rooms = team.export(OutputFormat.KODAMA, Scope.ROOMS);
+    Path rooms = team.export(OutputFormat.KODAMA, ExportScope.ROOMS);
     for (Path zip : List.of(rooms, team.exportAs(OutputFormat.KODAMA, ann))) {
       assertThat(TestZips.read(zip).get("kodama.jsonl"))
           .doesNotContain("sales", "troll", "ban", "block", "hidden");

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.feature.emoji.CustomEmojiService;
 import io.kodama.feature.emoji.CustomEmojiStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.ExportScope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.DraftBuilder;
 import io.kodama.model.EmojiName;
@@ -61,7 +61,7 @@ class ExportFormatsIT {
     team.close();
   }
 
-  private String exportAsText(OutputFormat kind, Scope scope) throws Exception {
+  private String exportAsText(OutputFormat kind, ExportScope scope) throws Exception {
     return TestZips.read(team.export(kind, scope)).toString();
   }
 
@@ -76,12 +76,12 @@ class ExportFormatsIT {
           .doesNotContain("private.example", "outsider", "regretted", "mistyped")
           .doesNotContain("\"admin\"", "\"active\":false", "delete_at", "\"settings\"");
     }
-    assertThat(exportAsText(OutputFormat.KODAMA, Scope.ROOMS))
+    assertThat(exportAsText(OutputFormat.KODAMA, ExportScope.ROOMS))
         .contains("jo@private.example", "\"admin\":true", "\"active\":false")
         .doesNotContain("outsider", "\"settings\"");
-    assertThat(exportAsText(OutputFormat.KODAMA, Scope.SERVER))
+    assertThat(exportAsText(OutputFormat.KODAMA, ExportScope.SERVER))
         .contains("outsider@private.example");
-    assertThat(exportAsText(OutputFormat.MATTERMOST, Scope.SERVER))
+    assertThat(exportAsText(OutputFormat.MATTERMOST, ExportScope.SERVER))
         .contains("jo@private.example", "delete_at");
   }
 
@@ -101,7 +101,8 @@ class ExportFormatsIT {
     }
     team.send(room, jo, "x.game", "x".repeat(20_000));
 
-    Map<String, String> zip = TestZips.read(team.export(OutputFormat.MATTERMOST, Scope.SERVER));
+    Map<String, String> zip =
+        TestZips.read(team.export(OutputFormat.MATTERMOST, ExportScope.SERVER));
 
     assertThat(zip.keySet()).first().isEqualTo("import.jsonl");
     List<JsonNode> lines = new ArrayList<>();

@@ -6,9 +6,9 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.AccountAccess;
 import io.kodama.core.user.ProfileStore;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
@@ -137,7 +137,8 @@ class GuestImportExportIT {
 
     team.importFrom(TestZips.write(folder, "kodama.jsonl", export));
 
-    assertThat(TestZips.read(team.export(OutputFormat.KODAMA, Scope.SERVER)).get("kodama.jsonl"))
+    assertThat(
+            TestZips.read(team.export(OutputFormat.KODAMA, ExportScope.SERVER)).get("kodama.jsonl"))
         .containsOnlyOnce("user_manager");
     assertThat(team.account("desk").userManager()).isTrue();
   }
@@ -149,7 +150,8 @@ class GuestImportExportIT {
     team.restrict(guest, GUEST);
 
     assertThat(
-            TestZips.read(team.export(OutputFormat.MATTERMOST, Scope.SERVER)).get("import.jsonl"))
+            TestZips.read(team.export(OutputFormat.MATTERMOST, ExportScope.SERVER))
+                .get("import.jsonl"))
         .contains("\"system_guest\"", "\"team_guest\"", "\"channel_guest\"")
         .doesNotContain("_user", "_admin");
   }

@@ -7,8 +7,9 @@ import io.kodama.InputMutator;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomStore.Member;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
@@ -265,7 +266,7 @@ class ImportReportIT {
     String own;
     try (TestTeam from = new TestTeam(folder)) {
       new RandomTeamGenerator(from, new Random(0)).generate();
-      Path zip = from.export(Exporter.OutputFormat.KODAMA, Exporter.Scope.SERVER);
+      Path zip = from.export(OutputFormat.KODAMA, ExportScope.SERVER);
       own = Objects.requireNonNull(TestZips.read(zip).get("kodama.jsonl"));
     }
     for (int seed = 0; seed < (System.getProperty("long") == null ? 4 : 60); seed++) {

@@ -6,9 +6,9 @@ import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.attachments.TestFileTexts;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.model.DraftBuilder;
@@ -48,7 +48,7 @@ class KodamaRoundTripIT {
     try (TestTeam from = new TestTeam(folder);
         TestTeam to = new TestTeam(folder)) {
       new RandomTeamGenerator(from, new Random(seed)).generate();
-      Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
+      Path zip = from.export(OutputFormat.KODAMA, ExportScope.SERVER);
       List<String> empty = to.snapshot();
 
       ImportReport dryRun = to.importFrom(zip, null, true);
@@ -75,7 +75,7 @@ class KodamaRoundTripIT {
       RoomId room = to.room(RoomType.CHANNEL, "news", List.of(bob));
       to.send(room, bob, "text", "new", to.file(room, bob, "uploaded.txt", "new"));
 
-      to.importFrom(from.export(OutputFormat.KODAMA, Scope.SERVER));
+      to.importFrom(from.export(OutputFormat.KODAMA, ExportScope.SERVER));
 
       assertThat(TestFileTexts.claimNext(to.stores.database())).isEqualTo("uploaded.txt");
       assertThat(TestFileTexts.claimNext(to.stores.database())).isEqualTo("imported.txt");
@@ -103,7 +103,7 @@ class KodamaRoundTripIT {
                   .toList());
       from.change(first, mei, new Change.Delete());
 
-      to.importFrom(from.export(OutputFormat.KODAMA, Scope.SERVER));
+      to.importFrom(from.export(OutputFormat.KODAMA, ExportScope.SERVER));
 
       assertThat(
               to.messages(
@@ -125,7 +125,7 @@ class KodamaRoundTripIT {
       from.stores.rooms().putMember(room, jo, Role.ADMIN, from.now());
       from.send(room, admin, "text", "@jo hello");
       from.stores.settings().update(settings("There", Optional.of(7)), Actor.OPERATOR, from.now());
-      Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
+      Path zip = from.export(OutputFormat.KODAMA, ExportScope.SERVER);
 
       configured
           .stores

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.MessageChangeStore.Change;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.model.DraftBuilder;
@@ -90,7 +90,7 @@ class MessageExtrasExportIT {
 
   @Test
   void shouldRoundTripWithoutFetchingLinks() throws Exception {
-    Path zip = team.export(OutputFormat.KODAMA, Scope.SERVER);
+    Path zip = team.export(OutputFormat.KODAMA, ExportScope.SERVER);
     try (TestTeam to = new TestTeam(folder)) {
       to.stores.settings().setLinkPreviews(true, Actor.OPERATOR, to.now());
       ImportReport dryRun = to.importFrom(zip, null, true);
@@ -109,10 +109,10 @@ class MessageExtrasExportIT {
   void shouldExportAndImportCallParticipants() throws Exception {
     room = team.room(RoomType.GROUP, "calls", List.of(ann));
     send("Missed call", MessageExtras.NONE.withCall(new Call(7, List.of(ann), true)));
-    assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString())
+    assertThat(TestZips.read(team.export(OutputFormat.HTML, ExportScope.ROOMS)).toString())
         .contains("Call participants");
     try (TestTeam to = new TestTeam(folder)) {
-      to.importFrom(team.export(OutputFormat.KODAMA, Scope.SERVER));
+      to.importFrom(team.export(OutputFormat.KODAMA, ExportScope.SERVER));
 
       RoomId copy = new ExportStore(to.stores.database()).findRoomsByNameOrId("calls").getFirst();
       Message message = to.messages(copy).getFirst();
@@ -137,7 +137,7 @@ class MessageExtrasExportIT {
   @Test
   void shouldWriteReadableText() throws Exception {
     for (OutputFormat format : List.of(OutputFormat.HTML, OutputFormat.MATTERMOST)) {
-      Map<String, String> entries = TestZips.read(team.export(format, Scope.ROOMS));
+      Map<String, String> entries = TestZips.read(team.export(format, ExportScope.ROOMS));
       assertThat(entries.toString())
           .contains("Poll, multiple choice, closed", "Udon: 2 (名 b, 名 a)", "Yes: 1")
           .contains("Confirmed: 1 (名 b)", "Forwarded from 名 b", "The plan", "All steps")
@@ -150,14 +150,14 @@ class MessageExtrasExportIT {
   void shouldShowMentionsWithDisplayNamesInHtml() throws Exception {
     team.send(room, ann, "text", "🌲 ask **@ben**");
 
-    assertThat(TestZips.read(team.export(OutputFormat.HTML, Scope.ROOMS)).toString())
+    assertThat(TestZips.read(team.export(OutputFormat.HTML, ExportScope.ROOMS)).toString())
         .contains("🌲 ask <strong>@名 b</strong>");
   }
 
   @Test
   void shouldOmitAnonymousVotersAndLinkImages() throws Exception {
     for (OutputFormat format : OutputFormat.values()) {
-      assertThat(TestZips.read(team.export(format, Scope.ROOMS)).toString())
+      assertThat(TestZips.read(team.export(format, ExportScope.ROOMS)).toString())
           .doesNotContain("unnamed", "名 u", "preview-image");
     }
   }

@@ -10,9 +10,9 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.compliance.HeldDataStore;
 import io.kodama.feature.compliance.LegalHoldStore;
 import io.kodama.feature.groups.GroupStore;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.model.Button;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
@@ -65,7 +65,7 @@ class MessagePropertiesIT {
           .as("properties that sendEveryProperty does not set, or that the store loses")
           .allMatch(path -> stored.containsKey(path) || MessageProperties.matches(path, NOT_SET));
 
-      to.importFrom(from.export(OutputFormat.KODAMA, Scope.SERVER));
+      to.importFrom(from.export(OutputFormat.KODAMA, ExportScope.SERVER));
       Map<String, List<Object>> imported = MessageProperties.values(read(to));
       stored.remove("extras.links.imageUrl"); // OmittedData lists it
       stored.forEach(

@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.core.store.Actor;
 import io.kodama.core.user.MeetingUrlTemplate;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.importexport.imports.TestZips;
 import io.kodama.feature.sidebar.Sidebar;
@@ -82,7 +82,7 @@ class PersonalStateExportIT {
     from.stores.settings().setLinkPreviews(true, Actor.OPERATOR, from.now());
     var template = MeetingUrlTemplate.parse("https://meet.example/{id}");
     from.stores.settings().setMeetingUrlTemplate(template, Actor.OPERATOR, from.now());
-    Path zip = from.export(OutputFormat.KODAMA, Scope.SERVER);
+    Path zip = from.export(OutputFormat.KODAMA, ExportScope.SERVER);
     to.importFrom(zip, null, true);
     assertThat(sidebars(to).find(user).rev()).isZero();
 
@@ -133,7 +133,7 @@ class PersonalStateExportIT {
   @Test
   void shouldOmitStateUnlessTheWholeServerIsExported() throws Exception {
     for (OutputFormat format : OutputFormat.values()) {
-      for (Path zip : List.of(from.export(format, Scope.ROOMS), from.exportAs(format, ann))) {
+      for (Path zip : List.of(from.export(format, ExportScope.ROOMS), from.exportAs(format, ann))) {
         assertThat(TestZips.read(zip).toString())
             .doesNotContain(
                 "Private section", "Private draft", "remind_at", "favorite", "email_notifications");
@@ -143,7 +143,7 @@ class PersonalStateExportIT {
 
   @Test
   void shouldKeepFavoritesInTheMattermostFormat() throws Exception {
-    to.importFrom(from.export(OutputFormat.MATTERMOST, Scope.SERVER));
+    to.importFrom(from.export(OutputFormat.MATTERMOST, ExportScope.SERVER));
 
     UserId user = to.account("ann").userId();
     UserId ben = to.account("ben").userId();
@@ -158,7 +158,7 @@ class PersonalStateExportIT {
     from.user("newcomer", "", false);
 
     String manifest =
-        TestZips.read(from.export(OutputFormat.MATTERMOST, Scope.SERVER)).get("import.jsonl");
+        TestZips.read(from.export(OutputFormat.MATTERMOST, ExportScope.SERVER)).get("import.jsonl");
 
     JsonNode user =
         JSON.readTree(
@@ -175,7 +175,7 @@ class PersonalStateExportIT {
   @Test
   void shouldSkipDamagedLinesAndImportTheRest() throws Exception {
     List<String> valid =
-        TestZips.read(from.export(OutputFormat.KODAMA, Scope.SERVER))
+        TestZips.read(from.export(OutputFormat.KODAMA, ExportScope.SERVER))
             .get("kodama.jsonl")
             .lines()
             .toList();

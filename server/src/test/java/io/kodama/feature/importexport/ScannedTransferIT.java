@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.core.uploads.TestClamd;
 import io.kodama.feature.attachments.FileStore;
-import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.ExportScope;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
@@ -69,6 +70,6 @@ class ScannedTransferIT {
   }
 
   private static Path export(TestTeam team) throws IOException {
-    return team.export(Exporter.OutputFormat.KODAMA, Exporter.Scope.SERVER);
+    return team.export(OutputFormat.KODAMA, ExportScope.SERVER);
   }
 }

@@ -30,9 +30,11 @@ import io.kodama.feature.attachments.StorageQuotas;
 import io.kodama.feature.attachments.StorageUsageStore;
 import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.feature.emoji.CustomEmojiStore;
+import io.kodama.feature.importexport.exports.ExportScope;
 import io.kodama.feature.importexport.exports.ExportStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
 import io.kodama.feature.importexport.exports.Exporter;
+import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
 import io.kodama.feature.integrations.bots.BotStore;
@@ -217,15 +219,15 @@ final class TestTeam implements AutoCloseable {
                     message.roomId(), message.seq(), user, change, true, Instant.EPOCH, now())));
   }
 
-  Path export(Exporter.OutputFormat kind, Exporter.Scope scope) throws IOException {
+  Path export(OutputFormat kind, ExportScope scope) throws IOException {
     return export(kind, scope, null);
   }
 
-  Path exportAs(Exporter.OutputFormat kind, UserId member) throws IOException {
-    return export(kind, Exporter.Scope.MEMBER, member);
+  Path exportAs(OutputFormat kind, UserId member) throws IOException {
+    return export(kind, ExportScope.MEMBER, member);
   }
 
-  private Path export(Exporter.OutputFormat kind, Exporter.Scope scope, @Nullable UserId member)
+  private Path export(OutputFormat kind, ExportScope scope, @Nullable UserId member)
       throws IOException {
     Path zip = folder.resolve(id() + ".zip");
     List<RoomId> rooms = new ExportStore(stores.database()).listRooms(member);

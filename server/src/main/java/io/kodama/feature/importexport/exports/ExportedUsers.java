@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExportedUsers {
 
-  private final Exporter.Ports ports;
+  private final ExportDependencies ports;
   private final @Nullable UserId viewer;
   private final Map<UserId, Account> known = new LinkedHashMap<>();
   private final Map<UserId, Profile> visibleProfiles = new HashMap<>();
@@ -28,7 +28,7 @@ final class ExportedUsers {
   /**
    * @param viewer the member that the export is for; null for an administrator's export
    */
-  ExportedUsers(Exporter.Ports ports, @Nullable UserId viewer) {
+  ExportedUsers(ExportDependencies ports, @Nullable UserId viewer) {
     this.ports = ports;
     this.viewer = viewer;
   }

@@ -2,33 +2,18 @@ package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.records.MessageRecordReader;
-import io.kodama.core.rules.SendingRuleStore;
-import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.MessageSelection;
-import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Member;
-import io.kodama.core.user.MeetingUrlTemplate;
-import io.kodama.core.user.ProfileStore;
-import io.kodama.core.user.UserVisibility;
-import io.kodama.feature.attachments.StoredFileScanner;
-import io.kodama.feature.compliance.RetentionStore;
-import io.kodama.feature.emoji.CustomEmojiStore;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
-import io.kodama.feature.importexport.personal.PersonalStateStore;
-import io.kodama.feature.integrations.bots.BotStore;
-import io.kodama.feature.sidebar.SidebarStore;
 import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.config.TeamConfig;
-import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.db.Slice;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,61 +39,14 @@ public final class Exporter {
   private static final int PROGRESS_INTERVAL = 5_000;
 
   /**
-   * The data sources.
-   *
-   * @param settings the team settings from the configuration or from administrators
-   */
-  public record Ports(
-      ExportStore exports,
-      RoomStore rooms,
-      MessageStore messages,
-      MessageChangeStore changes,
-      CustomEmojiStore emoji,
-      ProfileStore profiles,
-      UserVisibility visibility,
-      BotStore bots,
-      RetentionStore retention,
-      TeamOverrides settings,
-      boolean linkPreviews,
-      Optional<MeetingUrlTemplate> meetingUrlTemplate,
-      SendingRuleStore sendingRules,
-      SidebarStore sidebars,
-      PersonalStateStore personal,
-      @Nullable BlobStore blobStore,
-      StoredFileScanner scanner) {}
-
-  /** The export format. */
-  public enum OutputFormat {
-    /** For another Kodama server, with all message content. */
-    KODAMA,
-    /** For Mattermost and other tools that read its bulk import format. */
-    MATTERMOST,
-    /** For reading in a browser without a server. */
-    HTML
-  }
-
-  /** Who an export is for, which decides what it contains besides the rooms. */
-  public enum Scope {
-    /** A member of the rooms: only what the API shows that member. */
-    MEMBER,
-    /** An administrator: also the private fields of the users in these rooms. */
-    ROOMS,
-    /**
-     * An administrator who migrates the whole server: also all other users, their personal state,
-     * and the settings.
-     */
-    SERVER
-  }
-
-  /**
    * What to export.
    *
-   * @param viewer the member of a {@link Scope#MEMBER} export; otherwise null
+   * @param viewer the member of a {@link ExportScope#MEMBER} export; otherwise null
    */
-  public record Selection(Scope scope, @Nullable UserId viewer, List<RoomId> rooms) {
+  public record Selection(ExportScope scope, @Nullable UserId viewer, List<RoomId> rooms) {
 
     public Selection {
-      if ((scope == Scope.MEMBER) != (viewer != null)) {
+      if ((scope == ExportScope.MEMBER) != (viewer != null)) {
         throw new IllegalArgumentException(
             "a viewer is required for scope MEMBER, and only for it");
       }
@@ -131,14 +69,14 @@ public final class Exporter {
    */
   public record Summary(int rooms, long messages, List<String> omitted) {}
 
-  private final Ports ports;
+  private final ExportDependencies ports;
   private final Consumer<Progress> progress;
   private Progress current = new Progress(0, 0, 0);
 
   /** The members of the current room in a member's export; otherwise null. */
   private @Nullable Set<UserId> visibleMembers;
 
-  public Exporter(Ports ports, Consumer<Progress> progress) {
+  public Exporter(ExportDependencies ports, Consumer<Progress> progress) {
     this.ports = ports;
     this.progress = progress;
   }
@@ -148,7 +86,7 @@ public final class Exporter {
    */
   public Summary write(OutputStream out, OutputFormat outputFormat, Selection selection)
       throws IOException {
-    Scope scope = selection.scope();
+    ExportScope scope = selection.scope();
     List<RoomId> rooms = selection.rooms();
     String team = TeamConfig.DEFAULT.with(ports.settings()).name();
     String folder =
@@ -169,12 +107,12 @@ public final class Exporter {
                       team,
                       omissions,
                       user ->
-                          scope == Scope.SERVER
+                          scope == ExportScope.SERVER
                               ? ports.sidebars().find(user).sidebar().favorites()
                               : List.of());
               case HTML -> new HtmlExportWriter(archive, exportedUsers, team);
             }) {
-      if (scope == Scope.SERVER && outputFormat != OutputFormat.HTML) {
+      if (scope == ExportScope.SERVER && outputFormat != OutputFormat.HTML) {
         exportedUsers.load(ports.exports().listUsers());
       }
       current = new Progress(0, rooms.size(), 0);
@@ -197,12 +135,12 @@ public final class Exporter {
     }
   }
 
-  private void write(ExportWriter writer, Room room, ExportedUsers exportedUsers, Scope scope)
+  private void write(ExportWriter writer, Room room, ExportedUsers exportedUsers, ExportScope scope)
       throws IOException {
     List<Member> members = allMembers(room.roomId());
     List<UserId> memberIds = members.stream().map(Member::userId).toList();
     exportedUsers.load(memberIds);
-    visibleMembers = scope == Scope.MEMBER ? Set.copyOf(memberIds) : null;
+    visibleMembers = scope == ExportScope.MEMBER ? Set.copyOf(memberIds) : null;
     writer.startRoom(room, members);
     for (Message message : messagesOf(room.roomId(), null)) {
       boolean isReplyOrDeleted = message.placement().threadSeq() != null || message.isDeleted();

@@ -98,11 +98,11 @@ record ExtrasBlock(String title, String body, List<String> items) {
   String toHtml() {
     String list =
         items.stream()
-            .map(item -> "<li>" + SafeMarkdown.escaped(item) + "</li>")
+            .map(item -> "<li>" + InlineHtml.escaped(item) + "</li>")
             .collect(Collectors.joining("", "<ul>", "</ul>"));
     return "<blockquote><p><b>%s</b></p>%s%s</blockquote>\n"
         .formatted(
-            SafeMarkdown.escaped(title),
+            InlineHtml.escaped(title),
             SafeMarkdown.render(body, List.of()),
             items.isEmpty() ? "" : list);
   }

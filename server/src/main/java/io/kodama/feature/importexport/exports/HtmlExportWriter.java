@@ -1,6 +1,6 @@
 package io.kodama.feature.importexport.exports;
 
-import static io.kodama.feature.importexport.exports.SafeMarkdown.escaped;
+import static io.kodama.feature.importexport.exports.InlineHtml.escaped;
 
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.model.Attachment;

@@ -1,7 +1,5 @@
 package io.kodama.feature.importexport.exports;
 
-import static io.kodama.feature.importexport.exports.SafeMarkdown.escaped;
-
 import io.kodama.model.summary.InlineElement;
 import io.kodama.model.summary.SyntaxScanner;
 import io.kodama.model.summary.TextDirection;
@@ -116,5 +114,12 @@ final class InlineHtml {
       case CODE -> "code";
       case LINK -> "a";
     };
+  }
+
+  static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
   }
 }

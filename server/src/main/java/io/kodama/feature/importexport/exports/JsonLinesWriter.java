@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Writes JSON Lines to a stream that it does not close. Not thread-safe. */
 final class JsonLinesWriter {
@@ -38,5 +40,10 @@ final class JsonLinesWriter {
 
   void flush() throws IOException {
     out.flush();
+  }
+
+  /** Returns a time as the lines store it, or 0 for null. */
+  static long epochMillis(@Nullable Instant time) {
+    return time == null ? 0 : time.toEpochMilli();
   }
 }

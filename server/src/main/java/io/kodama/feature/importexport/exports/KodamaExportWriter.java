@@ -1,10 +1,11 @@
 package io.kodama.feature.importexport.exports;
 
+import static io.kodama.feature.importexport.exports.JsonLinesWriter.epochMillis;
+
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.importexport.access.AccessRule;
 import io.kodama.feature.importexport.access.AccessRuleStore;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.model.Button;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.Mention;
@@ -12,29 +13,27 @@ import io.kodama.model.Message;
 import io.kodama.model.Room;
 import io.kodama.platform.config.TeamOverrides;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Writes the Kodama format: one JSON line per room, message and user, with all of their fields. */
 final class KodamaExportWriter implements ExportWriter {
 
   private final ExportArchive archive;
   private final ExportedUsers exportedUsers;
-  private final Exporter.Ports ports;
-  private final Scope scope;
+  private final ExportDependencies ports;
+  private final ExportScope scope;
   private final JsonLinesWriter lines;
   private final KodamaPersonalStateWriter personal;
 
   KodamaExportWriter(
       ExportArchive archive,
       ExportedUsers exportedUsers,
-      Exporter.Ports ports,
-      Scope scope,
+      ExportDependencies ports,
+      ExportScope scope,
       ExportOmissions omissions)
       throws IOException {
     this.archive = archive;
@@ -45,7 +44,7 @@ final class KodamaExportWriter implements ExportWriter {
     personal = new KodamaPersonalStateWriter(ports, lines, omissions);
     Map<String, Object> header = new LinkedHashMap<>();
     header.put("version", 1);
-    if (scope == Scope.SERVER) {
+    if (scope == ExportScope.SERVER) {
       Map<String, Object> settings = settings(ports.settings());
       settings.put("blocked_words", ports.sendingRules().findBlockedWords());
       settings.put("link_previews", ports.linkPreviews());
@@ -75,11 +74,6 @@ final class KodamaExportWriter implements ExportWriter {
 
   private static String wireName(Enum<?> value) {
     return value.name().toLowerCase(Locale.ROOT);
-  }
-
-  /** Returns 0 for null. */
-  static long epochMillis(@Nullable Instant time) {
-    return time == null ? 0 : time.toEpochMilli();
   }
 
   @Override
@@ -162,7 +156,7 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("reactions", reactions);
     new KodamaExtrasWriter(archive, exportedUsers).addTo(line, exported);
     String source = message.extras().source();
-    if (source != null && scope == Scope.SERVER) {
+    if (source != null && scope == ExportScope.SERVER) {
       line.put("slack_source", source);
     }
     if (message.extras().blocks() != null) {
@@ -197,7 +191,7 @@ final class KodamaExportWriter implements ExportWriter {
     Map<String, Object> line = new LinkedHashMap<>();
     line.put("name", emoji.name().text());
     line.put("path", archive.scheduleEmoji(emoji).orElse(""));
-    if (scope != Scope.MEMBER) {
+    if (scope != ExportScope.MEMBER) {
       line.put("added_by", emoji.addedBy().toString());
     }
     lines.write("emoji", line);
@@ -206,7 +200,7 @@ final class KodamaExportWriter implements ExportWriter {
   @Override
   public void finish() throws IOException {
     new KodamaUserWriter(archive, ports, scope).write(exportedUsers, lines);
-    if (scope == Scope.SERVER) {
+    if (scope == ExportScope.SERVER) {
       for (ExportStore.Account account : exportedUsers.all()) {
         personal.write(account.userId());
       }

@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
+import static io.kodama.feature.importexport.exports.JsonLinesWriter.epochMillis;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
@@ -17,7 +19,7 @@ import java.util.Optional;
  * Writes a user's sidebar, email preference, and saved and scheduled messages in the Kodama format.
  */
 record KodamaPersonalStateWriter(
-    Exporter.Ports ports, JsonLinesWriter lines, ExportOmissions omissions) {
+    ExportDependencies ports, JsonLinesWriter lines, ExportOmissions omissions) {
 
   private static final List<String> OMITTED_FIELDS =
       List.of("file_ids", "forward", "buttons", "preset");
@@ -40,8 +42,8 @@ record KodamaPersonalStateWriter(
               "user", user.toString(),
               "room", saved.room().toString(),
               "seq", saved.seq(),
-              "remind_at", KodamaExportWriter.epochMillis(saved.remindAt()),
-              "reminded_at", KodamaExportWriter.epochMillis(saved.remindedAt())));
+              "remind_at", epochMillis(saved.remindAt()),
+              "reminded_at", epochMillis(saved.remindedAt())));
     }
     for (ScheduledRow message : ports.personal().listScheduled(user)) {
       writeScheduled(user, message);

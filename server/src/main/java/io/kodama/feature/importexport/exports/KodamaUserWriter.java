@@ -1,10 +1,11 @@
 package io.kodama.feature.importexport.exports;
 
+import static io.kodama.feature.importexport.exports.JsonLinesWriter.epochMillis;
+
 import io.kodama.core.store.Profile;
 import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.importexport.exports.ExportStore.Account;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
 import io.kodama.feature.integrations.bots.BotFeatures;
 import io.kodama.feature.integrations.bots.BotProtocol;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
@@ -25,14 +26,14 @@ final class KodamaUserWriter {
 
   private final ExportArchive archive;
   private final ProfileStore profiles;
-  private final Scope scope;
+  private final ExportScope scope;
   private final Map<UserId, Bot> bots = new HashMap<>();
 
-  KodamaUserWriter(ExportArchive archive, Exporter.Ports ports, Scope scope) {
+  KodamaUserWriter(ExportArchive archive, ExportDependencies ports, ExportScope scope) {
     this.archive = archive;
     this.profiles = ports.profiles();
     this.scope = scope;
-    if (scope != Scope.MEMBER) {
+    if (scope != ExportScope.MEMBER) {
       ports.bots().list().forEach(bot -> bots.put(bot.userId(), bot));
     }
   }
@@ -50,13 +51,13 @@ final class KodamaUserWriter {
       if (expiresAt != null) {
         line.put("expires_at", expiresAt.toEpochMilli());
       }
-      if (scope != Scope.MEMBER) {
+      if (scope != ExportScope.MEMBER) {
         line.put("email", account.email());
         line.put("admin", account.admin());
         if (account.userManager()) {
           line.put("user_manager", true);
         }
-        line.put("created", KodamaExportWriter.epochMillis(account.createdAt()));
+        line.put("created", epochMillis(account.createdAt()));
       }
       addProfile(
           line, account.userId(), profilesById.getOrDefault(account.userId(), Profile.EMPTY));
@@ -89,7 +90,7 @@ final class KodamaUserWriter {
     for (ProfileField field : ProfileField.values()) {
       String text = profile.details().text(field);
       // A guest can also export a room.
-      if (text != null && (field != ProfileField.PHONE || scope != Scope.MEMBER)) {
+      if (text != null && (field != ProfileField.PHONE || scope != ExportScope.MEMBER)) {
         line.put(field.key(), text);
       }
     }
@@ -98,7 +99,7 @@ final class KodamaUserWriter {
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("emoji", status.emoji());
       fields.put("text", status.text());
-      fields.put("until", KodamaExportWriter.epochMillis(status.until()));
+      fields.put("until", epochMillis(status.until()));
       line.put("status", fields);
     }
     Profile.WorkingHours hours = profile.workingHours();

@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
+import static io.kodama.feature.importexport.exports.JsonLinesWriter.epochMillis;
+
 import io.kodama.core.store.RoomStore.Member;
 import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.importexport.exports.ExportOmissions.Reason;
@@ -165,7 +167,7 @@ final class MattermostExportWriter implements ExportWriter {
     post.put("user", username(message.userId()));
     post.put("message", text(exported));
     post.put("create_at", message.timestamp().toEpochMilli());
-    post.put("edit_at", KodamaExportWriter.epochMillis(message.revision().editedAt()));
+    post.put("edit_at", epochMillis(message.revision().editedAt()));
     post.put("is_pinned", message.revision().pinnedAt() != null);
     post.put("reactions", reactions(exported));
     List<Map<String, Object>> files = new ArrayList<>();

@@ -1,7 +1,5 @@
 package io.kodama.feature.importexport.exports;
 
-import io.kodama.feature.importexport.exports.Exporter.OutputFormat;
-import io.kodama.feature.importexport.exports.Exporter.Scope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,13 +17,13 @@ final class OmittedData {
   private OmittedData() {}
 
   /** Lists what an administrator's export omits, whether or not the server has such data. */
-  static List<String> describe(OutputFormat format, Scope scope) {
-    if (scope == Scope.MEMBER) {
+  static List<String> describe(OutputFormat format, ExportScope scope) {
+    if (scope == ExportScope.MEMBER) {
       return List.of();
     }
     List<String> lines = new ArrayList<>(List.of("An export of this kind never contains:"));
     readResource().lines().forEach(text -> lines.add("  " + text));
-    if (format != OutputFormat.KODAMA || scope != Scope.SERVER) {
+    if (format != OutputFormat.KODAMA || scope != ExportScope.SERVER) {
       lines.add("  User groups, blocks, bans, Slack blocks and team settings");
       lines.add("  Sidebar sections, saved messages, reminders and scheduled messages");
     }

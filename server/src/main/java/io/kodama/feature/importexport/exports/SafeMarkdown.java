@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport.exports;
 
+import static io.kodama.feature.importexport.exports.InlineHtml.escaped;
+
 import io.kodama.model.summary.BlockLine;
 import io.kodama.model.summary.SyntaxScanner;
 import java.util.ArrayList;
@@ -179,12 +181,5 @@ final class SafeMarkdown {
 
   static String preformatted(String text) {
     return "<pre>\n" + escaped(text) + "</pre>\n";
-  }
-
-  static String escaped(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;");
   }
 }

@@ -68,8 +68,7 @@ class SafeMarkdownTest {
   void shouldKeepLiteralText() throws IOException {
     assertThat(LiteralTexts.all())
         .allSatisfy(
-            text ->
-                assertThat(render(text)).isEqualTo("<p>" + SafeMarkdown.escaped(text) + "</p>"));
+            text -> assertThat(render(text)).isEqualTo("<p>" + InlineHtml.escaped(text) + "</p>"));
   }
 
   @ParameterizedTest
@@ -120,7 +119,7 @@ class SafeMarkdownTest {
           assertThat(TAG.matcher(html).replaceAll("").replaceAll(spacesAndBullets, ""))
               .as(text)
               .isEqualTo(
-                  SafeMarkdown.escaped(LiteralTexts.summaryOf(text))
+                  InlineHtml.escaped(LiteralTexts.summaryOf(text))
                       .replaceAll(spacesAndBullets, ""));
         });
   }
