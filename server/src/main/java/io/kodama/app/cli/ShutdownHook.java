@@ -8,26 +8,15 @@ import org.slf4j.LoggerFactory;
 /**
  * The shutdown hook for SIGTERM and SIGINT. Closes the server gracefully and exits with 0, because
  * the stop was requested. Exits with 1 if closing hangs past a timeout.
+ *
+ * @param exit halts the process with a status
  */
-final class ShutdownHook implements Runnable {
+record ShutdownHook(AutoCloseable server, Duration timeout, IntConsumer exit) implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ShutdownHook.class);
 
   /** The time allowed in addition to draining clients: the sum of the components' timeouts. */
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(15);
-
-  private final AutoCloseable server;
-  private final Duration timeout;
-  private final IntConsumer exit;
-
-  /**
-   * @param exit halts the process with a status
-   */
-  ShutdownHook(AutoCloseable server, Duration timeout, IntConsumer exit) {
-    this.server = server;
-    this.timeout = timeout;
-    this.exit = exit;
-  }
 
   /**
    * @param drain how long clients may take to reconnect elsewhere

@@ -39,18 +39,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Two users have one direct room. If two transactions create it concurrently, the unique index
  * decides: the second waits for the first to commit and then reads that room.
  */
-final class RoomCreationBatch {
+record RoomCreationBatch(Connection connection) {
 
   private static final Sql FILTER_EXISTING_USERS = Sql.of("filter_existing_users");
   private static final Sql INSERT_ROOMS = Sql.of("insert_rooms");
   private static final Sql INSERT_MEMBERS = Sql.of("insert_members");
   private static final Sql FIND_DIRECT = Sql.of("find_direct_rooms");
-
-  private final Connection connection;
-
-  RoomCreationBatch(Connection connection) {
-    this.connection = connection;
-  }
 
   /** The two users of a direct room, lower ID first. */
   record UserPair(long low, long high) {

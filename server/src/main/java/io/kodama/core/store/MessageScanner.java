@@ -12,24 +12,13 @@ import java.util.stream.IntStream;
 /**
  * Finds the first or last messages of room ranges that match a predicate. It scans window by
  * window, because only the messages themselves show whether they match.
+ *
+ * @param reader reads complete ranges, in order
  */
-public final class MessageScanner {
+public record MessageScanner(
+    Function<List<Request>, List<MessageRange>> reader, Predicate<Message> filter) {
 
   private static final int MAX_WINDOW_SIZE = 1_000;
-
-  private final Function<List<Request>, List<MessageRange>> reader;
-  private final Predicate<Message> filter;
-
-  /**
-   * Creates a scanner.
-   *
-   * @param reader reads complete ranges, in order
-   */
-  public MessageScanner(
-      Function<List<Request>, List<MessageRange>> reader, Predicate<Message> filter) {
-    this.reader = reader;
-    this.filter = filter;
-  }
 
   /**
    * The matches of one request.

@@ -31,23 +31,11 @@ import java.util.concurrent.CompletionStage;
  * Runs one transaction and its follow-up: stores the drafts of one or more partitions, publishes
  * one delivery hint to each gateway and returns a result per partition. Thread-safe; calls block.
  */
-final class BatchCommitter {
+record BatchCommitter(MessageStore store, Delivery delivery, InstantSource clock, Metrics metrics) {
 
   /** A duplicate can be anywhere in a batch, but hints must be in each room's order. */
   private static final Comparator<Message> ROOM_ORDER =
       Comparator.comparing(Message::roomId).thenComparingLong(Message::seq);
-
-  private final MessageStore store;
-  private final Delivery delivery;
-  private final InstantSource clock;
-  private final Metrics metrics;
-
-  BatchCommitter(MessageStore store, Delivery delivery, InstantSource clock, Metrics metrics) {
-    this.store = store;
-    this.delivery = delivery;
-    this.clock = clock;
-    this.metrics = metrics;
-  }
 
   /**
    * The result for the drafts of one partition.

@@ -30,8 +30,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the email queued in the outbox, a few at a time. Temporary failures, including SMTP
  * outages, are retried with increasing delays for a day. Several processes can share the work.
+ *
+ * @param publicUrl the base URL of links
  */
-public final class Mailer implements WorkQueue<QueuedEmail> {
+public record Mailer(
+    Dependencies dependencies,
+    MailTransport transport,
+    String publicUrl,
+    InstantSource clock,
+    Metrics metrics)
+    implements WorkQueue<QueuedEmail> {
 
   public static final Job JOB = Job.of("email-delivery", Duration.ofSeconds(1)).formerly("mailer");
 
@@ -70,28 +78,6 @@ public final class Mailer implements WorkQueue<QueuedEmail> {
       PasswordResetCodes resets,
       InvitationService invitations,
       TeamSettingsService teamSettings) {}
-
-  private final Dependencies dependencies;
-  private final MailTransport transport;
-  private final String publicUrl;
-  private final InstantSource clock;
-  private final Metrics metrics;
-
-  /**
-   * @param publicUrl the base URL of links
-   */
-  public Mailer(
-      Dependencies dependencies,
-      MailTransport transport,
-      String publicUrl,
-      InstantSource clock,
-      Metrics metrics) {
-    this.dependencies = dependencies;
-    this.transport = transport;
-    this.publicUrl = publicUrl;
-    this.clock = clock;
-    this.metrics = metrics;
-  }
 
   @Override
   public Limits limits() {

@@ -6,16 +6,10 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Exposes the MCP headers that duplicate fields of the request body. */
-final class McpHeaderAccessor implements HeaderAccessor {
+record McpHeaderAccessor(UnaryOperator<@Nullable String> headers) implements HeaderAccessor {
 
   private static final List<String> NAMES =
       List.of("Mcp-Method", "Mcp-Name", McpEndpoint.VERSION_HEADER);
-
-  private final UnaryOperator<@Nullable String> headers;
-
-  McpHeaderAccessor(UnaryOperator<@Nullable String> headers) {
-    this.headers = headers;
-  }
 
   @Override
   public List<String> getHeader(String name) {

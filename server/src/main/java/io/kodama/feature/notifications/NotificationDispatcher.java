@@ -15,8 +15,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
 
-/** Enqueues pending notifications that are due. Not thread-safe; blocks. */
-final class NotificationDispatcher {
+/**
+ * Enqueues pending notifications that are due. Not thread-safe; blocks.
+ *
+ * @param kinds the kinds that have a configured service; notifications of other kinds are discarded
+ */
+record NotificationDispatcher(
+    PendingNotificationStore store,
+    NotificationQueue queue,
+    Set<PushKind> kinds,
+    InstantSource clock,
+    Metrics metrics) {
 
   private static final int BATCH_SIZE = 2_000;
 
@@ -25,29 +34,6 @@ final class NotificationDispatcher {
 
   /** The delay when the queue is full. */
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
-  private final PendingNotificationStore store;
-  private final NotificationQueue queue;
-  private final Set<PushKind> kinds;
-  private final InstantSource clock;
-  private final Metrics metrics;
-
-  /**
-   * @param kinds the kinds that have a configured service; notifications of other kinds are
-   *     discarded
-   */
-  NotificationDispatcher(
-      PendingNotificationStore store,
-      NotificationQueue queue,
-      Set<PushKind> kinds,
-      InstantSource clock,
-      Metrics metrics) {
-    this.store = store;
-    this.queue = queue;
-    this.kinds = kinds;
-    this.clock = clock;
-    this.metrics = metrics;
-  }
 
   void dispatch() throws InterruptedException {
     List<Lease> due;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Calls push services, subject to circuit breakers and per-device backoff, and computes retry
  * delays. Thread-safe; blocks.
  */
-final class PushCaller {
+record PushCaller(PushCircuitBreakers breakers, DeviceBackoffs backoffs, RandomGenerator random) {
 
   /** Caps the backoff, unless the initial delay for a service is already longer. */
   private static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(7);
@@ -25,16 +25,6 @@ final class PushCaller {
 
   /** How long to wait for a permit when a host is at its concurrency limit. */
   private static final Duration PERMIT_TIMEOUT = Duration.ofSeconds(2);
-
-  private final PushCircuitBreakers breakers;
-  private final DeviceBackoffs backoffs;
-  private final RandomGenerator random;
-
-  PushCaller(PushCircuitBreakers breakers, DeviceBackoffs backoffs, RandomGenerator random) {
-    this.breakers = breakers;
-    this.backoffs = backoffs;
-    this.random = random;
-  }
 
   /** The result of a delivery attempt. */
   sealed interface Result {

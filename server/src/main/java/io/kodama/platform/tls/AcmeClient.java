@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Requests to the certificate authority: orders (RFC 8555) and renewal information (RFC 9773). */
-final class AcmeClient {
+record AcmeClient(AcmeConfig config, Path accountKeyFile, AcmeChallengeServer challenges) {
 
   private static final Logger LOG = LoggerFactory.getLogger(AcmeClient.class);
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -51,16 +51,6 @@ final class AcmeClient {
    * @param retryAfter when to poll again
    */
   record RenewalWindow(Instant start, Instant end, Optional<Instant> retryAfter) {}
-
-  private final AcmeConfig config;
-  private final Path accountKeyFile;
-  private final AcmeChallengeServer challenges;
-
-  AcmeClient(AcmeConfig config, Path accountKeyFile, AcmeChallengeServer challenges) {
-    this.config = config;
-    this.accountKeyFile = accountKeyFile;
-    this.challenges = challenges;
-  }
 
   /** Returns empty if the authority does not offer renewal information. */
   Optional<RenewalWindow> renewalWindow(X509Certificate certificate)

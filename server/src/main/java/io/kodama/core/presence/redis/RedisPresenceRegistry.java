@@ -10,7 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The session registry in Redis, with one Lua script per operation. */
-final class RedisPresenceRegistry implements PresenceRegistry {
+record RedisPresenceRegistry(RedisClients redis, PresenceConfig config, int maxDevices)
+    implements PresenceRegistry {
 
   private static final LuaScript CONNECT = LuaScript.load("presence_connect");
   private static final LuaScript DISCONNECT = LuaScript.load("presence_disconnect");
@@ -19,16 +20,6 @@ final class RedisPresenceRegistry implements PresenceRegistry {
   private static final LuaScript END = LuaScript.load("presence_end");
   private static final int MAX_LAST_SEEN_ENTRIES = 1_000_000;
   private static final String HELD_LEASE = "";
-
-  private final RedisClients redis;
-  private final PresenceConfig config;
-  private final int maxDevices;
-
-  RedisPresenceRegistry(RedisClients redis, PresenceConfig config, int maxDevices) {
-    this.redis = redis;
-    this.config = config;
-    this.maxDevices = maxDevices;
-  }
 
   @Override
   public CompletableFuture<StartResult> start(Session session, PresenceLease under) {

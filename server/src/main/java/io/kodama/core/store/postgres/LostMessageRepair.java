@@ -23,28 +23,15 @@ import java.util.function.LongSupplier;
  * gets a placeholder, which is then deleted like any message so that clients and the search index
  * are notified. A placeholder has the timestamp of the preceding message and an author without an
  * account. Bound to one connection.
+ *
+ * @param remote the view for this transaction
  */
-final class LostMessageRepair {
+record LostMessageRepair(Connection connection, RemoteTier remote, LongSupplier ids) {
 
   private static final Sql GET_ROOM_START_TIME = Sql.of("get_room_start_time");
   private static final Sql MARK_DELETED = Sql.of("mark_deleted");
 
   private static final UserId PLACEHOLDER_AUTHOR = new UserId(Long.MAX_VALUE);
-
-  private final Connection connection;
-  private final RemoteTier remote;
-  private final LongSupplier ids;
-
-  /**
-   * Creates an instance.
-   *
-   * @param remote the view for this transaction
-   */
-  LostMessageRepair(Connection connection, RemoteTier remote, LongSupplier ids) {
-    this.connection = connection;
-    this.remote = remote;
-    this.ids = ids;
-  }
 
   /**
    * Returns a key that increases with {@code seq} within a room, which is normally the message ID.

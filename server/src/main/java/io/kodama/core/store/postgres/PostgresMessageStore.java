@@ -33,8 +33,14 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The PostgreSQL implementation of {@link MessageStore}. */
-public final class PostgresMessageStore implements MessageStore {
+/**
+ * The PostgreSQL implementation of {@link MessageStore}.
+ *
+ * @param ids generates message IDs; if one repeats, the database rejects it and the batch is
+ *     retried with new IDs
+ */
+public record PostgresMessageStore(ChatDatabase database, LongSupplier ids)
+    implements MessageStore {
 
   private static final Sql COUNT_UNATTACHED_FILES = Sql.of("count_unattached_files");
   private static final Sql FIND_FORWARD_ROOM = Sql.of("find_forward_room");
@@ -42,20 +48,6 @@ public final class PostgresMessageStore implements MessageStore {
   private static final Sql IS_QUEUED_FORWARD = Sql.of("is_queued_forward");
   private static final Sql FIND_ROOM_HEADS = Sql.of("find_room_heads");
   private static final Sql FIND_STORED = Sql.of("find_stored");
-
-  private final ChatDatabase database;
-  private final LongSupplier ids;
-
-  /**
-   * Creates the store.
-   *
-   * @param ids generates message IDs; if one repeats, the database rejects it and the batch is
-   *     retried with new IDs
-   */
-  public PostgresMessageStore(ChatDatabase database, LongSupplier ids) {
-    this.database = database;
-    this.ids = ids;
-  }
 
   @Override
   public List<AppendOutcome> append(List<Draft> drafts) {

@@ -23,8 +23,12 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Migrates messages between PostgreSQL and the external message store. */
-public final class PostgresTierMigration implements TierMigration {
+/**
+ * Migrates messages between PostgreSQL and the external message store.
+ *
+ * @param database must have an external store configured
+ */
+public record PostgresTierMigration(ChatDatabase database) implements TierMigration {
 
   private static final Sql FIND_NEXT_LOCAL_MESSAGE = Sql.of("find_next_local_message");
   private static final Sql LIST_UNSCHEDULED_MESSAGES = Sql.of("list_unscheduled_messages");
@@ -40,17 +44,6 @@ public final class PostgresTierMigration implements TierMigration {
       Sql.of("are_older_transactions_finished");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-
-  private final ChatDatabase database;
-
-  /**
-   * Creates the migration.
-   *
-   * @param database must have an external store configured
-   */
-  public PostgresTierMigration(ChatDatabase database) {
-    this.database = database;
-  }
 
   private RemoteTier remote() {
     return Objects.requireNonNull(database.remote(), "no external message store is configured");

@@ -34,8 +34,11 @@ import org.jspecify.annotations.Nullable;
  * seq} has no gaps, the other positions of the range are in the external store. A message that
  * moves between the two queries is in neither result, so both are repeated. If a message is in both
  * stores, the database takes precedence.
+ *
+ * @param store null if all messages are in the database
  */
-final class TieredMessageReader {
+record TieredMessageReader(
+    ChatDatabase database, @Nullable RemoteMessageStore store, MessageFields fields) {
 
   private static final Sql READ_LOCAL_RANGES = Sql.of("read_local_ranges");
   private static final int RANGE_INDEX_COLUMN = Rows.MESSAGE_COLUMNS + Rows.DETAIL_COLUMNS + 3;
@@ -45,20 +48,6 @@ final class TieredMessageReader {
 
   /** From this many messages of a room on, a range read is cheaper than individual reads. */
   private static final int MIN_RANGE_READ_SIZE = 200;
-
-  private final ChatDatabase database;
-  private final @Nullable RemoteMessageStore store;
-  private final MessageFields fields;
-
-  /**
-   * @param store null if all messages are in the database
-   */
-  TieredMessageReader(
-      ChatDatabase database, @Nullable RemoteMessageStore store, MessageFields fields) {
-    this.database = database;
-    this.store = store;
-    this.fields = fields;
-  }
 
   /** Queries the database for its messages in some ranges. */
   private interface LocalQuery<E extends Exception> {

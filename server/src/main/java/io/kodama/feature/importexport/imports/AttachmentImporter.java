@@ -30,37 +30,22 @@ import java.util.stream.Stream;
 /**
  * Imports the attachments of one room's messages. Files are imported with their message. A later
  * import adds those that were unavailable, each at most once. Not thread-safe.
+ *
+ * @param roomName the name of the room in the report
+ * @param maxFileSize in bytes
  */
-final class AttachmentImporter {
+record AttachmentImporter(
+    ImportDependencies ports,
+    ImportSource source,
+    ImportReport report,
+    String roomName,
+    long maxFileSize) {
 
   /** The text of a message whose only content was a file that is missing from the export. */
   static final String MISSING_FILE_TEXT = "[file]";
 
-  private final ImportDependencies ports;
-  private final ImportSource source;
-  private final ImportReport report;
-  private final String roomName;
-  private final long maxFileSize;
-
   /** An attachment of a message, with its deterministic import id. */
   private record PendingFile(UUID id, SourceFile file) {}
-
-  /**
-   * @param roomName the name of the room in the report
-   * @param maxFileSize in bytes
-   */
-  AttachmentImporter(
-      ImportDependencies ports,
-      ImportSource source,
-      ImportReport report,
-      String roomName,
-      long maxFileSize) {
-    this.maxFileSize = maxFileSize;
-    this.ports = ports;
-    this.source = source;
-    this.report = report;
-    this.roomName = roomName;
-  }
 
   /**
    * Returns the ids of the message parts over which the attachments of a source message are

@@ -5,19 +5,12 @@ import io.kodama.feature.users.csv.UserList.Entry;
 import java.util.List;
 import java.util.Locale;
 
-/** Imports only users, from a CSV user list. */
-public final class UserListSource implements ImportSource {
-
-  private final String file;
-  private final List<Entry> entries;
-
-  /**
-   * @param file the file name, for the report
-   */
-  public UserListSource(String file, List<Entry> entries) {
-    this.file = file;
-    this.entries = entries;
-  }
+/**
+ * Imports only users, from a CSV user list.
+ *
+ * @param file the file name, for the report
+ */
+public record UserListSource(String file, List<Entry> entries) implements ImportSource {
 
   @Override
   public String name() {

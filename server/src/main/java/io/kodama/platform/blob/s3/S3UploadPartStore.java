@@ -17,30 +17,12 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /**
  * Stores each upload part as a separate object under its upload's prefix, next to the files of an
  * {@link S3BlobStore}.
+ *
+ * @param prefix the prefix of all keys
  */
-final class S3UploadPartStore implements UploadPartStore {
-
-  private final S3Client client;
-  private final S3RequestExecutor requests;
-  private final S3Uploader uploader;
-  private final String bucket;
-  private final String prefix;
-
-  /**
-   * @param prefix the prefix of all keys
-   */
-  S3UploadPartStore(
-      S3Client client,
-      S3RequestExecutor requests,
-      S3Uploader uploader,
-      String bucket,
-      String prefix) {
-    this.client = client;
-    this.requests = requests;
-    this.uploader = uploader;
-    this.bucket = bucket;
-    this.prefix = prefix;
-  }
+record S3UploadPartStore(
+    S3Client client, S3RequestExecutor requests, S3Uploader uploader, String bucket, String prefix)
+    implements UploadPartStore {
 
   private String prefixOf(UploadId id) {
     return prefix + id + "/";

@@ -20,8 +20,10 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 /**
  * Uploads files to S3. A large file is sent as a sequential multipart upload, which is aborted if a
  * part fails. Thread-safe and blocking.
+ *
+ * @param timeout allowed once per request, plus once per MiB
  */
-final class S3Uploader {
+record S3Uploader(S3Client client, S3RequestExecutor requests, String bucket, Duration timeout) {
 
   private static final Logger LOG = LoggerFactory.getLogger(S3Uploader.class);
   private static final String CONTENT_TYPE = "application/octet-stream";
@@ -32,21 +34,6 @@ final class S3Uploader {
 
   /** The S3 limit. */
   private static final int MAX_PARTS = 10_000;
-
-  private final S3Client client;
-  private final S3RequestExecutor requests;
-  private final String bucket;
-  private final Duration timeout;
-
-  /**
-   * @param timeout allowed once per request, plus once per MiB
-   */
-  S3Uploader(S3Client client, S3RequestExecutor requests, String bucket, Duration timeout) {
-    this.client = client;
-    this.requests = requests;
-    this.bucket = bucket;
-    this.timeout = timeout;
-  }
 
   /** Uploads a file. On return it is completely stored. */
   void upload(String key, Path file) throws IOException {

@@ -17,8 +17,10 @@ import java.util.stream.Stream;
 /**
  * Transfers an installation's data to another database. It can be repeated: each run replaces the
  * previous copy. A target that has its own data is not modified.
+ *
+ * <p>Both databases must have the schema of this release.
  */
-public final class DatabaseTransfer {
+public record DatabaseTransfer(Database from, Database to) {
 
   private static final String INSTALLATION_ID_KEY = "installation.id";
   private static final String COPIED_STATE_KEY = "move.copied-state";
@@ -26,15 +28,6 @@ public final class DatabaseTransfer {
   private static final Sql GET_NEWEST_MESSAGE_ID = Sql.of("get_newest_message_id");
   private static final Sql HAS_USERS = Sql.of("has_users");
   private static final Sql OWNS_TABLES = Sql.of("owns_tables");
-
-  private final Database from;
-  private final Database to;
-
-  /** Creates a transfer. Both databases must have the schema of this release. */
-  public DatabaseTransfer(Database from, Database to) {
-    this.from = from;
-    this.to = to;
-  }
 
   /** Returns whether the target's user owns all tables, which replacing their contents requires. */
   public boolean ownsTarget() {

@@ -31,16 +31,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads the JSON lines that {@code ./kodama export} writes. */
-public final class KodamaSource implements ImportSource {
+public record KodamaSource(ImportBundle bundle) implements ImportSource {
 
   private static final int VERSION = 1;
   private static final Pattern HEADER = Pattern.compile("\\s*\\{\\s*\"type\"\\s*:\\s*\"kodama\"");
-
-  private final ImportBundle bundle;
-
-  public KodamaSource(ImportBundle bundle) {
-    this.bundle = bundle;
-  }
 
   /** Returns true if a line is the header of a Kodama export. */
   public static boolean isHeader(String line) {
