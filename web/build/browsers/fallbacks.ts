@@ -13,9 +13,9 @@ const APIS: Readonly<Record<string, readonly string[]>> = {
   RTCPeerConnectionIceErrorEvent: ["calls/relayProbe.ts"],
   // On iOS, a reload discards unsaved settings or a running recording without a prompt.
   "Window.beforeunload_event": ["ui/LeavePrompt.tsx", "voice/VoiceRecorder.tsx"],
-  // A timer loads the editor instead.
-  "Window.cancelIdleCallback": ["input/mode.ts"],
-  "Window.requestIdleCallback": ["input/mode.ts"],
+  // A timer is used instead.
+  "Window.cancelIdleCallback": ["browser/whenIdle.ts"],
+  "Window.requestIdleCallback": ["browser/whenIdle.ts"],
 };
 
 /** Features that any file may use. A CSS property includes its keywords. */
