@@ -36,6 +36,7 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("POST", "/rooms/:room_id/messages", WRITE, this::send)
+            .sending()
             .notAudited(Exemption.CONVERSATION));
   }
 

@@ -2,6 +2,7 @@ package io.kodama.core.rest;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.model.Message;
+import io.kodama.platform.capacity.OverloadException;
 import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.runtime.DiskSpace;
 import java.time.Duration;
@@ -211,6 +212,14 @@ public final class ApiException extends RuntimeException {
 
   public static ApiException busy(String detail, Duration retryAfter) {
     return new ApiException(Code.BUSY, detail, retryAfter);
+  }
+
+  /** Returns 429 if the caller has used its own share, and otherwise 503. */
+  public static ApiException of(OverloadException overload) {
+    String detail = String.valueOf(overload.getMessage());
+    return overload.reason() == OverloadException.Reason.OVER_SHARE
+        ? rateLimited(detail, overload.retryAfter())
+        : busy(detail, overload.retryAfter());
   }
 
   public static ApiException rateLimited(Duration retryAfter) {

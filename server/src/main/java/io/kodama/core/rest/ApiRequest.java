@@ -8,6 +8,7 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.Compression;
 import io.vertx.core.buffer.Buffer;
 import java.net.InetAddress;
@@ -83,6 +84,19 @@ public record ApiRequest(
     } catch (IllegalArgumentException e) {
       return "unknown";
     }
+  }
+
+  /** Returns whose share of the server's capacity the request uses: a user, a key or a network. */
+  public Object owner() {
+    return ownerOf(caller, address);
+  }
+
+  static Object ownerOf(Caller caller, String address) {
+    return switch (caller) {
+      case Caller.Person person -> person.userId();
+      case Caller.Application application -> application.credential();
+      case Caller.Anonymous _ -> ClientAddress.network(address);
+    };
   }
 
   public UserId userId() {

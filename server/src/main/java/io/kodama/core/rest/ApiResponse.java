@@ -62,8 +62,7 @@ public record ApiResponse(int status, @Nullable Object body, Map<String, String>
    *
    * @param from the offset of the first byte
    * @param length the number of bytes
-   * @param reader the user who downloads it; null if unknown, and all such downloads share one
-   *     limit
+   * @param reader the user who downloads it; null if unknown, and the address's limit applies
    */
   public record FileRange(
       Blob file, long from, long length, String contentType, @Nullable UserId reader) {}

@@ -71,6 +71,13 @@ final class BodyReader {
         || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
   }
 
+  /** Returns whether the headers announce a body within the default limit. */
+  static boolean isSmall(HttpServerRequest request) {
+    return parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH))
+            <= Endpoint.DEFAULT_MAX_BODY_BYTES
+        && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+  }
+
   private void append(Buffer chunk) {
     if (result.future().isComplete()) {
       return;

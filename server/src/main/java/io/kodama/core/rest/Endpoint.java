@@ -5,7 +5,10 @@ import io.kodama.core.audit.AuditDeclaration;
 import io.kodama.core.audit.AuditScope;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.rest.Permission.Callers;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.FairShare;
 import io.kodama.platform.version.GatedFeature;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -30,7 +33,8 @@ public record Endpoint(
     @Nullable String deprecatedPath,
     @Nullable AuditDeclaration audit,
     @Nullable GatedFeature gate,
-    @Nullable ReadOnlyFields readOnly) {
+    @Nullable ReadOnlyFields readOnly,
+    Workload workload) {
 
   /**
    * Default maximum body size. Endpoints with a higher limit authenticate the caller before reading
@@ -55,32 +59,69 @@ public record Endpoint(
         null,
         method.equals("GET") || method.equals("HEAD") ? Exemption.READ_ONLY : null,
         null,
-        null);
+        null,
+        Workload.Pooled.ORDINARY);
   }
 
   /** Returns a copy that is also served at a deprecated path with the same parameter names. */
   public Endpoint alsoAt(String deprecatedPath) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, readOnly);
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        deprecatedPath,
+        audit,
+        gate,
+        readOnly,
+        workload);
   }
 
   /** Returns a copy that declares every action that the handler can write to the audit log. */
   public Endpoint audited(AuditAction... actions) {
     AuditDeclaration declared = AuditDeclaration.of(actions);
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, declared, gate, readOnly);
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        deprecatedPath,
+        declared,
+        gate,
+        readOnly,
+        workload);
   }
 
   /** Returns a copy that declares why the handler writes nothing to the audit log. */
   public Endpoint notAudited(Exemption reason) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, reason, gate, readOnly);
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        deprecatedPath,
+        reason,
+        gate,
+        readOnly,
+        workload);
   }
 
   /** Returns a copy that rejects all requests until every process supports the feature. */
   public Endpoint gated(GatedFeature feature) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, audit, feature, readOnly);
+        method,
+        path,
+        permission,
+        maxBody,
+        handler,
+        deprecatedPath,
+        audit,
+        feature,
+        readOnly,
+        workload);
   }
 
   /** Returns a copy that rejects a change of these fields, which are separated by spaces. */
@@ -90,7 +131,26 @@ public record Endpoint(
 
   public Endpoint readOnly(ReadOnlyFields fields) {
     return new Endpoint(
-        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, fields);
+        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, fields, workload);
+  }
+
+  /** Returns a copy that uses the capacity that is reserved for sending messages. */
+  public Endpoint sending() {
+    return with(Workload.Pooled.SENDING);
+  }
+
+  /**
+   * Returns a copy whose handler runs with a permit of the {@linkplain ApiRequest#owner request's
+   * owner}, instead of a slot of {@code http.max-requests}. {@link Cancellation#current} ends when
+   * the client leaves or the handler has run for the deadline.
+   */
+  public Endpoint expensive(FairShare share, Duration deadline) {
+    return with(new Workload.Expensive(share, deadline));
+  }
+
+  private Endpoint with(Workload other) {
+    return new Endpoint(
+        method, path, permission, maxBody, handler, deprecatedPath, audit, gate, readOnly, other);
   }
 
   /** Returns a copy whose handler runs after a check, which throws to reject the request. */
@@ -101,7 +161,16 @@ public record Endpoint(
           return handler.handle(request);
         };
     return new Endpoint(
-        method, path, permission, maxBody, checked, deprecatedPath, audit, gate, readOnly);
+        method,
+        path,
+        permission,
+        maxBody,
+        checked,
+        deprecatedPath,
+        audit,
+        gate,
+        readOnly,
+        workload);
   }
 
   /** Returns the method and the path, such as {@code POST /rooms}. */
@@ -109,8 +178,17 @@ public record Endpoint(
     return method + " " + path;
   }
 
-  /** Runs the handler in the endpoint's {@link AuditScope}. */
+  /** Runs the handler in the endpoint's {@link AuditScope}, and within its share if it has one. */
   public ApiResponse handle(ApiRequest request) {
+    if (workload instanceof Workload.Expensive(FairShare share, Duration deadline)) {
+      try (var _ = RequestScope.moveTo(share, request.owner())) {
+        return Cancellation.current().withTimeout(deadline).call(() -> runHandler(request));
+      }
+    }
+    return runHandler(request);
+  }
+
+  private ApiResponse runHandler(ApiRequest request) {
     return new AuditScope(name(), Objects.requireNonNull(audit), request::actor)
         .call(() -> handler.handle(request));
   }
@@ -122,12 +200,25 @@ public record Endpoint(
         : List.of(
             this,
             new Endpoint(
-                method, deprecatedPath, permission, maxBody, handler, null, audit, gate, readOnly));
+                method,
+                deprecatedPath,
+                permission,
+                maxBody,
+                handler,
+                null,
+                audit,
+                gate,
+                readOnly,
+                workload));
   }
 
   /** Returns whether the handler streams the body, with no limit on the total duration. */
   boolean isStreamed() {
     return maxBody == STREAMED;
+  }
+
+  boolean isAdministrative() {
+    return permission.callers() == Callers.ADMINISTRATORS;
   }
 
   /** Returns whether the body is read only after authentication. */

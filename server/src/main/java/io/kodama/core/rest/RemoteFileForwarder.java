@@ -3,26 +3,20 @@ package io.kodama.core.rest;
 import io.kodama.core.rest.ApiResponse.FileRange;
 import java.io.IOException;
 import java.io.InputStream;
-import java.time.Duration;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams files from a remote blob store to clients. The number of concurrent downloads is bounded,
- * and each uses one thread and a few buffers. Blocking; call on a request thread.
+ * Streams files from a remote blob store to clients. Each download uses one thread and a few
+ * buffers. Blocking; call on a request thread.
  */
 final class RemoteFileForwarder {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteFileForwarder.class);
   private static final int BUFFER_BYTES = 64 * 1024;
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
-  /** Maximum number of concurrent downloads. */
-  private static final int MAX_DOWNLOADS = 200;
-
-  private final Semaphore permits = new Semaphore(MAX_DOWNLOADS);
+  private RemoteFileForwarder() {}
 
   /**
    * Sends a file as fast as the client reads it.
@@ -31,10 +25,7 @@ final class RemoteFileForwarder {
    * @throws ApiException if it fails before anything was sent
    * @throws IOException if it fails during the transfer
    */
-  void forward(FileRange part, Supplier<ResponseStream> begin) throws IOException {
-    if (!permits.tryAcquire()) {
-      throw ApiException.busy("Too many downloads are in progress. Try again later.", RETRY_AFTER);
-    }
+  static void forward(FileRange part, Supplier<ResponseStream> begin) throws IOException {
     try (InputStream in = open(part)) {
       byte[] buffer = new byte[BUFFER_BYTES];
       long remaining = part.length();
@@ -52,8 +43,6 @@ final class RemoteFileForwarder {
           }
         }
       }
-    } finally {
-      permits.release();
     }
   }
 

@@ -1,10 +1,13 @@
 package io.kodama.core.rest;
 
+import io.kodama.core.auth.Secrets;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiResponse.FileRange;
 import io.kodama.core.store.RevokedCredentialException;
-import io.kodama.model.UserId;
 import io.kodama.platform.blob.Blob;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.OverloadException;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnknownCursorException;
 import io.kodama.platform.db.UnstorableException;
@@ -21,7 +24,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -31,38 +33,31 @@ import org.slf4j.LoggerFactory;
 /**
  * Dispatches requests from the event loops to handlers on request threads.
  *
- * <p>An ordinary request acquires one of a fixed number of slots only after its body has been read,
- * so slow senders cannot exhaust the slots. If the body may be large, the caller is authenticated
- * first, and such uploads by users may hold only a few slots. If no slot is free, the request gets
- * 503 immediately. One user can occupy only a part of each pool.
+ * <p>A request takes a slot in one of the {@link RequestPools} only after its body has been read
+ * and its caller is known, so neither slow senders nor invalid tokens occupy slots. If the body may
+ * be large, the caller is authenticated before it is read.
  */
 final class RequestDispatcher {
 
   private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-  private static final int MAX_BUFFERED_UPLOADS = 8;
-
-  /** Maximum number of concurrent streamed uploads. Each uses one thread and a few buffers. */
-  private static final int MAX_STREAMED_UPLOADS = 200;
-
   private final RequestAuthenticator authenticator;
   private final ClientAddress addresses;
   private final Executor executor;
   private final Duration linger;
   private final BooleanSupplier diskFull;
-  private final Semaphore slots;
+  private final RequestPools pools;
   private final BodyBudget bodyBudget = new BodyBudget();
 
-  /** Limits the large bodies that users send concurrently. Each also holds a slot. */
-  private final Semaphore bufferedUploads = new Semaphore(MAX_BUFFERED_UPLOADS);
+  /** Limits the large bodies that users send concurrently. */
+  private final FairShare bufferedUploads =
+      new FairShare("image uploads", new Limits(4, 1, 64, 32, Duration.ofSeconds(30)));
 
-  private final Semaphore streamedUploads = new Semaphore(MAX_STREAMED_UPLOADS);
-  private final UserConcurrencyLimit requestsPerUser;
-  private final UserConcurrencyLimit uploadsPerUser =
-      new UserConcurrencyLimit(MAX_BUFFERED_UPLOADS / 2, "image uploads");
-  private final UserConcurrencyLimit filesPerUser =
-      new UserConcurrencyLimit(MAX_STREAMED_UPLOADS / 2, "file uploads");
+  /** An API key is looked up in the database, and any client can invent one. */
+  private final FairShare keyChecks =
+      new FairShare("requests", new Limits(32, 8, 1_024, 512, Duration.ofSeconds(10)));
+
   private final StreamingResponseSender longResponses = new StreamingResponseSender();
 
   RequestDispatcher(
@@ -77,8 +72,7 @@ final class RequestDispatcher {
     this.addresses = addresses;
     this.executor = executor;
     this.linger = linger;
-    this.slots = new Semaphore(maxRequests);
-    this.requestsPerUser = new UserConcurrencyLimit(maxRequests - maxRequests / 4, "requests");
+    this.pools = new RequestPools(maxRequests);
   }
 
   /** Runs on the event loop. */
@@ -130,67 +124,56 @@ final class RequestDispatcher {
   }
 
   private void start(RequestExchange exchange, @Nullable Buffer body) {
-    Semaphore pool = exchange.endpoint().isStreamed() ? streamedUploads : slots;
-    if (!pool.tryAcquire()) {
-      rejectBusy(exchange);
-      return;
-    }
     try {
       executor.execute(
           () -> {
             try (var _ = exchange.memory()) {
-              respond(exchange, body, pool);
+              respond(exchange, body);
             }
           });
     } catch (RejectedExecutionException e) {
-      pool.release();
       rejectBusy(exchange);
     }
   }
 
-  /**
-   * Runs on a request thread. Releases the slot before sending, so that a slow reader does not hold
-   * it.
-   */
-  private void respond(RequestExchange exchange, @Nullable Buffer body, Semaphore pool) {
+  /** Runs on a request thread. The slot is released before a slow client reads the response. */
+  private void respond(RequestExchange exchange, @Nullable Buffer body) {
     Caller caller = Caller.ANONYMOUS;
-    UserId user = null;
     ApiResponse response;
     try {
-      Permission permission = exchange.endpoint().permission();
-      caller = authenticator.authenticate(exchange.request()::getHeader, permission);
-      if (caller instanceof Caller.Person person && !isAdministrative(exchange)) {
-        user = person.userId();
-      }
-      response = run(exchange, caller, user, body);
+      caller = authenticate(exchange);
+      response = run(exchange, caller, body);
     } catch (RuntimeException | Error e) {
       response = toErrorResponse(e, exchange.endpoint());
-    } finally {
-      pool.release();
     }
     try {
-      send(exchange, response, caller, user);
+      send(exchange, response, caller);
     } catch (RuntimeException | Error e) {
-      send(exchange, toErrorResponse(e, exchange.endpoint()), caller, user);
+      send(exchange, toErrorResponse(e, exchange.endpoint()), caller);
     }
   }
 
-  private void send(
-      RequestExchange exchange, ApiResponse response, Caller caller, @Nullable UserId user) {
+  private Caller authenticate(RequestExchange exchange) {
+    String authorization = exchange.request().getHeader("Authorization");
+    boolean isKey = authorization != null && authorization.contains(Secrets.API_KEY_PREFIX);
+    try (var _ = isKey ? keyChecks.acquire(ClientAddress.network(exchange.address())) : null) {
+      return authenticator.authenticate(
+          exchange.request()::getHeader, exchange.endpoint().permission());
+    }
+  }
+
+  private void send(RequestExchange exchange, ApiResponse response, Caller caller) {
     switch (response.body()) {
-      case ApiResponse.Stream stream -> longResponses.sendArchive(exchange, response, stream, user);
+      case ApiResponse.Stream stream ->
+          longResponses.sendArchive(exchange, response, stream, caller);
       case ApiResponse.StreamedJson json ->
-          longResponses.sendJson(exchange, response, json, caller, user);
+          longResponses.sendJson(exchange, response, json, caller);
       case FileRange part when isRelayed(exchange, part) ->
           longResponses.sendRemoteFile(exchange, response, part);
       case null, default ->
           exchange.send(
               EncodedResponse.of(exchange.format().apply(response), caller, exchange.request()));
     }
-  }
-
-  private static boolean isAdministrative(RequestExchange exchange) {
-    return exchange.endpoint().permission().callers() == Permission.Callers.ADMINISTRATORS;
   }
 
   private static boolean isRelayed(RequestExchange exchange, FileRange part) {
@@ -205,25 +188,27 @@ final class RequestDispatcher {
         exchange,
         ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER)
             .toResponse(),
-        Caller.ANONYMOUS,
-        null);
+        Caller.ANONYMOUS);
   }
 
-  /**
-   * @param user the user whose limits apply, or null for none
-   */
-  private ApiResponse run(
-      RequestExchange exchange, Caller caller, @Nullable UserId user, @Nullable Buffer body) {
-    if (exchange.endpoint().isStreamed()) {
-      try (var _ = filesPerUser.acquire(user);
-          BodyStream stream = exchange.stream()) {
-        return handle(exchange, caller, Buffer.buffer(), stream);
-      }
-    }
-    try (var _ = requestsPerUser.acquire(user)) {
-      Buffer complete = body == null ? readLargeBody(exchange, user) : body;
+  private ApiResponse run(RequestExchange exchange, Caller caller, @Nullable Buffer body) {
+    Endpoint endpoint = exchange.endpoint();
+    try (RequestScope scope = new RequestScope(exchange, caller)) {
+      Buffer complete = body != null ? body : readLargeBody(exchange, scope);
       exchange.memory().reserveParsing(complete);
-      return handle(exchange, caller, complete, null);
+      FairShare pool = pools.select(endpoint);
+      if (pool != null) {
+        scope.enter(pool);
+      }
+      return pools.isForReads(pool)
+          ? handle(exchange, caller, complete)
+          : scope.call(() -> handle(exchange, caller, complete));
+    }
+  }
+
+  private static ApiResponse handle(RequestExchange exchange, Caller caller, Buffer body) {
+    try (BodyStream stream = exchange.endpoint().isStreamed() ? exchange.stream() : null) {
+      return handle(exchange, caller, body, stream);
     }
   }
 
@@ -253,20 +238,15 @@ final class RequestDispatcher {
         : first;
   }
 
-  private Buffer readLargeBody(RequestExchange exchange, @Nullable UserId user) {
-    if (isAdministrative(exchange)) {
-      return exchange.readBody();
+  /** Returns an empty buffer for a body that the handler streams. */
+  private Buffer readLargeBody(RequestExchange exchange, RequestScope scope) {
+    if (exchange.endpoint().isStreamed()) {
+      return Buffer.buffer(0);
     }
-    try (var _ = uploadsPerUser.acquire(user)) {
-      if (!bufferedUploads.tryAcquire()) {
-        throw ApiException.busy("Too many uploads are in progress. Try again later.", RETRY_AFTER);
-      }
-      try {
-        return exchange.readBody();
-      } finally {
-        bufferedUploads.release();
-      }
+    if (!exchange.endpoint().isAdministrative() && !BodyReader.isSmall(exchange.request())) {
+      scope.enter(bufferedUploads);
     }
+    return exchange.readBody();
   }
 
   private ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {
@@ -277,6 +257,7 @@ final class RequestDispatcher {
   ApiResponse toErrorResponse(Throwable failure, String method, String path) {
     return switch (failure) {
       case ApiException problem -> problem.toResponse();
+      case OverloadException overload -> ApiException.of(overload).toResponse();
       case StoreUnavailableException full when full.isDiskFull() || diskFull.getAsBoolean() ->
           ApiException.diskFull(RETRY_AFTER).toResponse();
       case StoreUnavailableException unavailable -> {

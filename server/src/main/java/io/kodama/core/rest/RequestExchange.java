@@ -1,6 +1,7 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.rest.ApiException.Code;
+import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.http.RequestBodyGate;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -36,6 +37,21 @@ record RequestExchange(
   String userAgent() {
     String agent = request.getHeader("User-Agent");
     return agent == null || !ApiJson.isText(agent) ? "" : agent;
+  }
+
+  /** Returns a cancellation that ends when the client leaves. It replaces any earlier one. */
+  Cancellation cancelOnClose() {
+    Cancellation cancellation = new Cancellation();
+    context.runOnContext(
+        run -> {
+          HttpServerResponse response = request.response();
+          if (response.closed()) {
+            cancellation.cancel();
+          } else if (!response.ended()) {
+            response.closeHandler(closed -> cancellation.cancel());
+          }
+        });
+    return cancellation;
   }
 
   /** Blocks until the event loop has read the body. Call on a request thread. */

@@ -1,12 +1,12 @@
 package io.kodama.core.rest;
 
 import io.kodama.core.rest.ApiResponse.FileRange;
-import io.kodama.model.UserId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.OverloadException;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,47 +19,23 @@ import org.slf4j.LoggerFactory;
 final class StreamingResponseSender {
 
   private static final Logger LOG = LoggerFactory.getLogger(StreamingResponseSender.class);
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private static final int MAX_USER_ARCHIVES = 8;
-  private static final int MAX_ADMIN_ARCHIVES = 4;
-  private static final int MAX_ARCHIVES_PER_USER = 2;
-  private static final int MAX_DOWNLOADS_PER_USER = 100;
-  private static final int MAX_LISTS = 32;
+  private final FairShare userArchives = new FairShare("exports", Limits.withoutQueue(8, 2));
+  private final FairShare adminArchives = new FairShare("exports", Limits.withoutQueue(4, 4));
+  private final FairShare lists =
+      new FairShare("requests for large lists", new Limits(32, 3, 128, 32, MAX_WAIT));
+  private final FairShare downloads = new FairShare("downloads", RequestPools.TRANSFER_LIMITS);
 
-  private final Semaphore userArchives = new Semaphore(MAX_USER_ARCHIVES);
-  private final Semaphore adminArchives = new Semaphore(MAX_ADMIN_ARCHIVES);
-  private final UserConcurrencyLimit archivesPerUser =
-      new UserConcurrencyLimit(MAX_ARCHIVES_PER_USER, "exports");
-  private final UserConcurrencyLimit downloadsPerUser =
-      new UserConcurrencyLimit(MAX_DOWNLOADS_PER_USER, "downloads");
-  private final Semaphore lists = new Semaphore(MAX_LISTS);
-  private final UserConcurrencyLimit listsPerUser =
-      new UserConcurrencyLimit(MAX_LISTS * 3 / 4, "requests for large lists");
-  private final RemoteFileForwarder forwarder = new RemoteFileForwarder();
-
-  /**
-   * @param user null for an administrative export, which has a separate pool
-   */
+  /** An archive that no user requests is administrative, and has a separate pool. */
   void sendArchive(
-      RequestExchange exchange,
-      ApiResponse response,
-      ApiResponse.Stream stream,
-      @Nullable UserId user) {
-    Semaphore pool = user == null ? adminArchives : userArchives;
-    try (var _ = archivesPerUser.acquire(user)) {
-      if (!pool.tryAcquire()) {
-        throw ApiException.busy(
-            "Too many exports are being downloaded. Try again later.", RETRY_AFTER);
+      RequestExchange exchange, ApiResponse response, ApiResponse.Stream stream, Caller caller) {
+    boolean isOfUser = caller instanceof Caller.Person && !exchange.endpoint().isAdministrative();
+    try (var _ = (isOfUser ? userArchives : adminArchives).tryAcquire(owner(exchange, caller))) {
+      if (!exchange.request().method().equals(HttpMethod.HEAD)) {
+        stream.writer().createExport();
       }
-      try {
-        if (!exchange.request().method().equals(HttpMethod.HEAD)) {
-          stream.writer().createExport();
-        }
-        write(exchange, response, stream);
-      } finally {
-        pool.release();
-      }
+      write(exchange, response, stream);
     }
   }
 
@@ -67,23 +43,19 @@ final class StreamingResponseSender {
       RequestExchange exchange,
       ApiResponse response,
       ApiResponse.StreamedJson json,
-      Caller caller,
-      @Nullable UserId user) {
-    try (var _ = listsPerUser.acquire(user)) {
-      if (!lists.tryAcquire()) {
-        throw ApiException.busy(
-            "Too many large lists are being downloaded. Try again later.", RETRY_AFTER);
-      }
-      try {
-        write(
-            exchange,
-            response,
-            new ApiResponse.Stream(
-                json.contentType(), out -> ApiJson.writeTo(out, json.value(), caller)));
-      } finally {
-        lists.release();
-      }
+      Caller caller) {
+    try (RequestScope scope = new RequestScope(exchange, caller)) {
+      scope.enter(lists);
+      write(
+          exchange,
+          response,
+          new ApiResponse.Stream(
+              json.contentType(), out -> ApiJson.writeTo(out, json.value(), caller)));
     }
+  }
+
+  private static Object owner(RequestExchange exchange, Caller caller) {
+    return ApiRequest.ownerOf(caller, exchange.address());
   }
 
   private static void write(
@@ -101,11 +73,12 @@ final class StreamingResponseSender {
   }
 
   void sendRemoteFile(RequestExchange exchange, ApiResponse response, FileRange part) {
-    try (var _ = downloadsPerUser.acquire(part.reader())) {
-      forwarder.forward(
+    Object reader = part.reader() != null ? part.reader() : owner(exchange, Caller.ANONYMOUS);
+    try (var _ = exchange.cancelOnClose().call(() -> downloads.acquire(reader))) {
+      RemoteFileForwarder.forward(
           part, () -> exchange.beginResponse(response, part.contentType(), part.length()));
       end(exchange);
-    } catch (ApiException problem) {
+    } catch (ApiException | OverloadException problem) {
       throw problem;
     } catch (IOException | RuntimeException | Error e) {
       abort(exchange, e);

@@ -12,8 +12,9 @@ import io.kodama.core.rest.BatchedList;
 import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestAuthenticator;
+import io.kodama.core.rest.RequestPools;
+import io.kodama.core.rest.RequestScope;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rest.UserConcurrencyLimit;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.feature.integrations.bots.BotService;
@@ -23,6 +24,7 @@ import io.kodama.feature.slack.api.SlackArguments;
 import io.kodama.feature.slack.api.SlackException;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackRequest;
+import io.kodama.platform.capacity.FairShare;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +43,7 @@ final class WebApiRoutes implements Routes {
 
   private final MethodRegistry methods;
   private final BotService bots;
-  private final UserConcurrencyLimit callsPerBot;
+  private final FairShare callsPerBot;
   private final Consumer<SlackRequest> observer;
 
   /**
@@ -53,7 +55,7 @@ final class WebApiRoutes implements Routes {
     this.methods = methods;
     this.bots = bots;
     this.observer = observer;
-    this.callsPerBot = new UserConcurrencyLimit(Math.ceilDiv(maxRequests, 2), "requests");
+    this.callsPerBot = new FairShare("requests", RequestPools.perUser(maxRequests));
   }
 
   /** The token may be in the body, so the handler authenticates the caller. */
@@ -105,7 +107,7 @@ final class WebApiRoutes implements Routes {
   }
 
   private ApiResponse call(String method, SlackRequest request) {
-    try (var _ = callsPerBot.acquire(request.userId())) {
+    try (var _ = RequestScope.moveTo(callsPerBot, request.userId())) {
       observer.accept(request);
       ObjectNode body = methods.call(method, request);
       return body.get("items") instanceof POJONode node

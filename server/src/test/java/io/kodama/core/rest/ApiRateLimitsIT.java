@@ -248,6 +248,22 @@ class ApiRateLimitsIT {
     CompletableFuture<Receipt> receipt = held.poll(60, TimeUnit.SECONDS);
     assertThat(receipt).isNotNull();
 
+    ApiUser bob = api.createUser().withClient(client);
+    TestResponse other =
+        bob.post("/rooms/" + api.createGroup(bob) + "/messages", ApiFixture.newMessage("y"));
+    assertThat(other.status()).isEqualTo(503);
+    assertLimited(ann.post(path, ApiFixture.newMessage("z")), 1);
+    assertThat(ann.get("/users/me").status()).isEqualTo(200);
+    receipt.complete(new Receipt.Durable());
+    assertThat(first.get(60, TimeUnit.SECONDS).status()).isEqualTo(202);
+  }
+
+  @Test
+  void shouldDescribeTheBusyResponseOfEveryOperation() {
+    ExecutorService stopped = Executors.newVirtualThreadPerTaskExecutor();
+    stopped.close();
+    ValidatingApiClient client = api.serveWith(options -> options.handlerThreads = stopped);
+
     for (Operation operation : api.description().operations()) {
       boolean isUpload =
           operation.name().endsWith("POST " + Api.BASE + "/rooms/{room_id}/files")
@@ -265,8 +281,5 @@ class ApiRateLimitsIT {
         assertThat(refused.headers().firstValue("Retry-After")).contains("1");
       }
     }
-    receipt.complete(new Receipt.Durable());
-    assertThat(first.get(60, TimeUnit.SECONDS).status()).isEqualTo(202);
-    assertThat(ann.get("/users/me").status()).isEqualTo(200);
   }
 }

@@ -1,14 +1,20 @@
 package io.kodama.core.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.LogCapture;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.core.audit.Exemption;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
 import io.kodama.platform.http.ClientAddress;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +35,19 @@ class RequestDispatcherIT {
   private final CompletableFuture<Void> finish = new CompletableFuture<>();
   private final List<RawRequest> open = new ArrayList<>();
 
+  private final FairShare searches =
+      new FairShare("searches", new Limits(1, 1, 20, 2, Duration.ofDays(1)));
+
   private final URI server =
       serve(
+          Endpoint.of("GET", "/search", Permission.READ, _ -> untilCancelled())
+              .expensive(searches, Duration.ofDays(1)),
+          Endpoint.of("GET", "/late", Permission.READ, _ -> untilCancelled())
+              .expensive(searches, Duration.ZERO),
+          Endpoint.of("GET", "/send", Permission.WRITE, _ -> ApiResponse.noContent()).sending(),
+          Endpoint.of("POST", "/change", Permission.WRITE, _ -> blocked(ApiResponse.noContent()))
+              .notAudited(Exemption.CONVERSATION),
+          Endpoint.unauthenticated("GET", "/public", _ -> blocked(ApiResponse.noContent())),
           Endpoint.of("GET", "/slow", Permission.READ, _ -> blocked(ApiResponse.noContent())),
           Endpoint.of("GET", "/quick", Permission.READ, _ -> ApiResponse.noContent()),
           Endpoint.of("GET", "/export", Permission.READ, _ -> archive(_ -> blocked(""))),
@@ -45,6 +62,14 @@ class RequestDispatcherIT {
 
   private static ApiResponse overflow() {
     throw new StackOverflowError();
+  }
+
+  private ApiResponse untilCancelled() {
+    Cancellation cancellation = Cancellation.current();
+    started.release();
+    await().until(() -> cancellation.isCancelled() || finish.isDone());
+    cancellation.throwIfCancelled();
+    return ApiResponse.noContent();
   }
 
   private <T> T blocked(T result) {
@@ -103,6 +128,52 @@ class RequestDispatcherIT {
 
     assertThat(get(greedy, "/quick").readHead()).startsWith("HTTP/1.1 429");
     assertThat(get(api.createUser(), "/quick").readHead()).startsWith("HTTP/1.1 204");
+  }
+
+  @Test
+  void shouldKeepCapacityForSendingAndReading() {
+    List<ApiUser> greedy = api.createUsers(10);
+    greedy.subList(0, MAX_REQUESTS).forEach(user -> occupy(user, "/change", 1));
+    occupy(greedy.getFirst(), "/public", 1);
+    occupy(greedy.getFirst(), "/search", 1);
+    greedy.forEach(user -> List.of(1, 2).forEach(_ -> get(user, "/search")));
+    await().until(() -> searches.waiting() == 20);
+    ApiUser other = api.createUser();
+
+    assertThat(get(greedy.getLast(), "/search").readHead())
+        .startsWith("HTTP/1.1 429")
+        .containsIgnoringCase("retry-after: 1");
+    assertThat(get(other, "/send").readHead()).startsWith("HTTP/1.1 204");
+    assertThat(get(other, "/quick").readHead()).startsWith("HTTP/1.1 204");
+  }
+
+  @Test
+  void shouldKeepCapacityForSendingWhileReadsAreSlow() {
+    api.createUsers(MAX_REQUESTS).forEach(user -> occupy(user, "/slow", 1));
+
+    assertThat(get(api.createUser(), "/send").readHead()).startsWith("HTTP/1.1 204");
+  }
+
+  @Test
+  void shouldEndExpensiveWorkWhenItsClientLeaves() {
+    ApiUser ann = api.createUser();
+    RawRequest running = get(ann, "/search");
+    started.acquireUninterruptibly();
+    RawRequest waiting = get(ann, "/search");
+    await().until(() -> searches.waiting() == 1);
+
+    waiting.close();
+    await().until(() -> searches.waiting() == 0);
+    assertThat(searches.running()).isEqualTo(1);
+    running.close();
+    await().until(() -> searches.running() == 0);
+  }
+
+  @Test
+  void shouldEndExpensiveWorkAtItsDeadline() {
+    assertThat(get(api.createUser(), "/late").readHead())
+        .startsWith("HTTP/1.1 503")
+        .containsIgnoringCase("retry-after: 1");
   }
 
   @Test

@@ -9,8 +9,8 @@ import io.kodama.core.rest.Caller;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.Permission;
 import io.kodama.core.rest.RequestAuthenticator;
+import io.kodama.core.rest.RequestScope;
 import io.kodama.core.rest.Routes;
-import io.kodama.core.rest.UserConcurrencyLimit;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.Right;
 import io.kodama.core.uploads.FileRejectedException;
@@ -24,6 +24,8 @@ import io.kodama.feature.slack.messages.SlackFileJson;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,7 +34,7 @@ import java.util.Objects;
 
 /** Serves the {@code upload_url} and the {@code url_private} of files. */
 public record FileTransferRoutes(
-    StagedUploads uploads, RequestAuthenticator authenticator, UserConcurrencyLimit uploadsPerBot)
+    StagedUploads uploads, RequestAuthenticator authenticator, FairShare uploadsPerBot)
     implements Routes {
 
   /** The Node SDK uploads all files of a message at once. */
@@ -40,7 +42,7 @@ public record FileTransferRoutes(
     this(
         uploads,
         authenticator,
-        new UserConcurrencyLimit(2 * Attachment.MAX_PER_MESSAGE, "uploads"));
+        new FairShare("uploads", Limits.withoutQueue(64, 2 * Attachment.MAX_PER_MESSAGE)));
   }
 
   @Override
@@ -82,7 +84,7 @@ public record FileTransferRoutes(
                 () ->
                     ApiException.notAllowed(
                         "This upload URL has expired or was revoked. Request a new one."));
-    try (var _ = uploadsPerBot.acquire(uploader)) {
+    try (var _ = RequestScope.moveTo(uploadsPerBot, uploader)) {
       uploads.receive(file, uploader, name, Objects.requireNonNull(request.stream()));
       return ApiResponse.ok(SlackJson.ok());
     } catch (FileRejectedException rejected) {

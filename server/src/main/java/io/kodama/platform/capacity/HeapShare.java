@@ -1,0 +1,82 @@
+package io.kodama.platform.capacity;
+
+/**
+ * Divides the heap among buffers, queues and caches, in thousandths. The remainder is for the
+ * server's fixed state, its connections and the garbage collector.
+ */
+public enum HeapShare {
+  /** Write queues, frames for long polling, and partly received frames. */
+  CONNECTION_BUFFERS(50),
+  POLLING_RESPONSES(20),
+  POLLING_BODIES(10),
+  /** Messages that are accepted but not in the ingest log yet. */
+  PENDING_SENDS(10),
+  /** Messages in the ingest log that wait for their acknowledgment. */
+  INGEST_WINDOW(40),
+  /** Retained values of live events. */
+  LIVE_VALUES(10),
+  /** Streamed answers of bots. */
+  STREAM_BUFFERS(20),
+
+  SEARCH_INDEXING(50),
+  SEARCH_QUERIES(20),
+  /** Text that is being extracted from files. */
+  FILE_TEXT(20),
+
+  /** HTTP connections that wait for a request, and their incomplete headers. */
+  IDLE_CONNECTIONS(30),
+  /** Request bodies that are still arriving. */
+  ARRIVING_BODIES(20),
+  /** Complete request bodies that wait or are being parsed. */
+  REQUEST_BODIES(60),
+  /** Rows that reading requests hold while they build a response. */
+  READS(40),
+  /** The buffers of uploads and downloads. */
+  TRANSFERS(40),
+  PASSWORD_HASHING(40),
+
+  HISTORY_PAGE_CACHE(20),
+  RECENT_MESSAGE_CACHE(20),
+  RECENT_CHANGE_CACHE(4),
+  LAST_MESSAGE_CACHE(4),
+  UNREAD_COUNT_CACHE(4),
+  MEMBER_CACHE(4),
+  PIN_CACHE(2),
+  ROOM_EVENT_CACHE(2),
+  IMAGE_CACHE(15),
+  TOKEN_CACHE(10),
+  SCAN_RESULT_CACHE(2),
+  OAUTH_CLIENT_CACHE(3),
+  RATE_LIMIT_KEYS(20),
+  DELIVERY_RECEIPTS(10),
+
+  /** Imports and large administrative requests, which no member can start. */
+  BULK_WORK(250);
+
+  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+  private final int thousandths;
+
+  HeapShare(int thousandths) {
+    this.thousandths = thousandths;
+  }
+
+  /** Returns the size of this share in this process. */
+  public long bytes() {
+    return bytes(HEAP_BYTES);
+  }
+
+  public long bytes(long heapBytes) {
+    return heapBytes / 1000 * thousandths;
+  }
+
+  /** Returns how many items of a given size fit, but at least one. */
+  public int count(long bytesEach) {
+    return Math.clamp(bytes() / bytesEach, 1, Integer.MAX_VALUE);
+  }
+
+  /** Creates a counter of this size. A server must create only one for each share. */
+  public ByteBudget newBudget() {
+    return new ByteBudget(bytes());
+  }
+}
