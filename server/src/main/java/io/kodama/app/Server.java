@@ -120,6 +120,10 @@ public final class Server implements AutoCloseable {
       if (config.composition() != Composition.EMBEDDED) {
         ports.stores().database().clock().synchronize(clock);
       }
+      jobs.detectCrashes(
+          ports.stores().database(),
+          config.serverName(),
+          config.composition() == Composition.CLUSTER);
       RuntimeSettings settings = new RuntimeSettings(config, ports.stores().database(), clock);
       settings.start(jobs);
       ports

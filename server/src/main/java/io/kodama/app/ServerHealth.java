@@ -8,6 +8,7 @@ import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.health.HealthProbe;
 import io.kodama.feature.health.HealthProbes;
 import io.kodama.feature.health.HealthProblem;
+import io.kodama.feature.health.SkippedItemsProbe;
 import io.kodama.feature.health.Symptom;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore;
@@ -22,6 +23,7 @@ import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.JobStatus;
 import io.kodama.platform.jobs.ScheduledJob;
+import io.kodama.platform.jobs.SkippedItemStore;
 import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.mail.smtp.SmtpMailTransport;
 import java.time.Duration;
@@ -49,6 +51,8 @@ record ServerHealth(CoreServices core, Features features, MaintenanceMonitor mai
     probes.put(HealthCheck.CLOCK, new ClockSkewProbe(core.clock()));
     probes.put(HealthCheck.JOBS, (now, previous) -> HealthProbes.jobs(jobs()).run(now, previous));
     if (core.hasRole(ServerRole.API)) {
+      probes.put(
+          HealthCheck.SKIPPED_ITEMS, new SkippedItemsProbe(new SkippedItemStore(core.database())));
       probes.put(HealthCheck.API_KEYS, HealthProbes.apiKeys(core.newApiKeyService()::list));
       if (core.config().composition() != Composition.EMBEDDED) {
         probes.put(HealthCheck.REQUIREMENTS, new RequirementsProbe(core.config(), ports));

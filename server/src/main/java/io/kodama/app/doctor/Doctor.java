@@ -189,7 +189,8 @@ public final class Doctor {
           e instanceof StartupException
               ? String.valueOf(e.getMessage())
               : StartupException.rootMessage(e),
-          "Check PostgreSQL's log and the free disk space. If the database is damaged, restore a backup (docs/admin/backup.md).");
+          "Check PostgreSQL's log and the free disk space. If the database is damaged, restore a"
+              + " backup (docs/admin/backup.md).");
       return false;
     }
   }
@@ -258,7 +259,8 @@ public final class Doctor {
           Optional.of(
               config.get(BackupSettings.GROUP).at().isPresent()
                   ? "No nightly backup was found yet."
-                  : "Not configured. Set backup.at, or set backup.dir to the directory of your own backups.");
+                  : "Not configured. Set backup.at, or set backup.dir to the directory of your own"
+                        + " backups.");
       case CERTIFICATE ->
           config.http().tls().isEmpty() ? notConfigured : Optional.of("Not checked.");
       case OWNERSHIP, MESSAGE_LOSS ->
@@ -276,7 +278,7 @@ public final class Doctor {
       case DIRECTORY -> config.get(LdapSettings.GROUP).isEmpty() ? notConfigured : needsServer;
       case SSO_LOGOUT ->
           config.get(OpenIdProviderSettings.GROUP).isEmpty() ? notConfigured : needsServer;
-      case API_KEYS, CLOCK, CONFIG, DISK, JOBS, SEARCH -> needsServer;
+      case API_KEYS, CLOCK, CONFIG, DISK, JOBS, SEARCH, SKIPPED_ITEMS -> needsServer;
       case BACKEND_WEBHOOK ->
           config.get(BackendSettings.GROUP).webhook().isEmpty() ? notConfigured : needsServer;
       case SCANNER ->

@@ -8,6 +8,7 @@ import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InvitationService;
 import io.kodama.feature.signin.password.PasswordResetCodes;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.Job;
@@ -41,7 +42,10 @@ public record Mailer(
     Metrics metrics)
     implements WorkQueue<QueuedEmail> {
 
-  public static final Job JOB = Job.of("email-delivery", Duration.ofSeconds(1)).formerly("mailer");
+  public static final Job JOB =
+      Job.of("email-delivery", Duration.ofSeconds(1))
+          .formerly("mailer")
+          .skipping(TextKey.SKIPPED_EMAIL);
 
   /** The outcome of sending an email. */
   private enum EmailOutcome {
@@ -101,7 +105,7 @@ public record Mailer(
 
   @Override
   public String key(QueuedEmail queued) {
-    return String.valueOf(queued.id());
+    return "email " + queued.id();
   }
 
   @Override

@@ -15,6 +15,7 @@ public enum HealthCheck {
   QUEUE_POLICY,
   CLOCK,
   JOBS,
+  SKIPPED_ITEMS,
   EMAIL,
   DIRECTORY,
   SSO_LOGOUT,

@@ -35,6 +35,9 @@ public record HealthTexts(HealthProblem problem, Translator language) {
 
   /** Returns the symptom's detail with its label, or an empty string. */
   public String detail(Symptom symptom) {
+    if (problem == HealthProblem.JOB_ITEM_SKIPPED) {
+      return SkippedItemsProbe.translate(symptom.detail(), language);
+    }
     TextKey label = keys().detail();
     return label == null || symptom.detail().isEmpty()
         ? symptom.detail()
@@ -115,6 +118,11 @@ public record HealthTexts(HealthProblem problem, Translator language) {
               TextKey.HEALTH_JOB_STUCK_SUMMARY,
               TextKey.HEALTH_JOBS,
               TextKey.HEALTH_JOB_STUCK_REMEDY);
+      case JOB_ITEM_SKIPPED ->
+          new Keys(
+              TextKey.HEALTH_JOB_ITEM_SKIPPED_SUMMARY,
+              null,
+              TextKey.HEALTH_JOB_ITEM_SKIPPED_REMEDY);
       case EMAIL_FAILING ->
           new Keys(TextKey.HEALTH_EMAIL_FAILING_SUMMARY, null, TextKey.HEALTH_EMAIL_FAILING_REMEDY);
       case DIRECTORY_SYNC_FAILED ->

@@ -1,6 +1,7 @@
 package io.kodama.feature.health;
 
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 record NoticeQueue(Database database, NoticePoster poster, Supplier<Optional<HealthMailer>> mailer)
     implements WorkQueue<NoticeQueue.Item> {
 
-  static final Job JOB = Job.of("health-notifications", Duration.ofSeconds(5));
+  static final Job JOB =
+      Job.of("health-notifications", Duration.ofSeconds(5)).skipping(TextKey.SKIPPED_NOTIFICATION);
 
   private static final Duration MAX_AGE = Duration.ofDays(7);
 
@@ -77,7 +79,7 @@ record NoticeQueue(Database database, NoticePoster poster, Supplier<Optional<Hea
 
   @Override
   public String key(Item item) {
-    return Long.toString(item.id());
+    return "notification " + item.id() + " for user " + item.user();
   }
 
   @Override

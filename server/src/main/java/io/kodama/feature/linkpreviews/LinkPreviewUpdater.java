@@ -64,7 +64,7 @@ record LinkPreviewUpdater(
 
   @Override
   public String key(Job job) {
-    return String.valueOf(job.id());
+    return "message " + job.room() + "/" + job.seq();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.attachments.AttachmentsFeature;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.outbound.EgressPolicy;
@@ -18,7 +19,8 @@ import java.time.Duration;
 public record LinkPreviewsFeature(
     CoreServices core, AttachmentsFeature attachments, PreviewLoader loader) implements Feature {
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
-  static final Job JOB = Job.of("link-previews", Duration.ofSeconds(1));
+  static final Job JOB =
+      Job.of("link-previews", Duration.ofSeconds(1)).skipping(TextKey.SKIPPED_LINK_PREVIEW);
 
   public LinkPreviewsFeature(CoreServices core, AttachmentsFeature attachments) {
     this(

@@ -99,7 +99,7 @@ final class DirectPushSender implements WorkQueue<DirectPushSender.Leased> {
 
   @Override
   public String key(Leased leased) {
-    return String.valueOf(leased.push().id());
+    return "notification " + leased.push().id() + " for user " + leased.push().userId();
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.core.store.Range;
 import io.kodama.core.user.UserStore;
 import io.kodama.feature.notifications.push.MessageSummaries;
-import io.kodama.feature.notifications.push.NotificationQueue;
 import io.kodama.feature.notifications.push.PushNotification;
 import io.kodama.feature.notifications.push.PushService;
 import io.kodama.feature.notifications.store.Badge;
@@ -20,7 +19,7 @@ import io.kodama.model.PushKind;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
-import io.kodama.platform.jobs.AttemptCounter;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -105,13 +104,12 @@ final class NotificationSender {
     this.messageToPush = metrics.register(MESSAGE_TO_PUSH);
   }
 
-  void send(List<Lease> batch) throws InterruptedException {
-    new AttemptCounter(store.database(), NotificationQueue.SENDER)
-        .run(
-            batch,
-            lease -> lease.kind() + "/" + lease.roomId(),
-            this::sendTogether,
-            leases -> store.release(withdrawn(leases, List.of(), now()), now()));
+  void send(List<Lease> batch, ItemGuard guard) throws InterruptedException {
+    guard.run(
+        batch,
+        lease -> lease.kind() + " in room " + lease.roomId(),
+        this::sendTogether,
+        leases -> store.release(withdrawn(leases, List.of(), now()), now()));
   }
 
   private void sendTogether(List<Lease> batch) throws InterruptedException {

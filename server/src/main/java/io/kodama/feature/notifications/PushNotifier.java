@@ -14,14 +14,18 @@ import io.kodama.feature.notifications.store.DeviceStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.PushKind;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -40,13 +44,15 @@ final class PushNotifier implements AutoCloseable {
       Job.of("push-dispatch", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
           .formerly("push-dispatcher");
 
-  private static final Job DIRECT = Job.of("push-direct", Duration.ofMillis(200));
+  private static final Job DIRECT =
+      Job.of("push-direct", Duration.ofMillis(200)).skipping(TextKey.SKIPPED_NOTIFICATION);
 
   private final NotificationQueue queue;
   private final List<PushService> services;
   private final NotificationPlanner planner;
   private final NotificationDispatcher dispatcher;
   private final DirectPushSender directSender;
+  private final Map<PushKind, NotificationSender> senders = new EnumMap<>(PushKind.class);
   private final PendingNotificationStore store;
 
   /** The notifier's dependencies. */
@@ -107,14 +113,15 @@ final class PushNotifier implements AutoCloseable {
       NotificationSender.Rules rules =
           new NotificationSender.Rules(
               config.pause(), config.expiry(), config.includesContent(service.kind()));
-      NotificationSender sender =
-          new NotificationSender(ports, service, caller, rules, clock, metrics);
-      queue.open(service.kind(), sender::send);
+      senders.put(
+          service.kind(), new NotificationSender(ports, service, caller, rules, clock, metrics));
     }
   }
 
   List<ScheduledJob> start(JobRunner jobs) {
     Database database = store.database();
+    ItemGuard sending = jobs.guard(NotificationQueue.SENDER, database);
+    senders.forEach((kind, sender) -> queue.open(kind, batch -> sender.send(batch, sending)));
     return List.of(
         jobs.poll(PLANNING, database.commitMonitor().changes(RoomChangeFeed.ROOMS), planner::plan),
         jobs.drain(DISPATCH, store.changes(), _ -> store.backlog(), dispatcher::dispatch),

@@ -14,7 +14,8 @@ import io.kodama.model.DraftRejection;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
-import io.kodama.platform.jobs.AttemptCounter;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +52,9 @@ record ScheduledMessageSender(
     ScheduledMessageMetrics metrics,
     Consumer<UserId> onChange) {
 
-  static final Job JOB = Job.delayed("scheduled-messages", Duration.ofSeconds(1));
+  static final Job JOB =
+      Job.delayed("scheduled-messages", Duration.ofSeconds(1))
+          .skipping(TextKey.SKIPPED_SCHEDULED_MESSAGE);
 
   private static final int BATCH_SIZE = 250;
 
@@ -69,15 +72,14 @@ record ScheduledMessageSender(
   }
 
   /** Sends everything that is due. While the ingest log is down, messages stay editable. */
-  void runOnce() {
+  void runOnce(ItemGuard guard) {
     AtomicInteger changed = new AtomicInteger(1);
     while (changed.getAndSet(0) > 0 && log.isReady()) {
-      new AttemptCounter(store.database(), JOB)
-          .run(
-              store.list(BATCH_SIZE),
-              due -> due.key().roomId() + "/" + due.key().userId(),
-              batch -> changed.addAndGet(send(batch)),
-              batch -> apply(batch.stream().map(ScheduledMessageSender::setAside).toList()));
+      guard.run(
+          store.list(BATCH_SIZE),
+          due -> "user " + due.key().userId() + " in room " + due.key().roomId(),
+          batch -> changed.addAndGet(send(batch)),
+          batch -> apply(batch.stream().map(ScheduledMessageSender::setAside).toList()));
     }
   }
 

@@ -12,6 +12,7 @@ import io.kodama.feature.linkpreviews.MessageImages;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.runtime.StartupException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -36,12 +37,13 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
               core.adapters().ingest(),
               new ScheduledMessageMetrics(core.metrics(), core.clock()),
               changeNotifier());
+      ItemGuard guard = core.jobs().guard(ScheduledMessageSender.JOB, core.database());
       core.jobs()
           .drain(
               ScheduledMessageSender.JOB,
               core.database().commitMonitor().changes("scheduled_messages"),
               sender.store()::backlog,
-              sender::runOnce);
+              () -> sender.runOnce(guard));
     }
   }
 

@@ -90,6 +90,11 @@ public final class ConnectionPool {
     return !isReadOnly && probe.isReady();
   }
 
+  /** Returns whether the database has stopped responding. Does not block. */
+  public boolean isStalled() {
+    return probe.isStalled();
+  }
+
   public boolean isClosed() {
     return pool.isClosed();
   }

@@ -4,100 +4,225 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import io.kodama.platform.db.Database;
-import io.kodama.platform.db.PooledQuery;
-import io.kodama.platform.db.Sql;
-import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.jobs.AttemptStore.Failures;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts an attempt in the database before it starts, so that an item that crashes the process is
- * set aside instead of crashing it after every restart. Thread-safe.
+ * The {@link ItemGuard} of one job. It records attempts only after a crash of any process or an
+ * exception in the job, and always for a long-running job.
+ *
+ * <p>An item can be in progress when something else crashes the process. Its last attempt therefore
+ * starts only when the process has survived for a while without it, and while no other job
+ * processes an item.
  */
-public record AttemptCounter(Database database, Job job) {
-  static final int MAX_ATTEMPTS = 3;
+final class AttemptCounter implements ItemGuard {
 
-  /** Several processes may run the same batch, so its attempts within this time count as one. */
-  private static final int OVERLAP_SECONDS = 30;
+  static final int MAX_ATTEMPTS = 3;
+  static final Duration LAST_ATTEMPT_DELAY = Duration.ofSeconds(30);
+
+  /** Longer than an attempt of a job that is not long-running. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(90);
 
   private static final Logger LOG = LoggerFactory.getLogger(AttemptCounter.class);
-  private static final Sql BEGIN_ATTEMPT = Sql.of("begin_attempt");
-  private static final Sql BEGIN_BATCH = Sql.of("begin_batch");
-  private static final Sql END_ATTEMPTS = Sql.of("end_attempts");
 
-  /** Processes an item or a list of items. */
-  public interface Handler<T, X extends Exception> {
-    void process(T items) throws X;
+  /** What happens when a job meets a skipped item again. */
+  enum Repeat {
+    /** The key counts as a new item. */
+    AS_NEW,
+    /** The item gets one attempt a day. */
+    DAILY,
+    /** The item stays skipped. */
+    NEVER
   }
 
-  /**
-   * Processes items as one batch. After an unfinished attempt, it processes the items of each key
-   * separately, to find those that caused it.
-   *
-   * @param key must not contain user text
-   */
+  private final Job job;
+  private final Repeat repeat;
+  private final AttemptStore attempts;
+  private final SkippedItemStore skippedItems;
+  private final CrashDetector crashes;
+  private final InstantSource clock;
+  private final boolean isLongRunning;
+  private volatile Instant recordUntil = Instant.MIN;
+  private volatile @Nullable Map<String, Instant> skipped;
+
+  AttemptCounter(
+      Job job, Repeat repeat, Database database, CrashDetector crashes, InstantSource clock) {
+    this.job = job;
+    this.repeat = repeat;
+    this.attempts = new AttemptStore(database, job);
+    this.skippedItems = new SkippedItemStore(database);
+    this.crashes = crashes;
+    this.clock = clock;
+    this.isLongRunning = job.options().contains(Job.Option.LONG_RUNNING);
+  }
+
+  @Override
   public <T, X extends Exception> void run(
-      List<T> items,
-      Function<T, String> key,
-      Handler<List<T>, X> work,
-      Handler<List<T>, X> setAside)
+      List<T> items, Function<T, String> key, Handler<List<T>, X> work, Handler<List<T>, X> skip)
       throws X {
-    Map<String, List<T>> groups =
-        items.stream().collect(groupingBy(key, LinkedHashMap::new, toList()));
     if (items.isEmpty()) {
       return;
     }
-    if (!statement(BEGIN_BATCH, groups.keySet())
-        .set("overlap_s", OVERLAP_SECONDS)
-        .single(row -> row.getBoolean(1))) {
-      finish(groups.keySet(), items, work);
+    boolean records =
+        isLongRunning || crashes.hasRecentCrash() || clock.instant().isBefore(recordUntil);
+    Map<String, Instant> skippedAt = listSkipped(records);
+    if (!records
+        && (skippedAt.isEmpty() || items.stream().map(key).noneMatch(skippedAt::containsKey))) {
+      try {
+        work.process(items);
+      } catch (Exception | Error e) {
+        if (isCausedByItems(e)) {
+          countFailure(group(items, key).keySet(), 1, e);
+        }
+        throw e;
+      }
       return;
     }
+    Map<String, List<T>> groups = group(items, key);
+    Map<String, Failures> failures = attempts.listFailures(groups.keySet());
+    if (failures.isEmpty() && Collections.disjoint(groups.keySet(), skippedAt.keySet())) {
+      this.<X>attempt(groups.keySet(), 1, () -> work.process(items));
+      return;
+    }
+    boolean isComplete = true;
     for (var group : groups.entrySet()) {
-      boolean isExhausted = begin(group.getKey(), OVERLAP_SECONDS) > MAX_ATTEMPTS;
-      finish(Set.of(group.getKey()), group.getValue(), isExhausted ? setAside : work);
-    }
-  }
-
-  /** Returns the number of the new attempt, or 0 if it overlaps the previous one. */
-  int begin(String key, int overlapSeconds) {
-    int number =
-        database
-            .query(BEGIN_ATTEMPT)
-            .set("job", job.name())
-            .set("item", key)
-            .set("overlap_s", overlapSeconds)
-            .one(row -> row.getInt(1))
-            .orElse(0);
-    if (number > MAX_ATTEMPTS) {
-      LOG.error(
-          "Background job {} set item {} aside after {} unfinished attempts",
-          job.name(),
-          key,
-          MAX_ATTEMPTS);
-    }
-    return number;
-  }
-
-  /** Runs a handler and clears the counts, unless the items may have caused its failure. */
-  <T, X extends Exception> void finish(Set<String> keys, T items, Handler<T, X> handler) throws X {
-    try {
-      handler.process(items);
-    } catch (Exception e) {
-      if (e instanceof StoreUnavailableException || e instanceof InterruptedException) {
-        statement(END_ATTEMPTS, keys).exists();
+      isComplete &=
+          this.<X>runAlone(
+              group.getKey(),
+              failures.getOrDefault(group.getKey(), Failures.NONE),
+              skippedAt.get(group.getKey()),
+              () -> work.process(group.getValue()),
+              () -> skip.process(group.getValue()));
+      if (!isComplete && repeat == Repeat.NEVER) {
+        break; // the items of a replay are ordered
       }
-      throw e;
     }
-    statement(END_ATTEMPTS, keys).exists();
+    if (!isComplete) {
+      throw new PostponedException();
+    }
   }
 
-  private PooledQuery statement(Sql sql, Set<String> keys) {
-    return database.query(sql).set("job", job.name()).setTexts("items", keys, key -> key);
+  private static <T> Map<String, List<T>> group(List<T> items, Function<T, String> key) {
+    return items.stream().collect(groupingBy(key, LinkedHashMap::new, toList()));
+  }
+
+  private Map<String, Instant> listSkipped(boolean reload) {
+    Map<String, Instant> known = repeat == Repeat.AS_NEW ? Map.of() : skipped;
+    if (known == null || (reload && repeat != Repeat.AS_NEW)) {
+      known = skippedItems.list(job);
+      skipped = known;
+    }
+    return known;
+  }
+
+  /** Returns false if the item must wait. */
+  private <X extends Exception> boolean runAlone(
+      String key, Failures failures, @Nullable Instant skippedAt, Step<X> work, Step<X> skip)
+      throws X {
+    if (skippedAt != null
+        && (repeat == Repeat.NEVER
+            || clock.instant().isBefore(skippedAt.plus(Duration.ofDays(1))))) {
+      skip.run();
+      return true;
+    }
+    keepRecording();
+    if (failures.count() >= MAX_ATTEMPTS) {
+      reportSkipped(key);
+      skip.run();
+      attempts.delete(Set.of(key));
+      return true;
+    }
+    int number = skippedAt == null ? failures.count() + 1 : MAX_ATTEMPTS;
+    if (number == MAX_ATTEMPTS && clock.instant().isBefore(lastAttemptTime(failures))) {
+      return false;
+    }
+    attempt(Set.of(key), number, work);
+    if (skippedAt != null) {
+      skippedItems.delete(job, key);
+    }
+    return true;
+  }
+
+  /**
+   * A long-running job cannot run alone, so it waits until the other jobs have found their items.
+   */
+  private Instant lastAttemptTime(Failures failures) {
+    return Collections.max(List.of(failures.last(), crashes.startedAt()))
+        .plus(isLongRunning ? CrashDetector.RECORDING_TIME : LAST_ATTEMPT_DELAY);
+  }
+
+  private <X extends Exception> void attempt(Set<String> keys, int number, Step<X> work) throws X {
+    Lock lock = crashes.hasRecentCrash() && !isLongRunning ? lock(number == MAX_ATTEMPTS) : null;
+    try {
+      attempts.begin(keys, crashes.process(), clock.instant());
+      try {
+        work.run();
+      } catch (Exception | Error e) {
+        if (isCausedByItems(e)) {
+          countFailure(keys, number, e);
+        } else {
+          afterFailure(e, () -> attempts.cancel(keys, crashes.process()));
+        }
+        throw e;
+      }
+      attempts.delete(keys);
+    } finally {
+      if (lock != null) {
+        lock.unlock();
+      }
+    }
+  }
+
+  private Lock lock(boolean isExclusive) {
+    Lock lock = isExclusive ? crashes.attempts.writeLock() : crashes.attempts.readLock();
+    try {
+      if (lock.tryLock(LOCK_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        return lock;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new PostponedException();
+  }
+
+  private boolean isCausedByItems(Throwable failure) {
+    return !crashes.isStopping() && !Outages.caused(failure);
+  }
+
+  private void countFailure(Set<String> keys, int number, Throwable failure) {
+    keepRecording();
+    afterFailure(failure, () -> attempts.setFailures(keys, number, clock.instant()));
+  }
+
+  private static void afterFailure(Throwable failure, Runnable statement) {
+    try {
+      statement.run();
+    } catch (RuntimeException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  private void keepRecording() {
+    recordUntil = clock.instant().plus(CrashDetector.RECORDING_TIME);
+  }
+
+  @Override
+  public void reportSkipped(String key) {
+    skippedItems.put(job, key, clock.instant());
+    skipped = null;
+    LOG.error("Background job {} skipped an item after repeated failures: {}", job.name(), key);
   }
 }

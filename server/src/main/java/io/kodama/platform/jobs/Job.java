@@ -1,7 +1,9 @@
 package io.kodama.platform.jobs;
 
+import io.kodama.model.i18n.TextKey;
 import java.time.Duration;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a background job. Declare it as a constant, and describe it in
@@ -9,8 +11,14 @@ import java.util.Set;
  *
  * @param interval from the end of one run to the start of the next
  * @param failureLabel the job's label value in {@code kodama_job_failures_total}
+ * @param skipEffect explains to administrators what it means that the job has skipped an item
  */
-public record Job(String name, Duration interval, String failureLabel, Set<Option> options) {
+public record Job(
+    String name,
+    Duration interval,
+    String failureLabel,
+    Set<Option> options,
+    @Nullable TextKey skipEffect) {
 
   /** Changes how a job is scheduled. */
   public enum Option {
@@ -34,7 +42,7 @@ public record Job(String name, Duration interval, String failureLabel, Set<Optio
   }
 
   public static Job of(String name, Duration interval, Option... options) {
-    return new Job(name, interval, name, Set.of(options));
+    return new Job(name, interval, name, Set.of(options), null);
   }
 
   public static Job delayed(String name, Duration interval) {
@@ -43,10 +51,15 @@ public record Job(String name, Duration interval, String failureLabel, Set<Optio
 
   /** Keeps the name under which a release counted this job's failures. */
   public Job formerly(String label) {
-    return new Job(name, interval, label, options);
+    return new Job(name, interval, label, options, skipEffect);
+  }
+
+  /** Declares that the job processes items through an {@link ItemGuard} or a {@link WorkQueue}. */
+  public Job skipping(TextKey effect) {
+    return new Job(name, interval, failureLabel, options, effect);
   }
 
   public Job withInterval(Duration configured) {
-    return new Job(name, configured, failureLabel, options);
+    return new Job(name, configured, failureLabel, options, skipEffect);
   }
 }

@@ -1,6 +1,7 @@
 package io.kodama.platform.jobs;
 
 import io.kodama.platform.db.Database;
+import io.kodama.platform.jobs.AttemptCounter.Repeat;
 import io.kodama.platform.jobs.ScheduledJob.Next;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.runtime.ChangeSignal;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the background jobs of one process, and owns their threads, wake-up, shutdown and metrics. A
  * job that throws is logged, counted and repeated. Runs of one job never overlap within a process.
- * Thread-safe.
+ * A job that processes items uses an {@link ItemGuard} or a {@link WorkQueue}. Thread-safe.
  */
 public final class JobRunner implements AutoCloseable {
 
@@ -54,17 +55,49 @@ public final class JobRunner implements AutoCloseable {
   private final InstantSource clock;
   private final List<ScheduledJob> jobs = new CopyOnWriteArrayList<>();
   private final Set<String> measured = ConcurrentHashMap.newKeySet();
+  private final CrashDetector crashes;
   private boolean closed;
   private volatile @Nullable Database leases;
 
   public JobRunner(Metrics metrics, InstantSource clock) {
     this.metrics = metrics;
     this.clock = clock;
+    this.crashes = new CrashDetector(clock);
   }
 
   /** Makes this process one of a cluster. Call it before a {@link Job.Option#LEASED} job starts. */
   public void useLeases(Database database) {
     leases = database;
+  }
+
+  /**
+   * Lets the guards count crashes. Call it before a job with a guard starts.
+   *
+   * @param process the name of this process, which is unique in a cluster
+   */
+  public void detectCrashes(Database database, String process, boolean isCluster) {
+    crashes.start(database, process, isCluster);
+    if (isCluster) {
+      schedule(CrashDetector.JOB, () -> crashes.detect(database, false, true));
+    }
+  }
+
+  /** Returns a guard for a job that removes a skipped item from its work. */
+  public ItemGuard guard(Job job, Database database) {
+    return new AttemptCounter(job, Repeat.AS_NEW, database, crashes, clock);
+  }
+
+  /** Returns a guard for a job whose skipped items stay due. Each gets one attempt a day. */
+  public ItemGuard deferringGuard(Job job, Database database) {
+    return new AttemptCounter(job, Repeat.DAILY, database, crashes, clock);
+  }
+
+  /**
+   * Returns a guard for a job that replays its work after a restart. A skipped item stays skipped,
+   * and no item overtakes an earlier one.
+   */
+  public ItemGuard replayGuard(Job job, Database database) {
+    return new AttemptCounter(job, Repeat.NEVER, database, crashes, clock);
   }
 
   /** Runs a task once per interval. */
@@ -139,15 +172,10 @@ public final class JobRunner implements AutoCloseable {
   public ScheduledJob process(Job job, Database database, WorkQueue<?> queue) {
     measureBacklog(job);
     return start(
-        job,
-        queue.changes(database),
-        new QueueWorker<>(queue, new AttemptCounter(database, job), clock));
+        job, queue.changes(database), new QueueWorker<>(queue, guard(job, database), clock));
   }
 
-  /**
-   * Runs a task once per interval while a queue has due items. A task that loads user content uses
-   * an {@link AttemptCounter}.
-   */
+  /** Runs a task once per interval while a queue has due items. */
   public ScheduledJob drain(
       Job job, ChangeSignal changes, Function<Instant, Backlog> backlog, Task task) {
     measureBacklog(job);
@@ -237,5 +265,6 @@ public final class JobRunner implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     jobs.clear();
+    crashes.stop();
   }
 }

@@ -7,9 +7,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -17,21 +15,21 @@ import java.util.stream.Stream;
 final class QueueWorker<T> implements ScheduledJob.Work {
 
   private final WorkQueue<T> queue;
-  private final AttemptCounter counter;
+  private final ItemGuard guard;
   private final InstantSource clock;
 
   private final Map<Thread, Attempt<T>> attempts = new ConcurrentHashMap<>();
 
   private record Attempt<T>(T item, Instant startedAt, AtomicBoolean finished) {}
 
-  QueueWorker(WorkQueue<T> queue, AttemptCounter counter, InstantSource clock) {
+  QueueWorker(WorkQueue<T> queue, ItemGuard guard, InstantSource clock) {
     this.queue = queue;
-    this.counter = counter;
+    this.guard = guard;
     this.clock = clock;
   }
 
   @Override
-  public Next run(ScheduledJob job) throws InterruptedException {
+  public Next run(ScheduledJob job) {
     attempts.forEach(
         (thread, attempt) -> {
           if (attempt.finished().get()) {
@@ -47,36 +45,26 @@ final class QueueWorker<T> implements ScheduledJob.Work {
     Instant leaseEnd = now.plus(queue.limits().lease()).truncatedTo(ChronoUnit.MILLIS);
     List<T> items = slots == 0 ? List.of() : queue.claim(now, leaseEnd, slots);
     for (T item : items) {
-      CountDownLatch proceed = new CountDownLatch(1);
       Attempt<T> attempt = new Attempt<>(item, now, new AtomicBoolean());
       Thread thread =
-          Thread.ofVirtual().name(job.job.name()).unstarted(() -> process(job, attempt, proceed));
+          Thread.ofVirtual().name(job.job.name()).unstarted(() -> process(job, attempt));
       attempts.put(thread, attempt);
       thread.start();
-      proceed.await();
       job.wake();
     }
     return Next.INTERVAL;
   }
 
-  /**
-   * @param proceed lets the next item start. During a last attempt none does, so that one item
-   *     cannot use up the attempts of the others.
-   */
-  private void process(ScheduledJob job, Attempt<T> attempt, CountDownLatch proceed) {
+  private void process(ScheduledJob job, Attempt<T> attempt) {
     T item = attempt.item();
     try {
-      int attemptsLeft = AttemptCounter.MAX_ATTEMPTS - counter.begin(queue.key(item), 0);
-      if (attemptsLeft > 0) {
-        proceed.countDown();
-      }
-      counter.finish(
-          Set.of(queue.key(item)), item, attemptsLeft >= 0 ? queue::process : queue::setAside);
+      guard.runOne(queue.key(item), () -> queue.process(item), () -> queue.setAside(item));
+    } catch (PostponedException _) {
+      // The item is claimed again when its lease has expired.
     } catch (Exception | Error e) {
       job.failed(e);
     } finally {
       attempt.finished().set(true);
-      proceed.countDown();
       job.wake();
     }
   }

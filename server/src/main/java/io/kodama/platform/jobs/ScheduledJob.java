@@ -147,6 +147,8 @@ public final class ScheduledJob implements AutoCloseable {
       tryingSince = null;
       failure = null;
       return next;
+    } catch (PostponedException e) {
+      return Next.INTERVAL;
     } catch (Exception | Error e) {
       failure = e;
       failed(e);

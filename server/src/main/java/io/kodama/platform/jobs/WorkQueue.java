@@ -17,6 +17,7 @@ public interface WorkQueue<T> {
   /**
    * @param concurrency the maximum number of items in progress in one process
    * @param lease longer than any attempt. After a crash, an item waits until its lease has expired.
+   *     It must be shorter than the 15 minutes for which attempts are then recorded.
    */
   record Limits(int concurrency, Duration lease) {}
 
@@ -25,7 +26,7 @@ public interface WorkQueue<T> {
   /** Leases up to {@code limit} due items. A queue may always return fewer. */
   List<T> claim(Instant now, Instant leaseEnd, int limit);
 
-  /** Identifies an item across attempts and processes. Must not contain user text. */
+  /** Identifies an item to administrators, and across processes. Must not contain user text. */
   String key(T item);
 
   /**

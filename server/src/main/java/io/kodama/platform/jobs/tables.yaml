@@ -13,3 +13,17 @@ job_leases:
   hold: none
   export: internal
   expiry: limited. One per job.
+
+job_processes:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. One per process, until its shutdown or for a day after its crash.
+
+job_skipped_items:
+  erasure: none
+  retention: none
+  hold: none
+  export: internal
+  expiry: limited. Deleted after 90 days, when the next item is skipped.

@@ -16,6 +16,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.NodeNumber;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -74,7 +75,8 @@ final class ScheduledFixture implements IngestLog {
   /** Lets the time of each message, or of its next attempt, pass. */
   void makeDue() {
     execute(
-        "UPDATE scheduled_messages SET due_at = now() WHERE room_id = :room_id AND due_at IS NOT NULL");
+        "UPDATE scheduled_messages SET due_at = now() WHERE room_id = :room_id AND due_at IS NOT"
+            + " NULL");
   }
 
   void sendAll() {
@@ -94,7 +96,7 @@ final class ScheduledFixture implements IngestLog {
             this,
             new ScheduledMessageMetrics(metrics, InstantSource.system()),
             notified::add)
-        .runOnce();
+        .runOnce(TestJobs.unguarded());
   }
 
   Receipt store(Draft draft) {

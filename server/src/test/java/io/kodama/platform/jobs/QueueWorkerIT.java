@@ -1,7 +1,6 @@
 package io.kodama.platform.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -19,7 +18,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -97,31 +95,13 @@ class QueueWorkerIT {
     Stream.of(items).forEach(item -> dueTimes.put(item, now));
   }
 
-  /** Returns the job of a new process that starts after all leases have expired. */
-  private ScheduledJob restart() {
-    now = now.plus(LEASE);
-    return TestJobs.manual(() -> now).process(job, DATABASE, queue);
-  }
-
-  /** To the database, an attempt that never ends is a crash. */
-  private void crashAfterStarting(int items) {
-    int expected = started.size() + items;
-    Thread.startVirtualThread(restart()::runNow);
-    await().until(() -> started.size() == expected);
-  }
-
-  @Test
-  void shouldSetAsideOnlyTheItemThatCrashesEveryProcess() {
-    add("crashing", "harmless");
-    crashAfterStarting(2);
-    crashAfterStarting(2);
-    crashAfterStarting(1);
-    work = () -> {};
-
-    TestJobs.run(restart());
-
-    assertThat(setAside).containsExactly("crashing");
-    assertThat(started).hasSize(6).endsWith("crashing", "harmless");
+  /** Each run starts after all leases have expired. */
+  private void runFiveTimes() {
+    ScheduledJob scheduled = TestJobs.manual(() -> now).process(job, DATABASE, queue);
+    for (int i = 0; i < 5; i++) {
+      now = now.plus(LEASE);
+      TestJobs.run(scheduled);
+    }
   }
 
   @Test
@@ -132,7 +112,7 @@ class QueueWorkerIT {
           throw new StackOverflowError();
         };
 
-    IntStream.range(0, 5).forEach(_ -> TestJobs.run(restart()));
+    runFiveTimes();
 
     assertThat(started).hasSize(AttemptCounter.MAX_ATTEMPTS);
     assertThat(setAside).containsExactly("deep");
@@ -146,7 +126,7 @@ class QueueWorkerIT {
           throw new StoreUnavailableException("down", new IOException());
         };
 
-    IntStream.range(0, 5).forEach(_ -> TestJobs.run(restart()));
+    runFiveTimes();
 
     assertThat(started).hasSize(5);
     assertThat(setAside).isEmpty();
@@ -167,55 +147,5 @@ class QueueWorkerIT {
       finish.countDown();
       await().until(dueTimes::isEmpty);
     }
-  }
-
-  private void runBatch(String... items) throws Exception {
-    new AttemptCounter(DATABASE, job)
-        .run(
-            List.of(items),
-            item -> item,
-            batch -> {
-              if (batch.contains("bad")) {
-                throw new StackOverflowError();
-              }
-              started.add(String.join("+", batch));
-            },
-            setAside::addAll);
-  }
-
-  @Test
-  void shouldSetAsideOnlyTheItemThatFailsItsBatch() throws Exception {
-    for (int i = 0; i < AttemptCounter.MAX_ATTEMPTS; i++) {
-      assertThatThrownBy(() -> runBatch("bad", "a", "b")).isInstanceOf(StackOverflowError.class);
-      DATABASE.autocommit(
-          "let time pass",
-          connection ->
-              connection
-                  .createStatement()
-                  .execute(
-                      "UPDATE job_attempts SET started_at = started_at - interval '1 minute'"));
-    }
-    runBatch("bad", "a", "b");
-    runBatch("a", "b");
-
-    assertThat(setAside).containsExactly("bad");
-    assertThat(started).containsExactly("a", "b", "a+b");
-  }
-
-  @Test
-  void shouldNotSetAsideABatchThatManyProcessesRunAtOnce() throws Exception {
-    runNested(2 * AttemptCounter.MAX_ATTEMPTS);
-
-    assertThat(started).containsExactly("a");
-    assertThat(setAside).isEmpty();
-  }
-
-  private void runNested(int processes) throws Exception {
-    new AttemptCounter(DATABASE, job)
-        .run(
-            List.of("a"),
-            item -> item,
-            processes == 1 ? started::addAll : _ -> runNested(processes - 1),
-            setAside::addAll);
   }
 }

@@ -2,6 +2,9 @@ package io.kodama.platform.jobs;
 
 import io.kodama.platform.telemetry.Metrics;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Job runners for tests. */
 public final class TestJobs {
@@ -26,6 +29,35 @@ public final class TestJobs {
     JobRunner jobs = new JobRunner(metrics, clock);
     jobs.close();
     return jobs;
+  }
+
+  /** Returns a guard that processes every item and needs no database. */
+  public static ItemGuard unguarded() {
+    return skipping(_ -> false);
+  }
+
+  /** Returns a guard for which the items with matching keys have used up their attempts. */
+  public static ItemGuard skipping(Predicate<String> isExhausted) {
+    return new ItemGuard() {
+      @Override
+      public <T, X extends Exception> void run(
+          List<T> items,
+          Function<T, String> key,
+          Handler<List<T>, X> work,
+          Handler<List<T>, X> skip)
+          throws X {
+        if (items.stream().map(key).anyMatch(isExhausted)) {
+          for (T item : items) {
+            (isExhausted.test(key.apply(item)) ? skip : work).process(List.of(item));
+          }
+        } else if (!items.isEmpty()) {
+          work.process(items);
+        }
+      }
+
+      @Override
+      public void reportSkipped(String key) {}
+    };
   }
 
   /** Runs a job until it has no due work left, and fails the test if it throws. */

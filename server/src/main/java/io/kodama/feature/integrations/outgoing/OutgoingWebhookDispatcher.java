@@ -3,6 +3,7 @@ package io.kodama.feature.integrations.outgoing;
 import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.MessageStore;
 import io.kodama.feature.integrations.outgoing.OutgoingWebhookStore.LeasedWebhook;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.DatabasePermit;
@@ -28,7 +29,9 @@ import java.util.Optional;
 public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>, AutoCloseable {
 
   public static final Job JOB =
-      Job.of("outgoing-webhooks", Duration.ofSeconds(1)).formerly("callout");
+      Job.of("outgoing-webhooks", Duration.ofSeconds(1))
+          .formerly("callout")
+          .skipping(TextKey.SKIPPED_WEBHOOK);
 
   /**
    * Much longer than a delivery run. After a crash, the webhook waits until its lease has expired.
@@ -82,7 +85,12 @@ public final class OutgoingWebhookDispatcher implements WorkQueue<LeasedWebhook>
 
   @Override
   public String key(LeasedWebhook task) {
-    return task.id() + ":" + task.checkpoint().seq() + ":" + task.checkpoint().rev();
+    return "webhook "
+        + task.id()
+        + " at "
+        + task.checkpoint().seq()
+        + ":"
+        + task.checkpoint().rev();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.kodama.feature.notifications.store.PendingNotificationStore;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.jobs.Backlog;
@@ -85,7 +86,9 @@ public record MissedMessageMailer(
   private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
 
   private static final Job DELIVERY =
-      Job.of("missed-message-email", Duration.ofSeconds(30)).formerly("missed-message-mailer");
+      Job.of("missed-message-email", Duration.ofSeconds(30))
+          .formerly("missed-message-mailer")
+          .skipping(TextKey.SKIPPED_NOTIFICATION);
 
   /**
    * Pauses delivery until the next scan, so that an SMTP outage does not cost one timeout per user.
@@ -143,7 +146,7 @@ public record MissedMessageMailer(
 
     @Override
     public String key(RecipientLease lease) {
-      return lease.user().toString();
+      return "user " + lease.user();
     }
 
     @Override

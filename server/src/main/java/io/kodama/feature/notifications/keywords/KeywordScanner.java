@@ -11,8 +11,9 @@ import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.MessageConsumer.Backlog;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.ReadBudget;
-import io.kodama.platform.jobs.AttemptCounter;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -37,7 +38,8 @@ public final class KeywordScanner {
 
   private static final Job ACTIVATION = Job.of("keyword-activation", Duration.ofMillis(200));
   private static final Job MATCHING =
-      Job.of("keyword-matching", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED);
+      Job.of("keyword-matching", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
+          .skipping(TextKey.SKIPPED_KEYWORDS);
 
   private static final int ROOM_BATCH_SIZE = 200;
 
@@ -67,10 +69,11 @@ public final class KeywordScanner {
   public List<ScheduledJob> start(JobRunner jobs) {
     ChangeSignal work =
         database.commitMonitor().changes(RoomChangeFeed.ROOMS).filter(() -> isActive);
+    ItemGuard guard = jobs.guard(MATCHING, database);
     return List.of(
         jobs.onChange(
             ACTIVATION, database.commitMonitor().changes("keywords"), () -> activate(work)),
-        jobs.poll(MATCHING, work, () -> isActive && scan()));
+        jobs.poll(MATCHING, work, () -> isActive && scan(guard)));
   }
 
   private void activate(ChangeSignal work) {
@@ -81,7 +84,7 @@ public final class KeywordScanner {
   }
 
   /** Returns whether another run is needed. */
-  private boolean scan() {
+  private boolean scan(ItemGuard guard) {
     List<Backlog> backlogs = consumer.listBacklogs();
     if (!backlogs.isEmpty()) {
       matcher
@@ -93,12 +96,11 @@ public final class KeywordScanner {
       Instant now = clock.instant();
       Set<RoomId> leased = consumer.acquire(rooms, now, now.plus(LEASE));
       // A room that keeps failing is skipped, because its push notifications wait.
-      new AttemptCounter(database, MATCHING)
-          .run(
-              rooms.stream().filter(room -> leased.contains(room.roomId())).toList(),
-              room -> room.roomId().toString(),
-              this::process,
-              skipped -> consumer.advance(targets(skipped, MAX_PER_ROOM)));
+      guard.run(
+          rooms.stream().filter(room -> leased.contains(room.roomId())).toList(),
+          room -> "room " + room.roomId(),
+          this::process,
+          skipped -> consumer.advance(targets(skipped, MAX_PER_ROOM)));
     }
     return !consumer.isIdle();
   }

@@ -2,6 +2,7 @@ package io.kodama.feature.notifications.push;
 
 import io.kodama.feature.notifications.store.PendingNotificationStore.Lease;
 import io.kodama.model.PushKind;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.List;
  */
 public interface NotificationQueue extends AutoCloseable {
 
-  Job SENDER = Job.of("push-sender", Duration.ZERO);
+  Job SENDER = Job.of("push-sender", Duration.ZERO).skipping(TextKey.SKIPPED_NOTIFICATION);
 
   /** The maximum number of notifications that are queued and sent together. */
   int BATCH_SIZE = 100;

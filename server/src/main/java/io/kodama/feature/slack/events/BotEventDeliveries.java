@@ -90,7 +90,8 @@ final class BotEventDeliveries implements WorkQueue<Lease> {
 
   @Override
   public String key(Lease lease) {
-    return lease.subscriptionId() + ":" + lease.queuedSeq();
+    return "subscription %s of bot %s at %s"
+        .formatted(lease.subscriptionId(), lease.receiver().bot(), lease.queuedSeq());
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.kodama.feature.slack.socket.BotSockets;
 import io.kodama.feature.slack.socket.SocketModeEndpoint;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.config.ServerRole;
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /** Assembles and schedules the delivery to Slack bots on one API node. */
 public final class SlackEvents {
 
-  private static final Job DELIVERY = Job.of("slack-events", Duration.ofMillis(100));
+  private static final Job DELIVERY =
+      Job.of("slack-events", Duration.ofMillis(100)).skipping(TextKey.SKIPPED_SLACK_EVENT);
   private static final Job RELAY = Job.of("slack-relay", Duration.ofMillis(100));
   private static final Job REVOCATION =
       Job.of("slack-socket-revocation", Duration.ofSeconds(1)).formerly("slack-bots");

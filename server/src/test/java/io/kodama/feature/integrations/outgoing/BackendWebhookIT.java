@@ -173,9 +173,13 @@ class BackendWebhookIT {
   @Test
   void shouldRetryABatchWhoseRunsKeptCrashing() {
     send(room, "one");
-    execute(
-        "INSERT INTO job_attempts (job, item, attempts) VALUES ('%s', '%s:0:0', 3)"
-            .formatted(OutgoingWebhookDispatcher.JOB.name(), room));
+    dispatcher
+        .claim(now, now.plusSeconds(1), 1)
+        .forEach(
+            task -> {
+              dispatcher.setAside(task);
+              dispatcher.release(task);
+            });
     assertThat(deliverTexts()).isEmpty();
     assertThat(webhooks.backendDelay().error()).isEqualTo("An internal error occurred.");
 
@@ -206,7 +210,8 @@ class BackendWebhookIT {
     execute(
         """
         WITH gone AS (DELETE FROM messages WHERE room_id = %1$s)
-        UPDATE rooms SET expired_seq = 1 WHERE room_id = %1$s"""
+        UPDATE rooms SET expired_seq = 1 WHERE room_id = %1$s\
+        """
             .formatted(room));
 
     now = now.plus(Duration.ofMinutes(1));
