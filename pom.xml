@@ -206,6 +206,12 @@
         <artifactId>commons-io</artifactId>
         <version>2.22.0</version>
       </dependency>
+      <!-- POI logs through this API, and needs a newer one than Vert.x selects. -->
+      <dependency>
+        <groupId>org.apache.logging.log4j</groupId>
+        <artifactId>log4j-api</artifactId>
+        <version>2.26.1</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
