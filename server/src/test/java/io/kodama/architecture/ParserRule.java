@@ -27,7 +27,8 @@ final class ParserRule {
                   // These only write.
                   + " NotificationJson WebhookEvent JsonLinesWriter ServerFrames"
                   // These read only what the server wrote.
-                  + " RedisProcessSampleRegistry StringRowsJson DraftJson AttachmentColumns ReactionsJson"),
+                  + " RedisProcessSampleRegistry StringRowsJson DraftJson AttachmentColumns"
+                  + " ReactionsJson"),
           new Restriction("com.webauthn4j.*ObjectConverter.<init>", "PasskeyParsers"),
           // Their input has passed Json.isTooComplex.
           new Restriction(
@@ -42,8 +43,10 @@ final class ParserRule {
               "org.apache.commons.csv.CSV(Parser|Format).parse", "CsvTable UserMappingFile"),
           // HtmlText runs only in the worker process, and PageTags limits the nodes.
           new Restriction("org.jsoup.parser.StreamParser.parse\\w*", "HtmlText PageTags"),
-          // This runs only in the worker process, and limits its input.
-          new Restriction("javax.xml.stream.XMLInputFactory.create\\w+", "XmlArchive"),
+          // These run only in the worker process. The server's class path lacks most of them.
+          new Restriction(
+              "(javax.xml.stream|org.xml.sax|org.apache.poi|org.apache.tika.parser.(mail|microsoft|odf))\\..*",
+              "TikaText XhtmlText XlsText CellFormats OfficeArchive OfficeXmlFilter"),
           // These build trees of any size.
           new Restriction(
               "(org.jsoup(?!.parser.StreamParser).*\\.(parse(?!r)|clean|connect)|io.vertx.core.(json.|buffer.Buffer.toJson)|javax.xml.parsers.DocumentBuilder).*",

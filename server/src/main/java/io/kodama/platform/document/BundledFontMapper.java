@@ -14,31 +14,21 @@ import org.apache.pdfbox.pdmodel.font.FontMappers;
 import org.apache.pdfbox.pdmodel.font.FontMapping;
 import org.apache.pdfbox.pdmodel.font.PDCIDSystemInfo;
 import org.apache.pdfbox.pdmodel.font.PDFontDescriptor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Substitutes the font that PDFBox ships for every font that a PDF does not embed. Text extraction
  * needs no glyphs, and the default mapper takes seconds to index the machine's fonts.
  */
-final class BundledFontMapper implements FontMapper {
+record BundledFontMapper(TrueTypeFont font) implements FontMapper {
 
   private static final String FONT = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
 
-  private @Nullable TrueTypeFont font;
-
   static void install() {
-    FontMappers.set(new BundledFontMapper());
-  }
-
-  private TrueTypeFont font() {
-    if (font == null) {
-      try (InputStream in = Objects.requireNonNull(FontMapper.class.getResourceAsStream(FONT))) {
-        font = new TTFParser().parse(new RandomAccessReadBuffer(in));
-      } catch (IOException e) {
-        throw new UncheckedIOException("failed to read the font of PDFBox", e);
-      }
+    try (InputStream in = Objects.requireNonNull(FontMapper.class.getResourceAsStream(FONT))) {
+      FontMappers.set(new BundledFontMapper(new TTFParser().parse(new RandomAccessReadBuffer(in))));
+    } catch (IOException e) {
+      throw new UncheckedIOException("failed to read the font of PDFBox", e);
     }
-    return font;
   }
 
   @Override

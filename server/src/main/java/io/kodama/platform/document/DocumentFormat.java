@@ -9,19 +9,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
 /** The formats whose text can be extracted. */
 public enum DocumentFormat {
   PDF,
-  /** A ZIP archive, which has text if it is an Office Open XML or OpenDocument file. */
+  /** RTF, or a ZIP or OLE container, which has text if it is an Office or OpenDocument file. */
   OFFICE,
+  EMAIL,
   HTML,
   TEXT;
 
   /** The number of leading bytes that {@link #detect} needs. */
   public static final int HEAD_BYTES = 1024;
 
-  /** A larger PDF or ZIP file is skipped, because its index is at its end. */
+  /** A larger file is skipped if its parser needs all of it. */
   private static final long MAX_FILE_BYTES = 256L << 20;
 
   /** The rest of an HTML or text file is ignored. */
@@ -29,9 +32,9 @@ public enum DocumentFormat {
 
   private static final Set<String> HTML_TYPES = Set.of("text/html", "application/xhtml+xml");
 
-  /** These count as text, but consist mostly of commands. */
-  private static final Set<String> PRINTER_TYPES =
-      Set.of("application/rtf", "application/postscript");
+  private static final Pattern OFFICE_SIGNATURE =
+      Pattern.compile("PK\3\4|\320\317\21\340|\\{\\\\rtf");
+  private static final Pattern ANSI_ESCAPE = Pattern.compile("\\e(?:\\[[0-?]*+|\\()[@-~]");
 
   /**
    * Selects the parser of a file. Only compares signatures, so the server may call it.
@@ -40,21 +43,27 @@ public enum DocumentFormat {
    */
   public static Optional<DocumentFormat> detect(byte[] head, String type, String name, long size) {
     String start = new String(head, ISO_8859_1);
-    boolean isZip = start.startsWith("PK\3\4");
-    if (isZip || start.startsWith("%PDF-") || type.equals("application/pdf")) {
-      return size > MAX_FILE_BYTES ? Optional.empty() : Optional.of(isZip ? OFFICE : PDF);
+    boolean isOffice = OFFICE_SIGNATURE.matcher(start).lookingAt();
+    if (isOffice || start.startsWith("%PDF-") || type.equals("application/pdf")) {
+      return size > MAX_FILE_BYTES ? Optional.empty() : Optional.of(isOffice ? OFFICE : PDF);
+    }
+    String byName = ContentType.ofExtension(name);
+    // Notes that start with "From:" or "Date:" also have the type of an email.
+    if ((ContentType.isText(byName) ? byName : type).matches("message/rfc822|multipart/related")) {
+      return Optional.of(EMAIL);
     }
     boolean isGeneric = type.equals("application/octet-stream") || type.equals("text/plain");
-    if (HTML_TYPES.contains(isGeneric ? ContentType.ofExtension(name) : type)) {
+    if (HTML_TYPES.contains(isGeneric ? byName : type)) {
       return Optional.of(HTML);
     }
-    boolean isText = isGeneric || (ContentType.isText(type) && !PRINTER_TYPES.contains(type));
+    boolean isText =
+        isGeneric || (ContentType.isText(type) && !type.equals("application/postscript"));
     return isText && size > 0 ? Optional.of(TEXT) : Optional.empty();
   }
 
   /** Returns how many leading bytes of a file the parser may read. */
   public long bytesToRead(long size) {
-    return this == HTML || this == TEXT ? Math.min(size, MAX_TEXT_BYTES) : size;
+    return Math.min(size, this == HTML || this == TEXT ? MAX_TEXT_BYTES : MAX_FILE_BYTES);
   }
 
   /**
@@ -67,42 +76,42 @@ public enum DocumentFormat {
   /**
    * Parses a file. A damaged, encrypted or oversized file yields the text up to the problem. A
    * malicious file can exhaust time and memory, so the server must not call this.
+   *
+   * @param sink receives the arguments of {@link DocumentText#add} as soon as a passage is complete
+   * @return whether the parser reached the end of the file or the text limit
    */
-  public void extract(Path file, PassageSink sink) {
+  public boolean extract(Path file, BiConsumer<Integer, String> sink) {
     PassageWriter out = new PassageWriter(sink);
     try {
-      switch (this) {
-        case PDF -> PdfText.extract(file, out);
-        case OFFICE -> extractArchive(file, out);
-        case HTML ->
-            HtmlText.extract(unlessBinary(DetectedText.ofHtml(readStart(file), "text/html")), out);
-        case TEXT -> out.append(unlessBinary(DetectedText.ofPlainText(readStart(file))));
-      }
-    } catch (IOException | RuntimeException | StackOverflowError e) {
-      // The file is unreadable from here on, or the writer is full.
+      write(file, "", out);
+      return true;
+    } catch (IOException | RuntimeException | StackOverflowError | AssertionError e) {
+      return out.isFull();
+    } finally {
+      out.finish();
     }
-    out.finish();
   }
 
-  private static void extractArchive(Path file, PassageWriter out) throws IOException {
-    try (XmlArchive archive = new XmlArchive(file)) {
-      if (archive.contains(OpenDocumentText.CONTENT)) {
-        OpenDocumentText.extract(archive, out);
-      } else {
-        new OfficeOpenXmlText(archive, out).extract();
-      }
+  /** The charset is empty, or the one that an email declares for a part. */
+  void write(Path file, String charset, PassageWriter out) throws IOException {
+    switch (this) {
+      case PDF -> PdfText.extract(file, out);
+      case OFFICE, EMAIL -> TikaText.extract(file, out);
+      case HTML -> HtmlText.extract(decode(file, charset), out);
+      case TEXT -> ANSI_ESCAPE.splitAsStream(decode(file, charset)).forEach(out::append);
     }
   }
 
   /** Returns an empty string for binary data, which has many control characters. */
-  private static String unlessBinary(String text) {
+  private String decode(Path file, String charset) throws IOException {
+    String text;
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
+      boolean isPlain = this == TEXT && charset.isEmpty();
+      String type = "text/html; charset=" + charset;
+      text = isPlain ? DetectedText.ofPlainText(bytes) : DetectedText.ofHtml(bytes, type);
+    }
     long controls = text.chars().filter(c -> c < ' ' && "\t\n\f\r\033".indexOf(c) < 0).count();
     return controls > 2 + text.length() / 32 ? "" : text;
-  }
-
-  private static byte[] readStart(Path file) throws IOException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return in.readNBytes(MAX_TEXT_BYTES);
-    }
   }
 }

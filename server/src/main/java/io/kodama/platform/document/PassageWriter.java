@@ -4,8 +4,13 @@ import static io.kodama.platform.document.DocumentText.MAX_CHARS;
 import static io.kodama.platform.document.DocumentText.MAX_PASSAGES;
 import static io.kodama.platform.document.DocumentText.MAX_PASSAGE_CHARS;
 
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits text into passages within the limits of {@link DocumentText}. A run of white space and
@@ -13,76 +18,104 @@ import java.util.function.IntPredicate;
  */
 final class PassageWriter {
 
-  /** The usual range of a passage's length. */
+  /** Ends a line that the layout has wrapped, possibly inside a word. */
+  static final String WRAP = "\u2028";
+
+  /** Includes white space, of which a small file can expand to any amount. */
+  private static final int MAX_INPUT_CHARS = 16 << 20;
+
   private static final int MIN_CHARS = 300;
 
-  private static final int TARGET_CHARS = 700;
+  /** Where a passage ends, best first: after a line, a sentence, a word or punctuation. */
+  private static final Pattern BREAK =
+      Pattern.compile(
+          "(?s).{300,700}(?<!-)(?=\n)"
+              + "|.{299,699}([。！？]|[.!?؟](?=\\s))"
+              + "|.{300,700}(?= )"
+              + "|.+(?=\\s|(?<=[。！？、，；,;:/|)\\]}>]))");
 
   /** Stops a parser when the text limit is reached. */
-  static final class FullException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
+  static final class FullException extends RuntimeException {}
 
   /** What separates the next character from the previous one. A later constant takes precedence. */
   private enum Gap {
     NONE,
     SPACE,
+    WIDE,
     WRAP,
     LINE
   }
 
-  private final PassageSink sink;
+  private final BiConsumer<Integer, String> sink;
   private final StringBuilder buffer = new StringBuilder();
+  private final StringBuilder annotations = new StringBuilder();
+  private final Set<String> pageAnnotations = new HashSet<>();
+  private boolean isInAnnotation;
+  private int inputLeft = MAX_INPUT_CHARS;
   private Gap gap = Gap.NONE;
-  private char highSurrogate;
+  private int last;
   private int page;
   private int passagesLeft = MAX_PASSAGES;
   private int charsLeft = MAX_CHARS;
 
-  PassageWriter(PassageSink sink) {
+  PassageWriter(BiConsumer<Integer, String> sink) {
     this.sink = sink;
   }
 
-  /** Continues the current word. A surrogate pair may span two calls. */
-  void append(CharSequence text) {
-    for (int i = 0; i < text.length(); i++) {
-      append(text.charAt(i));
-    }
+  /** Marks a reading or another spelling, which moves to a later line to keep phrases intact. */
+  static String annotation(String text) {
+    return '\uFFFA' + text + '\uFFFB';
   }
 
-  void append(char c) {
-    char high = highSurrogate;
-    highSurrogate = Character.isHighSurrogate(c) ? c : 0;
-    if (Character.isSurrogate(c)) {
-      if (Character.isSurrogatePair(high, c)) {
-        add(Character.toCodePoint(high, c));
-      }
-    } else if (c == '\n' || c == '\r' || c == '\f' || c == '\u2028' || c == '\u2029') {
+  void appendLine(@Nullable String text) {
+    append(text == null ? "" : "\n" + text + "\n");
+  }
+
+  /** Continues the current word. */
+  void append(CharSequence text) {
+    text.codePoints().filter(c -> Character.getType(c) != Character.SURROGATE).forEach(this::write);
+  }
+
+  private void write(int c) {
+    if (inputLeft-- < 0 || isFull()) {
+      throw new FullException();
+    }
+    if (c == '\n' || c == '\r' || c == '\f' || c == '\u2029') {
       endLine();
+    } else if (c == '\uFFFA' || c == '\uFFFB') {
+      isInAnnotation = c == '\uFFFA';
+    } else if (isInAnnotation) {
+      annotations.appendCodePoint(c);
+    } else if (c == '\u2028') {
+      widen(Gap.WRAP);
+    } else if ((c == '\u00A0' || c == '\u202F') && gap == Gap.NONE && Character.isDigit(last)) {
+      add('\u00A0'); // may separate thousands
     } else if (Character.isISOControl(c) || Character.isSpaceChar(c) || c == '\uFFFD') {
-      endWord();
-    } else if (c != '\u00AD' && c != '\uFEFF') { // a soft hyphen and a byte order mark
+      widen(gap == Gap.NONE ? Gap.SPACE : Gap.WIDE);
+    } else if (c != '\u00AD' && c != '\u200B' && c != '\uFEFF') { // these are invisible
       add(c);
     }
   }
 
-  void endWord() {
-    widen(Gap.SPACE);
-  }
-
-  void endLine() {
+  private void endLine() {
+    isInAnnotation = false;
     widen(Gap.LINE);
+    if (annotations.length() > MIN_CHARS) {
+      writeAnnotations();
+    }
   }
 
-  /** Ends a line that the layout has wrapped, possibly inside a word. */
-  void wrapLine() {
-    widen(Gap.WRAP);
+  private void writeAnnotations() {
+    List<String> lines = annotations.toString().lines().filter(pageAnnotations::add).toList();
+    annotations.setLength(0);
+    lines.forEach(this::appendLine);
   }
 
   private void widen(Gap wider) {
-    if (wider.compareTo(gap) > 0) {
-      gap = wider;
+    if (!annotations.isEmpty() && annotations.charAt(annotations.length() - 1) != '\n') {
+      annotations.append('\n');
     }
+    gap = wider.compareTo(gap) > 0 ? wider : gap;
   }
 
   /** Does nothing if there was text before the first page. */
@@ -90,29 +123,33 @@ final class PassageWriter {
     endLine();
     if (number > page && (page > 0 || (buffer.isEmpty() && charsLeft == MAX_CHARS))) {
       finish();
+      pageAnnotations.clear();
       page = number;
     }
   }
 
   /** Sends the remaining text. */
   void finish() {
-    while (!buffer.isEmpty() && !isFull()) {
+    try {
+      writeAnnotations();
+    } catch (FullException e) {
+      // The text takes priority.
+    }
+    while (!buffer.isEmpty() && passagesLeft > 0) {
       sendPassage();
     }
   }
 
-  private boolean isFull() {
-    return passagesLeft == 0;
+  boolean isFull() {
+    return passagesLeft == 0 || inputLeft < 0;
   }
 
   private void add(int c) {
-    if (isFull()) {
-      throw new FullException();
-    }
     if (gap != Gap.NONE && !buffer.isEmpty()) {
       closeGap(c);
     }
     gap = Gap.NONE;
+    last = c;
     buffer.appendCodePoint(c);
     if (buffer.length() > MAX_PASSAGE_CHARS) {
       sendPassage();
@@ -120,16 +157,11 @@ final class PassageWriter {
   }
 
   private void closeGap(int next) {
-    int end = buffer.length();
-    int last = buffer.codePointBefore(end);
-    if (gap != Gap.WRAP) {
-      buffer.append(gap == Gap.LINE ? '\n' : ' ');
-    } else if (last == '-'
-        && end > 1
-        && Character.isLowerCase(buffer.charAt(end - 2))
-        && Character.isLowerCase(next)) {
-      buffer.setLength(end - 1); // hyphenation
-    } else if (!isWrittenWithoutSpaces(last) || !isWrittenWithoutSpaces(next)) {
+    if (gap == Gap.LINE || (gap == Gap.WRAP && last == '-')) {
+      buffer.append('\n');
+    } else if (gap == Gap.WIDE && last >= 'A' && buffer.lastIndexOf(" ") == buffer.length() - 2) {
+      buffer.append("  "); // ends a word of spaced letters
+    } else if (gap != Gap.WRAP || !isWrittenWithoutSpaces(last) || !isWrittenWithoutSpaces(next)) {
       buffer.append(' ');
     }
   }
@@ -142,48 +174,21 @@ final class PassageWriter {
   private void sendPassage() {
     int limit = Math.min(MAX_PASSAGE_CHARS, charsLeft);
     boolean isLast = buffer.length() > charsLeft;
-    int end = buffer.length() <= limit ? buffer.length() : findBreak(limit);
+    int end = buffer.length();
+    if (end > limit) {
+      end = Character.isLowSurrogate(buffer.charAt(limit)) ? limit - 1 : limit;
+      Matcher best = BREAK.matcher(buffer).region(0, end).useTransparentBounds(true);
+      end = best.lookingAt() ? best.end() : end;
+    }
     String passage = buffer.substring(0, end).strip();
     buffer.delete(0, end);
     if (!passage.isEmpty()) {
       charsLeft -= passage.length();
       passagesLeft--;
-      sink.add(page, passage);
+      sink.accept(page, passage);
     }
     if (isLast || charsLeft < MIN_CHARS) {
       passagesLeft = 0;
     }
-  }
-
-  /** Returns the length of the next passage. The buffer is longer than the limit. */
-  private int findBreak(int limit) {
-    IntPredicate line = i -> buffer.charAt(i) == '\n';
-    IntPredicate space = line.or(i -> buffer.charAt(i) == ' ');
-    IntPredicate sentence = i -> follows(i, "。！？") || (space.test(i) && follows(i, ".!?؟"));
-    IntPredicate punctuation = i -> follows(i, "。！？、，；,;:/|)]}>");
-    for (IntPredicate kind : List.of(line, sentence, space)) {
-      int end = findLast(kind, MIN_CHARS, Math.min(limit, TARGET_CHARS));
-      if (end > 0) {
-        return end;
-      }
-    }
-    int end = findLast(space.or(punctuation), 1, limit);
-    if (end > 0) {
-      return end;
-    }
-    return Character.isLowSurrogate(buffer.charAt(limit)) ? limit - 1 : limit;
-  }
-
-  private boolean follows(int index, String characters) {
-    return characters.indexOf(buffer.charAt(index - 1)) >= 0;
-  }
-
-  private static int findLast(IntPredicate isBreak, int min, int max) {
-    for (int i = max; i >= min; i--) {
-      if (isBreak.test(i)) {
-        return i;
-      }
-    }
-    return 0;
   }
 }

@@ -3,7 +3,7 @@ package io.kodama.platform.document;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
-import java.util.Iterator;
+import java.util.List;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSBase;
@@ -13,7 +13,12 @@ import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.cos.COSString;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageTree;
+import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.text.TextPosition;
+import org.apache.pdfbox.util.Matrix;
+import org.apache.pdfbox.util.Vector;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the text, form values and comments of each page of a PDF. */
@@ -23,42 +28,33 @@ final class PdfText extends PDFTextStripper {
   private static final int MAX_FIELD_DEPTH = 16;
 
   private final PassageWriter out;
-  private final Iterator<PDPage> pages;
-  private int pageNumber;
 
-  private PdfText(Iterator<PDPage> pages, PassageWriter out) {
-    this.pages = pages;
+  private PdfText(PassageWriter out) {
     this.out = out;
+    setShouldSeparateByBeads(false);
   }
 
   /** Throws if the file needs a password to be opened. */
   static void extract(Path file, PassageWriter out) throws IOException {
     try (PDDocument pdf = Loader.loadPDF(file.toFile())) {
-      PdfText text = new PdfText(pdf.getPages().iterator(), out);
-      text.writeText(pdf, Writer.nullWriter());
-      text.advanceTo(Integer.MAX_VALUE);
+      new PdfText(out).writeText(pdf, Writer.nullWriter());
     }
   }
 
   @Override
-  public void processPage(PDPage page) {
-    advanceTo(getCurrentPageNo() - 1);
-    out.startPage(getCurrentPageNo());
-    try {
-      super.processPage(page);
-    } catch (PassageWriter.FullException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      // The other pages may be intact.
-    }
-    advanceTo(getCurrentPageNo());
-  }
-
-  /** Writes the annotations up to a page. PDFBox skips pages that have nothing else. */
-  private void advanceTo(int lastPage) {
-    while (pageNumber < lastPage && pages.hasNext()) {
-      out.startPage(++pageNumber);
-      COSArray annotations = pages.next().getCOSObject().getCOSArray(COSName.ANNOTS);
+  protected void processPages(PDPageTree pages) {
+    int number = 0;
+    for (PDPage page : pages) {
+      out.startPage(++number);
+      try {
+        page.setRotation(0);
+        processPage(page);
+      } catch (PassageWriter.FullException e) {
+        throw e;
+      } catch (IOException | RuntimeException e) {
+        // The other pages may be intact.
+      }
+      COSArray annotations = page.getCOSObject().getCOSArray(COSName.ANNOTS);
       for (int i = 0; annotations != null && i < annotations.size(); i++) {
         if (annotations.getObject(i) instanceof COSDictionary annotation) {
           writeValue(annotation.getDictionaryObject(COSName.CONTENTS));
@@ -80,11 +76,10 @@ final class PdfText extends PDFTextStripper {
   }
 
   private void writeValue(@Nullable COSBase value) {
-    out.endLine();
     if (value instanceof COSString string) {
-      out.append(string.getString());
+      out.appendLine(string.getString());
     } else if (value instanceof COSStream stream) {
-      out.append(stream.toTextString());
+      out.appendLine(stream.toTextString());
     } else if (value instanceof COSArray choices) {
       for (COSBase choice : choices) {
         writeValue(choice instanceof COSString ? choice : null);
@@ -92,18 +87,37 @@ final class PdfText extends PDFTextStripper {
     }
   }
 
+  /** Turns each glyph upright. Sorting by position would scramble vertical Japanese. */
   @Override
-  protected void writeString(String text) {
-    out.append(text);
+  protected void showGlyph(Matrix glyph, PDFont font, int code, Vector advance) throws IOException {
+    double angle = Math.atan2(glyph.getShearY(), glyph.getScaleX());
+    Matrix turn = Matrix.getRotateInstance(Math.abs(angle) < 0.05 ? 0 : -angle, 0, 0);
+    Matrix original = getGraphicsState().getCurrentTransformationMatrix();
+    getGraphicsState().setCurrentTransformationMatrix(original.multiply(turn));
+    super.showGlyph(glyph.multiply(turn), font, code, advance);
+    getGraphicsState().setCurrentTransformationMatrix(original);
+  }
+
+  /** Separates superscripts, such as footnote marks. The joined form is for m² and 1st. */
+  @Override
+  protected void writeString(String text, List<TextPosition> glyphs) {
+    StringBuilder marked = new StringBuilder(text);
+    for (int i = glyphs.size() - 1; i > 0 && glyphs.size() == text.length(); i--) {
+      TextPosition glyph = glyphs.get(i);
+      if (Math.abs(glyph.getY() - glyphs.get(i - 1).getY()) > 0.15 * Math.abs(glyph.getYScale())) {
+        marked.insert(i, ' ');
+      }
+    }
+    out.append(marked.length() == text.length() ? text : marked + PassageWriter.annotation(text));
   }
 
   @Override
   protected void writeWordSeparator() {
-    out.endWord();
+    out.append(" ");
   }
 
   @Override
   protected void writeLineSeparator() {
-    out.wrapLine();
+    out.append(PassageWriter.WRAP);
   }
 }

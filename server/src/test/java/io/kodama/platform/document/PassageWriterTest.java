@@ -48,6 +48,15 @@ class PassageWriterTest {
   }
 
   @Test
+  void shouldKeepTheGapsThatSearchInterprets() {
+    String wrapped = "word ".repeat(70) + "cross-\u2028border " + "word ".repeat(200);
+
+    assertThat(split("T O P   S E C R E T, 請　求　書")).containsExactly("T O P  S E C R E T, 請 求 書");
+    assertThat(split("1\u202F234\u00A0567 a\u00A0b")).containsExactly("1\u00A0234\u00A0567 a b");
+    assertThat(split(wrapped).getFirst()).contains("cross-\nborder");
+  }
+
+  @Test
   void shouldStopAfterTheLastPassage() {
     DocumentText text = new DocumentText();
     PassageWriter out = new PassageWriter(text::add);

@@ -1,13 +1,13 @@
 package io.kodama.platform.document;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pdfbox.pdfwriter.compress.CompressParameters;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
@@ -57,60 +57,29 @@ public final class TestDocuments {
 
   /** Returns a DOCX file with one paragraph, which is not escaped. */
   public static byte[] docx(String text) throws IOException {
-    return zip(
-        "_rels/.rels",
-        relationships("officeDocument", "word/document.xml"),
-        "word/document.xml",
-        xml("w:document", "<w:p><w:r><w:t>" + text + "</w:t></w:r></w:p>"));
+    return TestOfficeFiles.docx("<w:p><w:r><w:t>" + text + "</w:t></w:r></w:p>").build();
   }
 
-  /** Returns an archive of alternating names and contents. */
-  static byte[] zip(String... entries) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
-      for (int i = 0; i < entries.length; i += 2) {
-        ZipEntry entry = new ZipEntry(entries[i]);
-        entry.setTime(0);
-        zip.putNextEntry(entry);
-        zip.write(entries[i + 1].getBytes(UTF_8));
-      }
-    }
-    return bytes.toByteArray();
-  }
-
-  /** Wraps content in a root element that declares the usual prefixes. */
-  static String xml(String root, String content) {
-    StringBuilder xml = new StringBuilder("<" + root);
-    for (String prefix : "w a p r mc office text table draw style dc".split(" ", -1)) {
-      xml.append(" xmlns:%1$s='urn:%1$s'".formatted(prefix));
-    }
-    return xml + ">" + content + "</" + root + ">";
-  }
-
-  /** Returns relationships from alternating types and targets. Their IDs are r1, r2 and so on. */
-  static String relationships(String... parts) {
-    StringBuilder xml = new StringBuilder();
-    for (int i = 0; i < parts.length; i += 2) {
-      xml.append(
-          "<Relationship Id='r%s' Type='urn:relationships/%s' Target='%s'/>"
-              .formatted(i / 2 + 1, parts[i], parts[i + 1]));
-    }
-    return xml("Relationships", xml.toString());
+  /** Returns the passages of a file, separated by bars, with a slash for each line feed. */
+  static String text(Path folder, DocumentFormat format, byte[] content) throws IOException {
+    return String.join("|", extract(folder, format, content).passages()).replace('\n', '/');
   }
 
   /** Parses a file in this process, and fails if the server would reject a passage. */
   static DocumentText extract(Path folder, DocumentFormat format, byte[] content)
       throws IOException {
     DocumentText text = new DocumentText();
+    List<IllegalArgumentException> rejections = new ArrayList<>();
     format.extract(
         Files.write(folder.resolve("document"), content),
         (page, passage) -> {
           try {
             text.add(page, passage);
           } catch (IllegalArgumentException e) {
-            throw new AssertionError(e);
+            rejections.add(e);
           }
         });
+    assertThat(rejections).isEmpty();
     return text;
   }
 }

@@ -1,0 +1,169 @@
+package io.kodama.platform.document;
+
+import static io.kodama.platform.document.TestOfficeFiles.xlsx;
+import static io.kodama.platform.document.TestOfficeFiles.xml;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.apache.poi.hssf.usermodel.HSSFCell;
+import org.apache.poi.hssf.usermodel.HSSFCellStyle;
+import org.apache.poi.hssf.usermodel.HSSFSheet;
+import org.apache.poi.hssf.usermodel.HSSFWorkbook;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reads XLSX and XLS workbooks. */
+class CellFormatsTest {
+
+  private static final String WORKBOOK = "xl/workbook.xml";
+
+  @TempDir private Path folder;
+
+  private String text(byte[] file) throws IOException {
+    return TestDocuments.text(folder, DocumentFormat.OFFICE, file);
+  }
+
+  private String text(HSSFWorkbook workbook) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    workbook.write(bytes);
+    return text(bytes.toByteArray());
+  }
+
+  private static String toStrict(String xml) {
+    return xml.replaceAll(
+        "schemas.openxmlformats.org/(officeDocument|\\w+ml)/2006/", "purl.oclc.org/ooxml/$1/");
+  }
+
+  /** The format is a code, or the number of a built-in format. */
+  private static TestOfficeFiles withCell(String properties, String format, String cell) {
+    String id = format.matches("[1-9]\\d") ? format : "164";
+    String styles =
+        """
+        <numFmts><numFmt numFmtId='164' formatCode='%s'/></numFmts>
+        <cellStyleXfs><xf numFmtId='9'/></cellStyleXfs><cellXfs><xf numFmtId='0'/><xf numFmtId='%s'/></cellXfs>
+        <dxfs><dxf><numFmt numFmtId='164' formatCode='0.000'/></dxf></dxfs>
+        """
+            .formatted(format, id);
+    return xlsx(properties, "<sheetData><row>" + cell + "</row></sheetData>")
+        .add(
+            WORKBOOK, "styles", "xl/styles.xml", "spreadsheetml.styles", xml("styleSheet", styles));
+  }
+
+  private static TestOfficeFiles withStrings(String sheet, String strings) {
+    return xlsx("", sheet)
+        .add(
+            WORKBOOK,
+            "sharedStrings",
+            "xl/s.xml",
+            "spreadsheetml.sharedStrings",
+            xml("sst", strings));
+  }
+
+  static TestOfficeFiles budget() {
+    String sheet =
+        """
+        <sheetData><row><c r='A1' t='s'><v>1</v></c><c r='B1' t='s'><v>0</v></c></row>
+        <row><c r='A2'><f>SUM(A1)</f><v>4200</v></c><c r='B2'><v>1.1000000000000001</v></c></row>
+        <row><c r='A3' t='inlineStr'><is><t>in_x000D_line</t></is></c></row></sheetData>
+        <headerFooter><oddHeader>&amp;C&amp;"Arial,Bold"&amp;12Draft</oddHeader></headerFooter>
+        """;
+    String strings =
+        "<si><t>経費</t><rPh><t>ケイヒ</t></rPh></si><si><r><t>To</t></r><r><t>tal</t></r></si>";
+    String comments =
+        "<authors><author>Ann</author></authors><commentList><comment ref='A3'"
+            + " authorId='0'><text><t>check</t></text></comment></commentList>";
+    String shape = "<a:txBody><a:p><a:t>shape</a:t></a:p></a:txBody>";
+    return withStrings(sheet, strings)
+        .add(
+            "xl/1.xml", "comments", "xl/c.xml", "spreadsheetml.comments", xml("comments", comments))
+        .add("xl/1.xml", "drawing", "xl/d.xml", "drawing", xml("a:wsDr", shape));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          yyyy-mm-dd                    | 46129             | 2026-04-17
+          yyyy"年"m"月"d"日"            | 46203             | 2026年6月30日
+          [$-411]ggge"年"m"月"d"日";@   | 46203             | 令和8年6月30日
+          m/d\\(aaa\\)                  | 46203             | 6/30(火)
+          [$-409]d\\-mmm\\-yy;@         | 46203             | 30-Jun-26
+          [$-407]d\\.\\ mmmm\\ yyyy     | 46203             | 30. Juni 2026
+          31                            | 46203             | 2026年6月30日
+          57                            | 46203             | R8.6.30
+          14                            | 46129             | 4/17/2026/2026/4/17 17/04/2026 2026-04-17 2026年4月17日
+          hh:mm                         | 0.614583333333333 | 14:45
+          h"時"mm"分"                   | 0.614583333333333 | 14時45分
+          h:mm:ss AM/PM                 | 0.614583333333333 | 2:45:00 PM
+          [h]:mm                        | 1.5               | 36:00
+          0.0%                          | 0.375             | 37.5%
+          '#,##0'                       | 1234567           | 1,234,567
+          '#,##0"円"'                   | 1234567           | 1,234,567円
+          "INV-"000000                  | 4711              | INV-004711
+          General                       | 4901234567894     | 4901234567894
+          """)
+  void shouldWriteANumberAsDisplayed(String format, String value, String displayed)
+      throws IOException {
+    TestOfficeFiles file = withCell("", format, "<c s='1'><v>" + value + "</v></c>");
+    try (HSSFWorkbook xls = new HSSFWorkbook()) {
+      HSSFCellStyle style = xls.createCellStyle();
+      style.setDataFormat(
+          format.matches("[1-9]\\d")
+              ? Short.parseShort(format)
+              : xls.createDataFormat().getFormat(format));
+      HSSFCell cell = xls.createSheet("Budget").createRow(0).createCell(0);
+      cell.setCellStyle(style);
+      cell.setCellValue(Double.parseDouble(value));
+
+      assertThat(text(file.build())).isEqualTo("Budget/" + displayed);
+      assertThat(text(xls)).isEqualTo("Budget/" + displayed);
+    }
+  }
+
+  @Test
+  void shouldReadOtherEncodingsOfDates() throws IOException {
+    String mac = "<workbookPr date1904='1'/>";
+    String iso = "<c s='1' t='d'><v>2026-04-17</v></c>";
+
+    assertThat(text(withCell(mac, "d.m.yyyy", "<c s='1'><v>44667</v></c>").build()))
+        .isEqualTo("Budget/17.4.2026");
+    assertThat(text(withCell("", "d.m.yyyy", iso).build(CellFormatsTest::toStrict)))
+        .isEqualTo("Budget/17.4.2026");
+  }
+
+  @Test
+  void shouldReadTransitionalAndStrictWorkbooks() throws IOException {
+    String expected = "Budget/Total 経費/4200 1.1/in line/Ann: check/Draft/shape/ケイヒ";
+
+    assertThat(text(budget().build())).isEqualTo(expected);
+    assertThat(text(budget().build(CellFormatsTest::toStrict))).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldReadTheTextFormulasAndHeadersOfXls() throws IOException {
+    try (HSSFWorkbook xls = new HSSFWorkbook()) {
+      HSSFSheet sheet = xls.createSheet("Budget");
+      sheet.createRow(0).createCell(0).setCellValue("経費");
+      sheet.getRow(0).createCell(1).setCellFormula("6*7");
+      sheet.createRow(1).createCell(0).setCellFormula("\"To\"&\"tal\"");
+      sheet.getHeader().setCenter("Draft");
+      xls.getCreationHelper().createFormulaEvaluator().evaluateAll();
+
+      assertThat(text(xls)).isEqualTo("Budget/Draft/経費 42/Total");
+    }
+  }
+
+  @Test
+  void shouldCountWhiteSpaceTowardTheLimit() throws IOException {
+    String cells =
+        "<row><c t='s'><v>0</v></c></row>".repeat(100_000) + "<row><c><v>7</v></c></row>";
+    String spaces = "<si><t>" + " ".repeat(1_000_000) + "</t></si>";
+
+    assertThat(text(withStrings(cells, spaces).build())).isEqualTo("Budget");
+  }
+}
