@@ -128,6 +128,7 @@ public enum TextKey {
   SKIPPED_GROUP_SYNC("skipped.groupSync"),
   SKIPPED_KEYWORDS("skipped.keywords"),
   SKIPPED_LINK_PREVIEW("skipped.linkPreview"),
+  SKIPPED_MESSAGE("skipped.message"),
   SKIPPED_NOTIFICATION("skipped.notification"),
   SKIPPED_PROFILE("skipped.profile"),
   SKIPPED_REMINDER("skipped.reminder"),
