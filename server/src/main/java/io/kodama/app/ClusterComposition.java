@@ -41,6 +41,7 @@ import io.kodama.platform.http.Readiness;
 import io.kodama.platform.ids.IdGenerator;
 import io.kodama.platform.ids.redis.RedisNodeNumber;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.SkippedItemStore;
 import io.kodama.platform.operations.ProcessSampleRegistry;
 import io.kodama.platform.operations.redis.RedisProcessSampleRegistry;
 import io.kodama.platform.preflight.UnmetRequirement;
@@ -115,7 +116,8 @@ final class ClusterComposition implements ServerPorts {
     lifecycle.onStop("the database pool", stores::close);
     if (ActiveLock.isTaken(stores.database())) {
       throw new StartupException(
-          "A standalone server is running on the database at db.url. Stop it and its standby before you start a cluster.");
+          "A standalone server is running on the database at db.url. Stop it and its standby before"
+              + " you start a cluster.");
     }
     ownership = ServiceOwnership.of(config, stores.database());
     ownership.acquire(redis);
@@ -194,7 +196,9 @@ final class ClusterComposition implements ServerPorts {
   }
 
   private RabbitIngestLog openLog() throws StartupException {
-    LateRejectionNotifier refusals = new LateRejectionNotifier(delivery());
+    var refusals =
+        new LateRejectionNotifier(delivery())
+            .andThen(new DeadLetterReporter(new SkippedItemStore(stores.database()), clock));
     RabbitIngestLog opened =
         ExternalService.connect(
             "RabbitMQ",

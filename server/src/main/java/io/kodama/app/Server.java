@@ -15,6 +15,7 @@ import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rules.BackendSettings;
 import io.kodama.core.settings.RuntimeSettings;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
@@ -34,6 +35,7 @@ import io.kodama.platform.http.NetworkSettings;
 import io.kodama.platform.http.Readiness;
 import io.kodama.platform.http.SiteRouter;
 import io.kodama.platform.http.WebUi;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.operations.SystemSampler;
 import io.kodama.platform.outbound.EgressPolicy;
@@ -187,10 +189,7 @@ public final class Server implements AutoCloseable {
         feature.start();
       }
       if (hasRole(ServerRole.API)) {
-        jobs.inBatches(DataExpiry.JOB, new DataExpiry(core.database(), features.all())::runBatch);
-        jobs.inBatches(
-            ErasureFollowUp.JOB,
-            new ErasureFollowUp(core.database(), features.all(), clock)::runBatch);
+        startDeletion(core.database(), features.all());
       }
       lifecycle.onStop("background jobs", jobs::close);
       lifecycle.onStop("the ingest log", ports::rejectDrafts);
@@ -360,6 +359,14 @@ public final class Server implements AutoCloseable {
         revocations.setBlockedUsers(demo.disabledUserIds());
       }
     }
+  }
+
+  private void startDeletion(ChatDatabase database, List<Feature> features) {
+    ItemGuard expiry = jobs.deferringGuard(DataExpiry.JOB, database);
+    jobs.inBatches(DataExpiry.JOB, new DataExpiry(database, features, expiry)::runBatch);
+    ItemGuard erasure = jobs.deferringGuard(ErasureFollowUp.JOB, database);
+    jobs.inBatches(
+        ErasureFollowUp.JOB, new ErasureFollowUp(database, features, erasure, clock)::runBatch);
   }
 
   private MaintenanceMonitor startMaintenance(ServerPorts ports) {

@@ -9,6 +9,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.core.feature.DataExpiry;
 import io.kodama.feature.users.ErasureFollowUp;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -83,7 +84,8 @@ class ExpiryIT {
     catalog.execute(
         """
         INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, state, body, file_ids)
-        SELECT %s, %s, gen_random_uuid(), now(), 'failed', '{}', '{}' FROM generate_series(1, 500)"""
+        SELECT %s, %s, gen_random_uuid(), now(), 'failed', '{}', '{}' FROM generate_series(1, 500)\
+        """
             .formatted(room, bob.id()));
 
     assertThat(schedule().status()).isEqualTo(422);
@@ -142,7 +144,10 @@ class ExpiryIT {
     catalog.execute(
         "UPDATE user_erasures SET due_at = CASE user_id WHEN %s THEN now() ELSE 'infinity' END"
             .formatted(bob.id()));
-    assertThat(new ErasureFollowUp(api.database, api.features(), InstantSource.system()).runBatch())
+    assertThat(
+            new ErasureFollowUp(
+                    api.database, api.features(), TestJobs.unguarded(), InstantSource.system())
+                .runBatch())
         .isTrue();
     return ann.get(messages + "/1").json().at("/poll/options/0");
   }
@@ -182,7 +187,7 @@ class ExpiryIT {
   }
 
   private List<String> afterExpiry(String selection) {
-    new DataExpiry(api.database, api.features()).runBatch();
+    new DataExpiry(api.database, api.features(), TestJobs.unguarded()).runBatch();
     return catalog.values("SELECT %s WHERE room_id = %s ORDER BY 1".formatted(selection, room));
   }
 

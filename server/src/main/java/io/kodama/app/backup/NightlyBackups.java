@@ -3,7 +3,9 @@ package io.kodama.app.backup;
 import io.kodama.app.backup.BackupStorage.StoredObject;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.attachments.FileStore;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.Config;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -29,7 +31,8 @@ public final class NightlyBackups implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(NightlyBackups.class);
   private static final Job JOB =
-      Job.of("nightly-backups", Duration.ofMinutes(1), Job.Option.DELAYED, Job.Option.LONG_RUNNING);
+      Job.of("nightly-backups", Duration.ofMinutes(1), Job.Option.DELAYED, Job.Option.LONG_RUNNING)
+          .skipping(TextKey.SKIPPED_BACKUP);
   private static final Duration RETRY_DELAY = Duration.ofHours(1);
 
   private final Config config;
@@ -82,7 +85,8 @@ public final class NightlyBackups implements AutoCloseable {
   public ScheduledJob start(JobRunner jobs) {
     // A network disk may not respond, which must not delay the server's start.
     Thread.ofPlatform().name("backup-check").daemon().start(this::warnOfProblem);
-    return jobs.schedule(JOB, this::backUpIfDue);
+    ItemGuard guard = jobs.deferringGuard(JOB, uploads.database());
+    return jobs.schedule(JOB, () -> backUpIfDue(guard));
   }
 
   private void warnOfProblem() {
@@ -99,36 +103,50 @@ public final class NightlyBackups implements AutoCloseable {
     return lastFailure;
   }
 
-  private void backUpIfDue() throws IOException {
+  private void backUpIfDue(ItemGuard guard) throws IOException {
     if (clock.instant().isBefore(notBefore)) {
       return;
     }
-    BackupAttempt attempt = null;
+    Instant due = lastScheduledTime();
     try {
-      Instant due = lastScheduledTime();
+      if (hasBackupSince(due)) {
+        lastFailure = Optional.empty();
+        return;
+      }
+    } catch (IOException | RuntimeException e) {
+      throw postpone(e);
+    }
+    guard.runOne("backup", () -> backUp(due), () -> {});
+  }
+
+  private void backUp(Instant due) throws IOException {
+    BackupAttempt attempt;
+    try {
+      attempt = new BackupAttempt(config, retention);
+      attempt.run(uploads);
       if (!hasBackupSince(due)) {
-        attempt = new BackupAttempt(config, retention);
-        attempt.run(uploads);
-        if (!hasBackupSince(due)) {
-          LOG.warn(
-              "The new backup in {} is gone or has a wrong modification time, so the next one starts in an hour",
-              storage);
-          notBefore = clock.instant().plus(RETRY_DELAY);
-        }
+        LOG.warn(
+            "The new backup in {} is gone or has a wrong modification time, so the next one starts"
+                + " in an hour",
+            storage);
+        notBefore = clock.instant().plus(RETRY_DELAY);
       }
       lastFailure = Optional.empty();
     } catch (StartupException | IOException | RuntimeException | Error e) {
-      notBefore = clock.instant().plus(RETRY_DELAY);
-      if (!isClosed) {
-        String reason = storage.problem().orElseGet(() -> explain(e));
-        lastFailure = Optional.of(reason);
-        LOG.error("The backup failed and will be retried in an hour: {}", reason);
-      }
-      throw new IOException("the nightly backup failed", e);
+      throw postpone(e);
     }
-    if (attempt != null) {
-      attempt.deleteSuperseded();
+    attempt.deleteSuperseded();
+  }
+
+  /** The guard takes the result for an outage, so only crashes make it skip a backup. */
+  private IOException postpone(Throwable failure) {
+    notBefore = clock.instant().plus(RETRY_DELAY);
+    if (!isClosed) {
+      String reason = storage.problem().orElseGet(() -> explain(failure));
+      lastFailure = Optional.of(reason);
+      LOG.error("The backup failed and will be retried in an hour: {}", reason);
     }
+    return new IOException("the nightly backup failed", failure);
   }
 
   private boolean hasBackupSince(Instant time) throws IOException {

@@ -68,7 +68,12 @@ public final class AttachmentsFeature implements Feature {
     }
     BlobStore blobs = place.files();
     FileCleaner remover =
-        new FileCleaner(blobs, store, clock, core.config().get(AttachmentSettings.REMOVED_TTL));
+        new FileCleaner(
+            blobs,
+            store,
+            core.jobs().deferringGuard(FileCleaner.JOB, core.database()),
+            clock,
+            core.config().get(AttachmentSettings.REMOVED_TTL));
     core.jobs().onChange(FileCleaner.JOB, core.database().commitMonitor().commits(), remover::poll);
     new StorageUsageAggregator(usage, core.teamSettings()::current)
         .start(

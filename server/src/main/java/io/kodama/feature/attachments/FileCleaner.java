@@ -3,7 +3,9 @@ package io.kodama.feature.attachments;
 import io.kodama.core.installation.InstallationIdentityStore;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.blob.BlobStore;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +30,8 @@ final class FileCleaner {
   private static final Logger LOG = LoggerFactory.getLogger(FileCleaner.class);
   static final Job JOB =
       Job.of("file-cleanup", Duration.ofSeconds(5), Job.Option.DELAYED, Job.Option.LEASED)
-          .formerly("file-remover");
+          .formerly("file-remover")
+          .skipping(TextKey.SKIPPED_CLEANUP);
 
   /**
    * Longer than the window for attaching a file, because a message can wait for a worker after its
@@ -45,6 +49,7 @@ final class FileCleaner {
 
   private final BlobStore blobStore;
   private final FileStore store;
+  private final ItemGuard guard;
   private final InstantSource clock;
   private final Duration ttl;
   private volatile boolean hasPostponed;
@@ -52,10 +57,12 @@ final class FileCleaner {
   /**
    * @param ttl how long unreferenced blobs are kept for backups
    */
-  FileCleaner(BlobStore blobStore, FileStore store, InstantSource clock, Duration ttl) {
+  FileCleaner(
+      BlobStore blobStore, FileStore store, ItemGuard guard, InstantSource clock, Duration ttl) {
     this.ttl = ttl;
     this.blobStore = blobStore;
     this.store = store;
+    this.guard = guard;
     this.clock = clock;
   }
 
@@ -71,7 +78,8 @@ final class FileCleaner {
       hasPostponed = true;
       if (count > 0) {
         LOG.info(
-            "Keeping {} deleted or abandoned uploads for {} more days, in case the database was restored from a backup",
+            "Keeping {} deleted or abandoned uploads for {} more days, in case the database was"
+                + " restored from a backup",
             count,
             GRACE_PERIOD.toDays());
       }
@@ -85,10 +93,16 @@ final class FileCleaner {
         == BATCH_SIZE) {
       LOG.debug("Deleting another batch of files that were never attached to a message");
     }
-    List<FileId> removed = store.listDeleted(ttl, BATCH_SIZE);
-    while (!removed.isEmpty()) {
-      purge(removed);
-      removed = store.listDeleted(ttl, BATCH_SIZE);
+    AtomicBoolean hasPurged = new AtomicBoolean(true);
+    while (hasPurged.getAndSet(false)) {
+      guard.run(
+          store.listDeleted(ttl, BATCH_SIZE),
+          file -> "file " + file,
+          files -> {
+            purge(files);
+            hasPurged.set(true);
+          },
+          _ -> {});
     }
   }
 

@@ -10,10 +10,12 @@ import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UploadId;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.BufferPool;
 import io.kodama.platform.blob.BufferPool.Lease;
 import io.kodama.platform.blob.UploadPartStore;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,7 +45,9 @@ public final class ResumableUploads {
   private static final Logger LOG = LoggerFactory.getLogger(ResumableUploads.class);
   private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(20);
   private static final Job EXPIRY =
-      Job.delayed("upload-expiry", Duration.ofMinutes(1)).formerly("upload-remover");
+      Job.delayed("upload-expiry", Duration.ofMinutes(1))
+          .formerly("upload-remover")
+          .skipping(TextKey.SKIPPED_CLEANUP);
   private static final Job PART_CLEANUP =
       Job.of("upload-part-cleanup", Duration.ofHours(12)).formerly("upload-sweeper");
   private static final int BATCH_SIZE = 100;
@@ -102,7 +107,8 @@ public final class ResumableUploads {
 
   /** Starts the periodic cleanup. */
   public void start(JobRunner jobs) {
-    jobs.schedule(EXPIRY, this::deleteExpired);
+    ItemGuard guard = jobs.deferringGuard(EXPIRY, files.database());
+    jobs.schedule(EXPIRY, () -> deleteExpired(guard));
     jobs.schedule(PART_CLEANUP, this::deleteOrphanedParts);
   }
 
@@ -271,24 +277,32 @@ public final class ResumableUploads {
   }
 
   /** Deletes expired uploads. */
-  public void deleteExpired() {
+  public void deleteExpired(ItemGuard guard) {
     dependencies.store().clearDeletedFileNames();
-    List<UploadId> expired =
-        dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE);
-    while (!expired.isEmpty()) {
-      UncheckedIOException failure = null;
-      for (UploadId upload : expired) {
-        try {
-          remove(upload);
+    AtomicBoolean hasDeleted = new AtomicBoolean(true);
+    while (hasDeleted.getAndSet(false)) {
+      guard.run(
+          dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE),
+          upload -> "upload " + upload,
+          expired -> {
+            removeAll(expired);
+            hasDeleted.set(true);
+          },
+          _ -> {});
+    }
+  }
 
-        } catch (IOException e) {
-          failure = new UncheckedIOException("Cannot delete upload " + upload, e);
-        }
+  private void removeAll(List<UploadId> uploads) {
+    UncheckedIOException failure = null;
+    for (UploadId upload : uploads) {
+      try {
+        remove(upload);
+      } catch (IOException e) {
+        failure = new UncheckedIOException("Cannot delete upload " + upload, e);
       }
-      if (failure != null) {
-        throw failure;
-      }
-      expired = dependencies.store().listExpired(dependencies.clock().instant(), BATCH_SIZE);
+    }
+    if (failure != null) {
+      throw failure;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kodama.feature.calls;
 
+import io.kodama.platform.jobs.ItemGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,14 +22,21 @@ final class CallExpiry {
 
   private final CallStore store;
   private final CallService calls;
+  private final ItemGuard guard;
   private final BooleanSupplier hasStarted;
   private final InstantSource clock;
   private Instant lastRun = Instant.MIN;
   private Instant graceEnd = Instant.MAX;
 
-  CallExpiry(CallStore store, CallService calls, BooleanSupplier hasStarted, InstantSource clock) {
+  CallExpiry(
+      CallStore store,
+      CallService calls,
+      ItemGuard guard,
+      BooleanSupplier hasStarted,
+      InstantSource clock) {
     this.store = store;
     this.calls = calls;
+    this.guard = guard;
     this.hasStarted = hasStarted;
     this.clock = clock;
   }
@@ -38,14 +46,24 @@ final class CallExpiry {
     boolean foundCalls = store.hasCalls();
     List<CallStore.Outdated> due = foundCalls ? store.listOutdated() : List.of();
     recordProgress();
-    for (CallStore.Outdated call : due) {
-      boolean expire = !call.disconnected().isEmpty() && lastRun.isAfter(graceEnd);
-      if (expire || !call.unauthorized().isEmpty() || !call.silenced().isEmpty()) {
-        calls.removeOutdated(call.room(), expire);
-        recordProgress();
-      }
-    }
+    guard.forEach(
+        due.stream().filter(this::needsUpdate).toList(),
+        call -> "room " + call.room(),
+        this::update);
     return foundCalls;
+  }
+
+  private boolean needsUpdate(CallStore.Outdated call) {
+    return hasExpired(call) || !call.unauthorized().isEmpty() || !call.silenced().isEmpty();
+  }
+
+  private boolean hasExpired(CallStore.Outdated call) {
+    return !call.disconnected().isEmpty() && lastRun.isAfter(graceEnd);
+  }
+
+  private void update(CallStore.Outdated call) {
+    calls.removeOutdated(call.room(), hasExpired(call));
+    recordProgress();
   }
 
   private void recordProgress() {

@@ -2,8 +2,8 @@ package io.kodama.feature.calls;
 
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.ItemGuard;
 import java.time.InstantSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Posts the messages of ended calls exactly once. A call's row is deleted only after the ingest log
@@ -17,24 +17,22 @@ import org.jspecify.annotations.Nullable;
 record CallMessageOutbox(CallStore store, IngestLog log, InstantSource clock) {
   private static final int BATCH_SIZE = 100;
 
-  void runOnce() {
-    flush(null);
+  void runOnce(ItemGuard guard) {
+    guard.forEach(store.listEnded(null, BATCH_SIZE), call -> "room " + call.room(), this::advance);
   }
 
-  /**
-   * Posts pending messages. Those that the ingest log does not confirm stay pending.
-   *
-   * @param room null for all rooms
-   */
-  void flush(@Nullable RoomId room) {
-    for (CallStore.Ended call : store.listEnded(room, BATCH_SIZE)) {
-      if (!call.posted()) {
-        if (post(call)) {
-          store.markPosted(call);
-        }
-      } else if (!call.starterLeft() || post(call)) {
-        store.delete(call);
+  /** Posts a room's pending messages. Those that the ingest log does not confirm stay pending. */
+  void flush(RoomId room) {
+    store.listEnded(room, BATCH_SIZE).forEach(this::advance);
+  }
+
+  private void advance(CallStore.Ended call) {
+    if (!call.posted()) {
+      if (post(call)) {
+        store.markPosted(call);
       }
+    } else if (!call.starterLeft() || post(call)) {
+      store.delete(call);
     }
   }
 

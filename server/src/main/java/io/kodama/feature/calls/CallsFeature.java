@@ -6,7 +6,9 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.DependsOn;
 import io.kodama.core.feature.Feature;
 import io.kodama.feature.notifications.NotificationsFeature;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.ChangeSignal;
 import io.kodama.platform.runtime.StartupException;
@@ -18,8 +20,10 @@ import java.time.Duration;
  */
 @DependsOn(NotificationsFeature.class)
 public record CallsFeature(CoreServices core) implements Feature {
-  private static final Job EXPIRY = Job.delayed("call-expiry", Duration.ofMillis(500));
-  private static final Job MESSAGES = Job.delayed("call-messages", Duration.ofSeconds(1));
+  private static final Job EXPIRY =
+      Job.delayed("call-expiry", Duration.ofMillis(500)).skipping(TextKey.SKIPPED_CALL);
+  private static final Job MESSAGES =
+      Job.delayed("call-messages", Duration.ofSeconds(1)).skipping(TextKey.SKIPPED_CALL);
 
   /** Returns the stored calls, for the gateway. It works in any role and before {@link #start}. */
   public CallDirectory directory() {
@@ -30,10 +34,17 @@ public record CallsFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       CallExpiry expiry =
-          new CallExpiry(store(), service(), core.readiness()::hasStarted, core.clock());
+          new CallExpiry(
+              store(),
+              service(),
+              core.jobs().deferringGuard(EXPIRY, core.database()),
+              core.readiness()::hasStarted,
+              core.clock());
       ChangeSignal changes = core.database().commitMonitor().changes("calls");
       core.jobs().poll(EXPIRY, changes, expiry::runOnce);
-      core.jobs().drain(MESSAGES, changes, _ -> store().backlog(), outbox()::runOnce);
+      CallMessageOutbox outbox = outbox();
+      ItemGuard guard = core.jobs().deferringGuard(MESSAGES, core.database());
+      core.jobs().drain(MESSAGES, changes, _ -> store().backlog(), () -> outbox.runOnce(guard));
     }
   }
 

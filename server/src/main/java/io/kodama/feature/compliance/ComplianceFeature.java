@@ -30,6 +30,7 @@ public record ComplianceFeature(CoreServices core, AttachmentsFeature attachment
           new RetentionJob(
               new PostgresRetentionStore(core.database()),
               () -> core.teamSettings().current().retentionDays(),
+              core.jobs().deferringGuard(RetentionJob.JOB, core.database()),
               core.clock(),
               core.metrics());
       core.jobs().inBatches(RetentionJob.JOB, retention::runBatch);

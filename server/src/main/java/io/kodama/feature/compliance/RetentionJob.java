@@ -2,6 +2,8 @@ package io.kodama.feature.compliance;
 
 import io.kodama.feature.compliance.RetentionStore.OverdueRoom;
 import io.kodama.model.RoomId;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
@@ -11,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
 /**
@@ -24,7 +27,10 @@ final class RetentionJob {
           "kodama.retention.behind.seconds",
           "Seconds since the oldest expired message was due for deletion");
 
-  static final Job JOB = Job.of("message-retention", Duration.ofMinutes(1)).formerly("expiry");
+  static final Job JOB =
+      Job.of("message-retention", Duration.ofMinutes(1))
+          .formerly("expiry")
+          .skipping(TextKey.SKIPPED_RETENTION);
 
   /**
    * After a scan of all rooms finds nothing, the next waits this multiple of its duration, which
@@ -36,6 +42,7 @@ final class RetentionJob {
 
   private final RetentionStore store;
   private final IntSupplier serverDays;
+  private final ItemGuard guard;
   private final InstantSource clock;
   private final Queue<RoomId> pending = new ArrayDeque<>();
   private Instant nextScan = Instant.MIN;
@@ -44,10 +51,16 @@ final class RetentionJob {
   /**
    * @param serverDays the retention period for rooms without a rule; 0 keeps messages forever
    */
-  RetentionJob(RetentionStore store, IntSupplier serverDays, InstantSource clock, Metrics metrics) {
+  RetentionJob(
+      RetentionStore store,
+      IntSupplier serverDays,
+      ItemGuard guard,
+      InstantSource clock,
+      Metrics metrics) {
 
     this.store = store;
     this.serverDays = serverDays;
+    this.guard = guard;
     this.clock = clock;
 
     metrics.register(LAG, () -> lag().toMillis() / 1e3);
@@ -70,6 +83,12 @@ final class RetentionJob {
     if (room == null) {
       return false;
     }
+    AtomicBoolean isMoreDue = new AtomicBoolean(!pending.isEmpty()); // a skipped room stays overdue
+    guard.runOne("room " + room, () -> isMoreDue.set(expire(room)), () -> {});
+    return isMoreDue.get();
+  }
+
+  private boolean expire(RoomId room) {
     switch (store.expire(room, serverDays.getAsInt(), clock.instant())) {
       case MORE -> pending.add(room);
       case DONE -> {}

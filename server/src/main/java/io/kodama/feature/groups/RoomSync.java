@@ -4,6 +4,8 @@ import io.kodama.core.api.MembershipPublisher;
 import io.kodama.core.delivery.RoomChange;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -20,21 +22,26 @@ import java.util.Optional;
 record RoomSync(RoomSyncStore store, MembershipPublisher memberships, InstantSource clock) {
 
   private static final Job JOB =
-      Job.delayed("group-room-sync", Duration.ofSeconds(2)).formerly("group-rooms");
+      Job.delayed("group-room-sync", Duration.ofSeconds(2))
+          .formerly("group-rooms")
+          .skipping(TextKey.SKIPPED_GROUP_SYNC);
 
   ScheduledJob start(JobRunner jobs) {
+    ItemGuard guard = jobs.deferringGuard(JOB, store.database());
     return jobs.drain(
         JOB,
         store.database().commitMonitor().changes("group_sync_queue"),
         _ -> store.backlog(),
-        this::drain);
+        () -> drain(guard));
   }
 
-  private void drain() {
+  private void drain(ItemGuard guard) {
     Optional<RoomId> room = store.nextRoom(0);
     while (room.isPresent()) {
-      publish(room.get(), store.applyBatch(room.get(), clock.instant()));
-      room = store.nextRoom(room.get().value());
+      RoomId id = room.get();
+      guard.runOne(
+          "room " + id, () -> publish(id, store.applyBatch(id, clock.instant())), () -> {});
+      room = store.nextRoom(id.value());
     }
   }
 

@@ -10,6 +10,7 @@ import io.kodama.feature.signin.SignInFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ public final class LdapFeature implements Feature {
   public void start() {
     if (core.hasRole(ServerRole.API)) {
       SyncScheduler.register(core.metrics(), scheduler);
+      ItemGuard guard = core.jobs().deferringGuard(SyncScheduler.JOB, core.database());
       core.settings()
           .runJobs(
               LdapSettings.GROUP,
@@ -45,7 +47,7 @@ public final class LdapFeature implements Feature {
                       core.jobs()
                           .schedule(
                               SyncScheduler.JOB,
-                              () -> scheduler.get().ifPresent(SyncScheduler::runOnce))));
+                              () -> scheduler.get().ifPresent(current -> current.runOnce(guard)))));
     }
   }
 

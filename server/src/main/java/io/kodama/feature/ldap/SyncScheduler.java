@@ -3,6 +3,8 @@ package io.kodama.feature.ldap;
 import io.kodama.feature.ldap.DirectorySync.Options;
 import io.kodama.feature.ldap.SyncReport.State;
 import io.kodama.feature.ldap.SyncStateStore.SyncState;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
@@ -19,7 +21,9 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class SyncScheduler {
-  static final Job JOB = Job.of("ldap-sync", Duration.ofSeconds(30), Job.Option.LONG_RUNNING);
+  static final Job JOB =
+      Job.of("ldap-sync", Duration.ofSeconds(30), Job.Option.LONG_RUNNING)
+          .skipping(TextKey.SKIPPED_DIRECTORY_SYNC);
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncScheduler.class);
   private static final Meter.Gauge STOPPED =
@@ -62,13 +66,20 @@ final class SyncScheduler {
   }
 
   /** Runs a sync on this thread if one is due. */
-  void runOnce() {
-    Instant syncedAt = refresh().syncedAt();
+  void runOnce(ItemGuard guard) {
+    SyncState state = refresh();
+    Instant syncedAt = state.syncedAt();
     Instant dueIfBefore = clock.instant().minus(interval);
-    if (!interval.isZero() && (syncedAt == null || !syncedAt.isAfter(dueIfBefore))) {
-      store
-          .acquire(dueIfBefore)
-          .ifPresent(lease -> run(lease, new Options(false, false, DirectorySync.ACTOR)));
+    // A crashed sync keeps its lease for a while, and a run without the lease must not count as its
+    // success.
+    if (!interval.isZero()
+        && !state.running()
+        && (syncedAt == null || !syncedAt.isAfter(dueIfBefore))) {
+      Options options = new Options(false, false, DirectorySync.ACTOR);
+      guard.runOne(
+          "directory",
+          () -> store.acquire(dueIfBefore).ifPresent(lease -> run(lease, options)),
+          () -> {});
     }
   }
 

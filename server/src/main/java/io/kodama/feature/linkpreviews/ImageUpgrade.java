@@ -9,6 +9,8 @@ import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.Range;
 import io.kodama.model.Attachment;
 import io.kodama.model.Message;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,20 +23,24 @@ import java.util.function.Consumer;
  * messages can be in Cassandra. Idempotent; resumes at the unfinished room.
  */
 final class ImageUpgrade {
-  static final Job JOB = Job.of("block-image-upgrade", Duration.ofSeconds(30));
+  static final Job JOB =
+      Job.of("block-image-upgrade", Duration.ofSeconds(30)).skipping(TextKey.SKIPPED_BLOCK_IMAGES);
 
   private final CoreStores stores;
   private final MessageImages images;
   private final ImageUpgradeStore progress;
   private final Consumer<RoomSignal> publisher;
+  private final ItemGuard guard;
   private final InstantSource clock;
   private volatile boolean isDone;
 
-  ImageUpgrade(MessageImages images, Consumer<RoomSignal> publisher, InstantSource clock) {
+  ImageUpgrade(
+      MessageImages images, Consumer<RoomSignal> publisher, ItemGuard guard, InstantSource clock) {
     this.stores = images.stores();
     this.images = images;
     this.progress = new ImageUpgradeStore(stores.database());
     this.publisher = publisher;
+    this.guard = guard;
     this.clock = clock;
   }
 
@@ -52,7 +58,8 @@ final class ImageUpgrade {
       progress.finish();
       return false;
     }
-    authors.forEach(this::scan);
+    guard.forEach(
+        authors, author -> "bot " + author.bot() + " in room " + author.room(), this::scan);
     progress.advance(authors.getFirst().room());
     return true;
   }

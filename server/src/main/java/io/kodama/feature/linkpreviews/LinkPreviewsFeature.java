@@ -53,7 +53,10 @@ public record LinkPreviewsFeature(
     core.jobs().process(JOB, core.database(), updater);
     var upgrade =
         new ImageUpgrade(
-            new MessageImages(core.stores(), core.ids()), publisher::publishSignal, core.clock());
+            new MessageImages(core.stores(), core.ids()),
+            publisher::publishSignal,
+            core.jobs().replayGuard(ImageUpgrade.JOB, core.database()),
+            core.clock());
     core.jobs().inBatches(ImageUpgrade.JOB, upgrade::runBatch);
   }
 

@@ -17,6 +17,7 @@ import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,28 +110,37 @@ final class NotificationPlanner {
    * Processes new messages: immediately for users without a connected device, and after the grace
    * period for the others. Returns whether another run is needed.
    */
-  boolean plan() throws InterruptedException {
+  boolean plan(ItemGuard guard) throws InterruptedException {
     List<Backlog> behind = consumer.listBacklogs();
     lag = behind.stream().mapToLong(Backlog::remaining).sum();
     List<PendingRoom> pendingRooms = firstSeen.update(behind, nanoTime.getAsLong());
     for (int from = 0; from < pendingRooms.size(); from += ROOM_BATCH_SIZE) {
-      plan(pendingRooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, pendingRooms.size())));
+      plan(
+          pendingRooms.subList(from, Math.min(from + ROOM_BATCH_SIZE, pendingRooms.size())), guard);
     }
     return !consumer.isIdle();
   }
 
-  private void plan(List<PendingRoom> pendingRooms) throws InterruptedException {
+  private void plan(List<PendingRoom> pendingRooms, ItemGuard guard) throws InterruptedException {
     Instant now = clock.instant();
     Set<RoomId> leased =
         consumer.acquire(
             pendingRooms.stream().map(PendingRoom::room).toList(), now, now.plus(LEASE));
-    if (leased.isEmpty()) {
-      return;
-    }
-    List<PendingRoom> leasedRooms =
-        pendingRooms.stream().filter(pendingRoom -> leased.contains(pendingRoom.roomId())).toList();
-    Map<RoomId, Long> decided = new HashMap<>();
-    leasedRooms.forEach(pendingRoom -> decided.put(pendingRoom.roomId(), pendingRoom.lastSeq()));
+    guard.run(
+        pendingRooms.stream().filter(pendingRoom -> leased.contains(pendingRoom.roomId())).toList(),
+        pendingRoom -> "room " + pendingRoom.roomId(),
+        rooms -> decide(rooms, now),
+        skipped -> consumer.advance(checkpoints(skipped, lastSeqs(skipped))));
+  }
+
+  private static Map<RoomId, Long> lastSeqs(List<PendingRoom> pendingRooms) {
+    Map<RoomId, Long> seqs = new HashMap<>();
+    pendingRooms.forEach(pendingRoom -> seqs.put(pendingRoom.roomId(), pendingRoom.lastSeq()));
+    return seqs;
+  }
+
+  private void decide(List<PendingRoom> leasedRooms, Instant now) throws InterruptedException {
+    Map<RoomId, Long> decided = lastSeqs(leasedRooms);
     for (var batch : ReadBudget.batches(leasedRooms, this::loadNewMessages)) {
       var members = new UndeliveredMembers(store, receipts, newestSeqs(batch.result()));
       while (members.hasNext()) {

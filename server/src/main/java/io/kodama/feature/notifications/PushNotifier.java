@@ -38,7 +38,8 @@ final class PushNotifier implements AutoCloseable {
 
   private static final Job PLANNING =
       Job.of("push-planning", Duration.ofMillis(200), Job.Option.THROTTLED)
-          .formerly("push-decider");
+          .formerly("push-decider")
+          .skipping(TextKey.SKIPPED_NOTIFICATION);
 
   private static final Job DISPATCH =
       Job.of("push-dispatch", Duration.ofMillis(200), Job.Option.LEASED, Job.Option.THROTTLED)
@@ -120,10 +121,14 @@ final class PushNotifier implements AutoCloseable {
 
   List<ScheduledJob> start(JobRunner jobs) {
     Database database = store.database();
+    ItemGuard planning = jobs.guard(PLANNING, database);
     ItemGuard sending = jobs.guard(NotificationQueue.SENDER, database);
     senders.forEach((kind, sender) -> queue.open(kind, batch -> sender.send(batch, sending)));
     return List.of(
-        jobs.poll(PLANNING, database.commitMonitor().changes(RoomChangeFeed.ROOMS), planner::plan),
+        jobs.poll(
+            PLANNING,
+            database.commitMonitor().changes(RoomChangeFeed.ROOMS),
+            () -> planner.plan(planning)),
         jobs.drain(DISPATCH, store.changes(), _ -> store.backlog(), dispatcher::dispatch),
         jobs.process(DIRECT, database, directSender));
   }

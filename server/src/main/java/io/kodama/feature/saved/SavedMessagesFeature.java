@@ -9,6 +9,7 @@ import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.feature.saved.reminders.Reminders;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
@@ -22,7 +23,8 @@ import java.util.List;
 public record SavedMessagesFeature(CoreServices core) implements Feature {
 
   private static final int EXPORT_PAGE_SIZE = 200;
-  private static final Job JOB = Job.delayed("reminders", Duration.ofSeconds(1));
+  private static final Job JOB =
+      Job.delayed("reminders", Duration.ofSeconds(1)).skipping(TextKey.SKIPPED_REMINDER);
 
   @Override
   public void start() throws StartupException {
@@ -31,7 +33,11 @@ public record SavedMessagesFeature(CoreServices core) implements Feature {
           new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
       Reminders reminders =
           new Reminders(
-              core.database(), publisher, core.clock(), core.metrics().register(Reminders.DELAY));
+              core.database(),
+              publisher,
+              core.jobs().guard(JOB, core.database()),
+              core.clock(),
+              core.metrics().register(Reminders.DELAY));
       core.jobs()
           .drain(
               JOB,

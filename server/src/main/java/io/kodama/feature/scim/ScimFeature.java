@@ -10,6 +10,7 @@ import io.kodama.feature.users.UsersFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.http.IntegrationType;
+import io.kodama.platform.jobs.ItemGuard;
 import java.util.List;
 import java.util.Set;
 
@@ -29,7 +30,9 @@ public record ScimFeature(CoreServices core, GroupsFeature groups) implements Fe
 
   @Override
   public void start() {
-    core.jobs().inBatches(ScimProfileCopier.JOB, new ScimProfileCopier(core.database())::runBatch);
+    ItemGuard guard = core.jobs().guard(ScimProfileCopier.JOB, core.database());
+    core.jobs()
+        .inBatches(ScimProfileCopier.JOB, new ScimProfileCopier(core.database(), guard)::runBatch);
   }
 
   @Override

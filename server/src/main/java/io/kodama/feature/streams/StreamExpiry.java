@@ -9,6 +9,7 @@ import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.model.Message;
+import io.kodama.platform.jobs.ItemGuard;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,18 +28,20 @@ record StreamExpiry(
     InstantSource clock) {
 
   /** Ends the idle streams. Returns whether any was open. */
-  boolean runOnce() {
-    Instant deadline = clock.instant().minus(idleTimeout);
+  boolean runOnce(ItemGuard guard) {
     List<StreamKey> open = store.listOpen();
-    for (StreamKey key : open) {
-      if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
-        store
-            .find(key)
-            .filter(message -> message.timestamp().isBefore(deadline))
-            .ifPresent(this::interrupt);
-      }
-    }
+    guard.forEach(open, key -> "message " + key.roomId() + "/" + key.seq(), this::endIfIdle);
     return !open.isEmpty();
+  }
+
+  private void endIfIdle(StreamKey key) {
+    Instant deadline = clock.instant().minus(idleTimeout);
+    if (buffers.read(key, 0).orElse(Snapshot.EMPTY).appendedAt().isBefore(deadline)) {
+      store
+          .find(key)
+          .filter(message -> message.timestamp().isBefore(deadline))
+          .ifPresent(this::interrupt);
+    }
   }
 
   /** Saves the texts that a shutdown would lose. Without any, it does not use the database. */

@@ -6,7 +6,9 @@ import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.rules.SendingRules;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.ServerRole;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
@@ -14,7 +16,8 @@ import java.time.Duration;
 /** Streaming answers of bots. It stores only messages, so it has no user data of its own. */
 public record StreamsFeature(CoreServices core) implements Feature {
 
-  private static final Job JOB = Job.delayed("stream-expiry", Duration.ofSeconds(5));
+  private static final Job JOB =
+      Job.delayed("stream-expiry", Duration.ofSeconds(5)).skipping(TextKey.SKIPPED_STREAM);
 
   @Override
   public void start() throws StartupException {
@@ -23,7 +26,8 @@ public record StreamsFeature(CoreServices core) implements Feature {
     }
     StreamExpiry expiry = expiry();
     core.lifecycle().onStop("open streams", expiry::interruptLocal);
-    core.jobs().poll(JOB, core.database().commitMonitor().commits(), expiry::runOnce);
+    ItemGuard guard = core.jobs().deferringGuard(JOB, core.database());
+    core.jobs().poll(JOB, core.database().commitMonitor().commits(), () -> expiry.runOnce(guard));
   }
 
   @Override

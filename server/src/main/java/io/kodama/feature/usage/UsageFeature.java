@@ -7,8 +7,10 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Duration;
@@ -20,7 +22,8 @@ import java.util.List;
 @DependsOn(AttachmentsFeature.class)
 public record UsageFeature(CoreServices core) implements Feature {
 
-  private static final Job JOB = Job.delayed("usage-statistics", Duration.ofMinutes(10));
+  private static final Job JOB =
+      Job.delayed("usage-statistics", Duration.ofMinutes(10)).skipping(TextKey.SKIPPED_USAGE);
 
   /** Limits the load of a run. This allows for 28 million messages a day per API server. */
   private static final int MAX_MESSAGES_PER_RUN = 200_000;
@@ -29,7 +32,8 @@ public record UsageFeature(CoreServices core) implements Feature {
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
       UsageRecorder recorder = recorder();
-      core.jobs().schedule(JOB, () -> recorder.update(MAX_MESSAGES_PER_RUN));
+      ItemGuard guard = core.jobs().guard(JOB, core.database());
+      core.jobs().schedule(JOB, () -> recorder.update(MAX_MESSAGES_PER_RUN, guard));
     }
   }
 

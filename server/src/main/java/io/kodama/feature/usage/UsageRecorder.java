@@ -9,6 +9,7 @@ import io.kodama.feature.usage.UsageStore.Activity;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.ReadBudget;
+import io.kodama.platform.jobs.ItemGuard;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /**
@@ -32,10 +34,26 @@ record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
    * left.
    */
   boolean update(int maxMessages) {
+    return updateWith(maxMessages, this::count);
+  }
+
+  /** Like {@link #update(int)}, for the background job. */
+  void update(int maxMessages, ItemGuard guard) {
+    updateWith(
+        maxMessages,
+        batch ->
+            guard.run(
+                batch,
+                range -> "room " + range.roomId(),
+                this::count,
+                skipped -> store.addMessages(skipped, List.of())));
+  }
+
+  private boolean updateWith(int maxMessages, Consumer<List<Range>> counter) {
     recordVisits();
     store.sampleStorage(
         new StorageUsageStore(store.database()).totalUsage().bytes(), clock.instant());
-    return countMessages(maxMessages);
+    return countMessages(maxMessages, counter);
   }
 
   /** Sessions come first, because a later visit hides the earlier uses of a session. */
@@ -69,16 +87,19 @@ record UsageRecorder(UsageStore store, Presence presence, InstantSource clock) {
     return users.stream().gather(Gatherers.windowFixed(BATCH_SIZE)).toList();
   }
 
-  private boolean countMessages(int maxMessages) {
+  private boolean countMessages(int maxMessages, Consumer<List<Range>> counter) {
     Deque<Range> uncounted = new ArrayDeque<>(store.listUncounted(maxMessages + BATCH_SIZE));
     for (int read = 0; read < maxMessages && !uncounted.isEmpty(); read += BATCH_SIZE) {
-      List<Range> batch = takeBatch(uncounted);
-      // The batch size bounds the read, because it loads no text.
-      List<Message> messages =
-          ReadBudget.exempt(() -> store.database().messages().read(batch, MessageFields.METADATA));
-      store.addMessages(batch, messages);
+      counter.accept(takeBatch(uncounted));
     }
     return uncounted.isEmpty();
+  }
+
+  private void count(List<Range> batch) {
+    // The batch size bounds the read, because it loads no text.
+    List<Message> messages =
+        ReadBudget.exempt(() -> store.database().messages().read(batch, MessageFields.METADATA));
+    store.addMessages(batch, messages);
   }
 
   /** Removes the first {@link #BATCH_SIZE} positions from the queue. */

@@ -5,7 +5,9 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.ParticipationErasure;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -16,10 +18,12 @@ import java.util.Optional;
  * Repeats the erasure of each deleted user once. This removes what concurrent requests stored, and
  * what a server of an earlier release left.
  */
-public record ErasureFollowUp(ChatDatabase database, List<Feature> features, InstantSource clock) {
+public record ErasureFollowUp(
+    ChatDatabase database, List<Feature> features, ItemGuard guard, InstantSource clock) {
 
   public static final Job JOB =
-      Job.of("user-erasure", Duration.ofMinutes(1), Job.Option.LONG_RUNNING);
+      Job.of("user-erasure", Duration.ofMinutes(1), Job.Option.LONG_RUNNING)
+          .skipping(TextKey.SKIPPED_ERASURE);
 
   private static final Sql LEASE_ERASURE = Sql.of("lease_erasure");
   private static final Sql FIND_HOLD = Sql.of("find_hold");
@@ -28,7 +32,7 @@ public record ErasureFollowUp(ChatDatabase database, List<Feature> features, Ins
   /** Handles one user. Returns false if none was due. */
   public boolean runBatch() {
     Optional<UserId> due = database.write(LEASE_ERASURE).one(row -> new UserId(row.getLong(1)));
-    due.ifPresent(this::erase);
+    guard.forEach(due.stream().toList(), user -> "user " + user, this::erase);
     return due.isPresent();
   }
 

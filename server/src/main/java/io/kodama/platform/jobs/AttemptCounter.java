@@ -221,7 +221,7 @@ final class AttemptCounter implements ItemGuard {
 
   @Override
   public void reportSkipped(String key) {
-    skippedItems.put(job, key, clock.instant());
+    skippedItems.put(job.name(), job.skipEffect(), key, clock.instant());
     skipped = null;
     LOG.error("Background job {} skipped an item after repeated failures: {}", job.name(), key);
   }

@@ -7,6 +7,7 @@ import io.kodama.platform.db.SqlValues;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The items that jobs have skipped. Thread-safe; blocks. */
 public record SkippedItemStore(Database database) {
@@ -37,11 +38,11 @@ public record SkippedItemStore(Database database) {
                 new Summary(row.getString(1), row.getString(2), row.getLong(3), row.getString(4)));
   }
 
-  void put(Job job, String key, Instant now) {
-    TextKey effect = job.skipEffect();
+  /** Records an item. A job calls {@link ItemGuard#reportSkipped} instead. */
+  public void put(String job, @Nullable TextKey effect, String key, Instant now) {
     database
         .query(PUT)
-        .set("job", job.name())
+        .set("job", job)
         .set("item", key)
         .set("effect", effect == null ? "" : effect.name())
         .set("now", now)

@@ -9,6 +9,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -35,7 +36,9 @@ class FileCleanerIT {
     }
     Instant restoredAt = StoreFixture.NOW.plus(Duration.ofDays(30));
     try (StoreFixture store = new StoreFixture()) {
-      FileCleaner cleaner = new FileCleaner(blobs, store.files(), () -> restoredAt, Duration.ZERO);
+      FileCleaner cleaner =
+          new FileCleaner(
+              blobs, store.files(), TestJobs.unguarded(), () -> restoredAt, Duration.ZERO);
       UserId ann = store.user();
       Attachment file =
           new Attachment(UNATTACHED, "plan.txt", "text/plain", 4, null, null, List.of());
@@ -83,7 +86,9 @@ class FileCleanerIT {
     blobs.put(id, Files.writeString(blobs.createTempFile(), "plan"));
     store.files().registerPending(id);
     advance(store, 30);
-    new FileCleaner(blobs, store.files(), () -> StoreFixture.NOW, Duration.ZERO).runOnce();
+    new FileCleaner(
+            blobs, store.files(), TestJobs.unguarded(), () -> StoreFixture.NOW, Duration.ZERO)
+        .runOnce();
     return blobs.find(id).isPresent();
   }
 

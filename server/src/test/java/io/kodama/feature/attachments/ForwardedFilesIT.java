@@ -14,6 +14,7 @@ import io.kodama.model.DraftBuilder;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -45,7 +46,8 @@ class ForwardedFilesIT {
   private void deleteAndClean(int seq) {
     ann.delete(messages + "/" + seq);
     FileCleaner cleaner =
-        new FileCleaner(api.blobStore, store, InstantSource.system(), Duration.ZERO);
+        new FileCleaner(
+            api.blobStore, store, TestJobs.unguarded(), InstantSource.system(), Duration.ZERO);
     cleaner.runOnce(); // purges the copies
     cleaner.runOnce();
   }

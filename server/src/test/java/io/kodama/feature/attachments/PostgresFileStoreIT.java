@@ -19,6 +19,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.fileworker.FileWorker;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +68,7 @@ class PostgresFileStoreIT {
   }
 
   private void removeAt(Instant time, Duration ttl) {
-    FileCleaner remover = new FileCleaner(blobStore, files, () -> time, ttl);
+    FileCleaner remover = new FileCleaner(blobStore, files, TestJobs.unguarded(), () -> time, ttl);
     remover.runOnce();
   }
 

@@ -12,6 +12,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.blob.folder.FolderBlobStore;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.fileworker.FileWorker;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -149,13 +150,13 @@ class PostgresUploadStoreIT {
     now = now.plus(Duration.ofHours(20));
     uploads.append(upload, 0, bytes("abc"));
     now = now.plus(Duration.ofHours(20));
-    uploads.deleteExpired();
+    uploads.deleteExpired(TestJobs.unguarded());
     assertThat(received(upload)).isEqualTo(3);
 
     now = now.plus(Duration.ofHours(4));
     assertThat(uploads.find(upload.uploadId(), room, ann)).isEmpty();
     assertThat(uploads.append(upload, 3, bytes("def"))).isEqualTo(new Outcome.NotFound());
-    uploads.deleteExpired();
+    uploads.deleteExpired(TestJobs.unguarded());
 
     assertThat(storedPartCount()).isZero();
     assertThat(store.listExpired(now, 10)).isEmpty();

@@ -9,6 +9,7 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.core.call.Call;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class CallExpiryIT {
   private Instant now = Instant.EPOCH;
   private boolean hasStarted = true;
   private final CallExpiry expiry =
-      new CallExpiry(calls.store, calls.service, () -> hasStarted, () -> now);
+      new CallExpiry(calls.store, calls.service, TestJobs.unguarded(), () -> hasStarted, () -> now);
 
   private void runFor(int seconds) {
     for (int i = 0; i < seconds; i += 5) {

@@ -8,6 +8,7 @@ import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -80,7 +81,8 @@ class CallMessageOutboxIT {
   }
 
   private void runOutbox(Function<Draft, Receipt> log) {
-    new CallMessageOutbox(calls.store, new ScriptedLog(log), InstantSource.system()).runOnce();
+    new CallMessageOutbox(calls.store, new ScriptedLog(log), InstantSource.system())
+        .runOnce(TestJobs.unguarded());
   }
 
   private Receipt store(Draft draft) {

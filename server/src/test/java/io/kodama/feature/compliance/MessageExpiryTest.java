@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +59,8 @@ class MessageExpiryTest {
 
   private final FakeRetentionStore store = new FakeRetentionStore();
   private final RetentionJob expiry =
-      new RetentionJob(store, () -> 30, InstantSource.fixed(NOW), new Metrics());
+      new RetentionJob(
+          store, () -> 30, TestJobs.unguarded(), InstantSource.fixed(NOW), new Metrics());
 
   @Test
   void shouldProcessRoomsRoundRobin() {

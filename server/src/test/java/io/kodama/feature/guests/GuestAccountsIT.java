@@ -7,6 +7,7 @@ import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,7 +28,9 @@ class GuestAccountsIT {
   }
 
   private void expireAt(Instant time) {
-    new AccountExpiry(api.database, api.revocations, InstantSource.fixed(time)).runOnce();
+    new AccountExpiry(
+            api.database, api.revocations, TestJobs.unguarded(), InstantSource.fixed(time))
+        .runOnce();
   }
 
   private TestResponse register(String code) {

@@ -258,7 +258,7 @@ class DirectorySyncIT {
     try (Metrics metrics = new Metrics()) {
       SyncScheduler scheduler = scheduler();
       SyncScheduler.register(metrics, () -> Optional.of(scheduler));
-      scheduler.runOnce();
+      scheduler.runOnce(TestJobs.unguarded());
       assertThat(metrics.scrape())
           .contains("kodama_ldap_sync_stopped 1", "kodama_ldap_sync_failed 0");
     }
@@ -295,25 +295,25 @@ class DirectorySyncIT {
 
   @Test
   void shouldSyncInOneProcessPerIntervalAndTakeOverExpiredLease() throws Exception {
-    scheduler().runOnce();
+    scheduler().runOnce(TestJobs.unguarded());
     ldap.addUser("ann");
-    scheduler().runOnce();
+    scheduler().runOnce(TestJobs.unguarded());
     assertThat(state.acquire(now.minusSeconds(1))).isEmpty();
     now = now.plus(Duration.ofMinutes(15));
     String stalled = state.acquire(null).orElseThrow();
-    scheduler().runOnce();
+    scheduler().runOnce(TestJobs.unguarded());
     assertThat(scheduler().start(NORMAL)).isFalse();
     assertThat(activeUsers()).containsExactly("root");
 
     query("UPDATE ldap_sync SET lease_until = 'epoch' RETURNING 1");
-    scheduler().runOnce();
+    scheduler().runOnce(TestJobs.unguarded());
     ldap.addUser("bob");
     assertThat(synchronizer().run(stalled, NORMAL).state()).isEqualTo(State.FAILED);
     assertThat(state.find().lastSync().state()).isEqualTo(State.DONE);
     assertThat(activeUsers()).containsExactlyInAnyOrder("root", "ann");
 
     state.requestSync();
-    scheduler().runOnce();
+    scheduler().runOnce(TestJobs.unguarded());
     assertThat(activeUsers()).contains("bob");
   }
 
@@ -433,13 +433,15 @@ class DirectorySyncIT {
 
   private List<String> memberships() {
     return query(
-        "SELECT g.name || ' ' || username FROM user_groups g JOIN group_members USING (group_id) JOIN users USING (user_id)");
+        "SELECT g.name || ' ' || username FROM user_groups g JOIN group_members USING (group_id)"
+            + " JOIN users USING (user_id)");
   }
 
   /** Returns the version of every row except the report's. Even a row lock changes a version. */
   private List<String> rowVersions() {
     return query(
-            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() AND tablename <> 'ldap_sync'")
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() AND tablename <>"
+                + " 'ldap_sync'")
         .stream()
         .flatMap(
             table ->

@@ -189,7 +189,11 @@ class MessageImagesIT {
     List<String> old = message(1).findValuesAsText("url");
     var ids = new IdGenerator(NodeNumber.fixed(2), InstantSource.system());
     var upgrade =
-        new ImageUpgrade(new MessageImages(api.stores(), ids), _ -> {}, InstantSource.system());
+        new ImageUpgrade(
+            new MessageImages(api.stores(), ids),
+            _ -> {},
+            TestJobs.unguarded(),
+            InstantSource.system());
 
     assertThat(old).map(this::status).containsExactly(200, 200);
     show("chat.postMessage", bot.uploadImage("posted.png"));

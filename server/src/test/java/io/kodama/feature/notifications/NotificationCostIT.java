@@ -10,6 +10,7 @@ import io.kodama.model.DraftBuilder;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +43,8 @@ class NotificationCostIT {
       INSERT INTO room_members (room_id, user_id, role, joined_at)
       SELECT room_id, generate_series(1, CASE WHEN room_id = 100 THEN :users WHEN room_id < 30 THEN :members ELSE 2 END), 'member', 'epoch'
       FROM rooms;
-      ANALYZE users, push_devices, rooms, room_members, followers""";
+      ANALYZE users, push_devices, rooms, room_members, followers\
+      """;
 
   private static final CountingDatabase DATABASE = new CountingDatabase();
   private static NotifierFixture fixture;
@@ -52,7 +54,8 @@ class NotificationCostIT {
   private static final class CountingDatabase extends ChatDatabase {
     private static final Sql COUNT =
         Sql.parse(
-            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'public'::regnamespace");
+            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace ="
+                + " 'public'::regnamespace");
 
     final Map<String, Long> rows = new HashMap<>();
     int statements;
@@ -81,7 +84,7 @@ class NotificationCostIT {
     DATABASE.write(Sql.parse(TEAM)).set("users", USERS).set("members", MEMBERS).update();
     fixture = NotifierFixture.manual(DATABASE);
     planner = fixture.decider();
-    planner.plan();
+    planner.plan(TestJobs.unguarded());
   }
 
   @AfterAll
@@ -97,7 +100,7 @@ class NotificationCostIT {
   private static long plan(NotificationPlanner planner) throws InterruptedException {
     DATABASE.rows.clear();
     DATABASE.statements = 0;
-    planner.plan();
+    planner.plan(TestJobs.unguarded());
 
     return DATABASE.rows.values().stream().mapToLong(Long::longValue).sum();
   }
@@ -117,7 +120,7 @@ class NotificationCostIT {
 
     assertThat(plan()).isBetween(1L * ACTIVE_ROOMS * MEMBERS, 2L * ACTIVE_ROOMS * MEMBERS);
     assertThat(DATABASE.statements).isLessThanOrEqualTo(8);
-    assertThat(planner.plan()).as("needs another run").isFalse();
+    assertThat(planner.plan(TestJobs.unguarded())).as("needs another run").isFalse();
     assertThat(plan()).isZero();
   }
 
@@ -127,11 +130,11 @@ class NotificationCostIT {
     List<UserId> members = LongStream.rangeClosed(1, MEMBERS).mapToObj(UserId::new).toList();
     fixture.connect(members);
     NotificationPlanner waiting = fixture.decider(Duration.ofHours(1));
-    waiting.plan();
+    waiting.plan(TestJobs.unguarded());
     fixture.send(room, AUTHOR, "hello");
 
     long rows = plan(waiting);
-    boolean isUndecided = waiting.plan();
+    boolean isUndecided = waiting.plan(TestJobs.unguarded());
     members.forEach(user -> fixture.receipts.delivered(room, user, 1));
     plan();
 
@@ -160,7 +163,7 @@ class NotificationCostIT {
     for (int i = 0; i < processes.get(); i++) {
       int index = i;
       planners.add(fixture.decider(() -> new RoomShare(index, processes.get())));
-      planners.getLast().plan();
+      planners.getLast().plan(TestJobs.unguarded());
     }
     List<RoomId> rooms = LongStream.range(1_000, 1_400).mapToObj(RoomId::new).toList();
     fixture.messages.append(
@@ -183,11 +186,11 @@ class NotificationCostIT {
 
     processes.set(3);
     for (NotificationPlanner running : planners.subList(0, 3)) {
-      running.plan();
+      running.plan(TestJobs.unguarded());
     }
     assertThat(countUnplanned()).isZero();
-    planner.plan();
-    planner.plan();
+    planner.plan(TestJobs.unguarded());
+    planner.plan(TestJobs.unguarded());
   }
 
   private static long countUnplanned() {
@@ -210,11 +213,11 @@ class NotificationCostIT {
         .update();
     try (NotifierFixture few = NotifierFixture.manual(database)) {
       NotificationPlanner planning = few.decider();
-      planning.plan();
+      planning.plan(TestJobs.unguarded());
       few.send(EVERYONE, AUTHOR, "hello");
       database.rows.clear();
 
-      planning.plan();
+      planning.plan(TestJobs.unguarded());
 
       assertThat(database.rows.get("PendingNotificationStore.list_unread_members")).isLessThan(300);
       assertThat(

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,7 +118,7 @@ class NotifierSpeedIT {
           fixture.send(fixture.room(RoomType.GROUP, members), members.getFirst(), "hello");
         }
         long began = System.nanoTime();
-        decider.plan();
+        decider.plan(TestJobs.unguarded());
         perSecond = each * 1e9 / (System.nanoTime() - began);
         assertThat(fixture.metrics.scrape())
             .contains(

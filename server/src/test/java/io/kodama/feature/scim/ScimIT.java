@@ -9,6 +9,7 @@ import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.Right;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -94,9 +95,9 @@ class ScimIT {
         scim.create(
             "/Users",
             """
-        {'userName': '%s', 'title': 'Buyer',
-         'phoneNumbers': [{'type': 'mobile', 'value': '1'}, {'type': 'work', 'value': 'tel:+81-3'}]}
-        """
+            {'userName': '%s', 'title': 'Buyer',
+             'phoneNumbers': [{'type': 'mobile', 'value': '1'}, {'type': 'work', 'value': 'tel:+81-3'}]}
+            """
                 .formatted(login));
     ApiUser user = signedIn(id);
     String profile = "/users/" + id + "/profile";
@@ -127,13 +128,14 @@ class ScimIT {
         connection -> {
           try (var update =
               connection.prepareStatement(
-                  "UPDATE scim_users SET attributes = attributes || ?::jsonb, modified_at = now() WHERE user_id = ?")) {
+                  "UPDATE scim_users SET attributes = attributes || ?::jsonb, modified_at = now()"
+                      + " WHERE user_id = ?")) {
             update.setString(1, attributes);
             update.setLong(2, Long.parseLong(id));
             return update.executeUpdate();
           }
         });
-    ScimProfileCopier copier = new ScimProfileCopier(api.database);
+    ScimProfileCopier copier = new ScimProfileCopier(api.database, TestJobs.unguarded());
 
     assertThat(copier.runBatch()).isTrue();
 
@@ -150,12 +152,12 @@ class ScimIT {
         scim.create(
             "/Users",
             """
-     {'schemas': ['urn:ietf:params:scim:schemas:core:2.0:User', '%s'],
-      'externalId': 'X%s', 'userName': '%s', 'active': true, 'roles': [],
-      'emails': [{'primary': true, 'type': 'work', 'value': 'mail.%s'}],
-      'meta': {'resourceType': 'User'},
-      'name': {'formatted': '森 さくら', 'familyName': '森', 'givenName': 'さくら'}}
-     """
+            {'schemas': ['urn:ietf:params:scim:schemas:core:2.0:User', '%s'],
+             'externalId': 'X%s', 'userName': '%s', 'active': true, 'roles': [],
+             'emails': [{'primary': true, 'type': 'work', 'value': 'mail.%s'}],
+             'meta': {'resourceType': 'User'},
+             'name': {'formatted': '森 さくら', 'familyName': '森', 'givenName': 'さくら'}}
+            """
                 .formatted(ENTERPRISE, name, login, login));
     String path = "/Users/" + id;
     assertThat(scim.get(path).text("userName")).isEqualTo(login);
@@ -175,13 +177,13 @@ class ScimIT {
         scim.patch(
                 path,
                 """
-     {'op': 'Replace', 'path': 'emails[type eq \\'work\\'].value', 'value': 'other.%s'},
-     {'op': 'Replace', 'path': 'userName', 'value': 'new.%s'},
-     {'op': 'Add', 'path': 'phoneNumbers[type eq \\'mobile\\'].value', 'value': '5550'},
-     {'op': 'Add', 'path': '%s:manager', 'value': '7'},
-     {'op': 'replace', 'value':
-       {'displayName': 'Sakura', 'name.familyName': '林', '%s:employeeNumber': '12'}}
-     """
+                {'op': 'Replace', 'path': 'emails[type eq \\'work\\'].value', 'value': 'other.%s'},
+                {'op': 'Replace', 'path': 'userName', 'value': 'new.%s'},
+                {'op': 'Add', 'path': 'phoneNumbers[type eq \\'mobile\\'].value', 'value': '5550'},
+                {'op': 'Add', 'path': '%s:manager', 'value': '7'},
+                {'op': 'replace', 'value':
+                  {'displayName': 'Sakura', 'name.familyName': '林', '%s:employeeNumber': '12'}}
+                """
                     .formatted(login, login, ENTERPRISE, ENTERPRISE))
             .json();
     assertThat(
@@ -209,11 +211,11 @@ class ScimIT {
   void shouldProvisionUserAsOktaDoes() {
     String body =
         """
-     {'schemas': ['urn:ietf:params:scim:schemas:core:2.0:User'], 'userName': '%s',
-      'name': {'givenName': 'Ren', 'familyName': 'Ito'}, 'locale': 'ja-JP', 'groups': [],
-      'emails': [{'primary': true, 'value': 'shared@morino.example', 'type': 'work'}],
-      'externalId': '00u1', 'password': 'not to be stored', 'active': true}
-     """
+        {'schemas': ['urn:ietf:params:scim:schemas:core:2.0:User'], 'userName': '%s',
+         'name': {'givenName': 'Ren', 'familyName': 'Ito'}, 'locale': 'ja-JP', 'groups': [],
+         'emails': [{'primary': true, 'value': 'shared@morino.example', 'type': 'work'}],
+         'externalId': '00u1', 'password': 'not to be stored', 'active': true}
+        """
             .formatted(login);
     String id = scim.create("/Users", body);
     String path = "/Users/" + id;

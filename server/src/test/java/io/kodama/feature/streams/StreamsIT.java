@@ -14,6 +14,7 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.sql.ResultSet;
 import java.sql.Statement;
 import java.time.Duration;
@@ -47,7 +48,7 @@ class StreamsIT {
               new RoomChangePublisher(delivery, stores.sendingRules()),
               IDLE,
               InstantSource.offset(InstantSource.system(), elapsed))
-          .runOnce();
+          .runOnce(TestJobs.unguarded());
     }
   }
 
@@ -59,7 +60,8 @@ class StreamsIT {
   private void backdateStream(int minutes) {
     Sql update =
         Sql.parse(
-            "/* unversioned */ UPDATE messages SET accepted_at = now() - :minutes * interval '1 min' WHERE room_id = :room");
+            "/* unversioned */ UPDATE messages SET accepted_at = now() - :minutes * interval '1"
+                + " min' WHERE room_id = :room");
     api.database
         .messages()
         .withLocal(
@@ -108,7 +110,8 @@ class StreamsIT {
               EXECUTE format('CREATE TRIGGER probe AFTER INSERT OR UPDATE OR DELETE ON %s FOR EACH ROW EXECUTE FUNCTION probe.record()', t);
               COMMIT;
             END LOOP;
-          END $$""");
+          END $$\
+          """);
       TestStream answer = TestStream.start(bot, room);
       StringBuilder text = new StringBuilder();
       for (int i = 0; i < 2_000; i++) {
@@ -128,7 +131,8 @@ class StreamsIT {
               COMMIT;
             END LOOP;
             DROP SCHEMA probe CASCADE;
-          END $$""");
+          END $$\
+          """);
     }
   }
 

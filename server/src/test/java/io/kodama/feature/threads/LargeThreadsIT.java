@@ -25,6 +25,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ class LargeThreadsIT {
     assertThat(longs(logged)).map(UserId::new).containsExactlyInAnyOrderElementsOf(followers);
 
     execute("DELETE FROM change_log");
-    new OutdatedThreads(store.database).recountIdle();
+    new OutdatedThreads(store.database, TestJobs.unguarded()).recountIdle();
     assertThat(threadsWithWrongRows()).as("not idle yet").containsExactly(1L);
     recountAll();
     assertThat(threadsWithWrongRows()).isEmpty();
@@ -219,7 +220,7 @@ class LargeThreadsIT {
 
   private void recountAll() {
     execute("UPDATE outdated_threads SET changed_at = changed_at - interval '16 minutes'");
-    new OutdatedThreads(store.database).recountIdle();
+    new OutdatedThreads(store.database, TestJobs.unguarded()).recountIdle();
     assertThat(threadsWithWrongRows()).isEmpty();
   }
 

@@ -3,18 +3,23 @@ package io.kodama.core.store.postgres;
 import io.kodama.core.store.StoreEvent;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.db.ChangeLogPruner;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +59,8 @@ final class DatabaseSweeper {
 
   private static final Job JOB =
       Job.of("database-cleanup", Duration.ofSeconds(10), Job.Option.DELAYED, Job.Option.LEASED)
-          .formerly("store-sweeper");
+          .formerly("store-sweeper")
+          .skipping(TextKey.SKIPPED_CLEANUP);
   private static final Job CHANGE_LOG_CLEANUP = Job.of("change-log-cleanup", Duration.ofMinutes(5));
 
   private final ChatDatabase database;
@@ -74,29 +80,44 @@ final class DatabaseSweeper {
 
   void start(JobRunner jobs) {
     jobs.inBatches(CHANGE_LOG_CLEANUP, new ChangeLogPruner(database)::runBatch);
+    ItemGuard guard = jobs.deferringGuard(JOB, database);
     if (database.remote() == null) {
-      jobs.inBatches(JOB, database.commitMonitor().commits(), this::step);
+      jobs.inBatches(JOB, database.commitMonitor().commits(), () -> step(guard));
     } else {
-      jobs.inBatches(JOB, this::step); // its work also becomes due without a commit
+      jobs.inBatches(JOB, () -> step(guard)); // its work also becomes due without a commit
     }
   }
 
-  private boolean step() {
+  private boolean step(ItemGuard guard) {
+    AtomicBoolean hasMore = new AtomicBoolean();
+    guard.forEach(
+        tasks(), Task::name, task -> hasMore.compareAndSet(false, task.batch().getAsBoolean()));
+    return hasMore.get();
+  }
+
+  /**
+   * @param batch returns whether more work may remain
+   */
+  private record Task(String name, BooleanSupplier batch) {}
+
+  private List<Task> tasks() {
     RemoteTier remote = database.remote();
-    boolean room =
+    List<Task> tasks = new ArrayList<>();
+    tasks.add(
         remote == null
-            ? database.transact("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
-            : new RemoteStoreCleanup(database, remote).step();
-    database.transact("remove old codes and rejections", this::sweepExpired);
-    boolean family = database.transact("remove expired sessions", this::sweepSessions);
-    boolean feature = false;
-    for (var task : featureTasks.entrySet()) {
-      feature |= database.transact(task.getKey(), task.getValue());
-    }
-    return database.transact("repair search keys", searchKeyRepair::step)
-        || room
-        || family
-        || feature;
+            ? transaction("remove messages of a deleted room", DatabaseSweeper::sweepRoom)
+            : new Task(
+                "clean up the external message store",
+                new RemoteStoreCleanup(database, remote)::step));
+    tasks.add(transaction("remove old codes and rejections", this::sweepExpired));
+    tasks.add(transaction("remove expired sessions", this::sweepSessions));
+    featureTasks.forEach((name, work) -> tasks.add(transaction(name, work)));
+    tasks.add(transaction("repair search keys", searchKeyRepair::step));
+    return tasks;
+  }
+
+  private Task transaction(String name, Database.Work<Boolean> work) {
+    return new Task(name, () -> database.transact(name, work));
   }
 
   static void purgeDeletedRooms(ChatDatabase database, @Nullable RoomId only) {
@@ -151,7 +172,8 @@ final class DatabaseSweeper {
     List<UserId> cleared =
         CLEAR_EXPIRED_STATUSES.on(connection).all(row -> new UserId(row.getLong(1)));
     new StoreEvent.UsersChanged(cleared).publish(connection);
-    return DELETE_TICKETS.on(connection).set("now", clock.instant()).updateAny();
+    DELETE_TICKETS.on(connection).set("now", clock.instant()).run();
+    return false;
   }
 
   private boolean sweepSessions(Connection connection) throws SQLException {

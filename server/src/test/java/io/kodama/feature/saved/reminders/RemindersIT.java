@@ -15,6 +15,7 @@ import io.kodama.core.rules.SendingRules;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.TestJobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -77,6 +78,7 @@ class RemindersIT {
           new Reminders(
               api.database,
               new RoomChangePublisher(delivery, rules),
+              TestJobs.unguarded(),
               InstantSource.system(),
               delays::add);
       reminders.runOnce();
