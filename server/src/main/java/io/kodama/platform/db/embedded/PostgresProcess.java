@@ -1,8 +1,7 @@
 package io.kodama.platform.db.embedded;
 
-import com.sun.management.OperatingSystemMXBean;
+import io.kodama.platform.runtime.MemoryPlan;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +84,7 @@ final class PostgresProcess {
     // again.
     builder.environment().putIfAbsent("MALLOC_TRIM_THRESHOLD_", "2097152");
     builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "2097152");
+    MemoryPlan.addDatabase();
     PostgresProcess started = new PostgresProcess(builder.start());
     started.awaitReady(data.resolve("postmaster.pid"), port, log);
     return started;
@@ -105,7 +105,7 @@ final class PostgresProcess {
                 "full_page_writes=on",
                 "synchronous_commit=on",
                 "max_connections=100",
-                "shared_buffers=" + sharedBuffersMiB(totalMemoryBytes()) + "MB",
+                "shared_buffers=" + (MemoryPlan.current().databaseBufferBytes() >> 20) + "MB",
                 "max_wal_size=2GB",
                 "jit=off",
                 "timezone=UTC",
@@ -116,19 +116,6 @@ final class PostgresProcess {
       settings.add("wal_sync_method=fsync_writethrough");
     }
     return settings;
-  }
-
-  /**
-   * Returns a sixteenth of the memory, from 128 to 192 MiB. Buffers take memory only once they are
-   * used.
-   */
-  static int sharedBuffersMiB(long memoryBytes) {
-    return Math.clamp((memoryBytes / 16) >> 20, 128, 192);
-  }
-
-  /** Returns the memory of the machine or the container. */
-  private static long totalMemoryBytes() {
-    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
   }
 
   /** Returns whether the eighth line of the PID file shows that the server accepts connections. */

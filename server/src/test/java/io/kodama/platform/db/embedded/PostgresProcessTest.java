@@ -20,12 +20,6 @@ class PostgresProcessTest {
         .noneMatch(setting -> setting.startsWith("wal_sync_method"));
   }
 
-  @Test
-  void shouldSizeTheBuffersByTheMemory() {
-    assertThat(PostgresProcess.sharedBuffersMiB(1L << 30)).isEqualTo(128);
-    assertThat(PostgresProcess.sharedBuffersMiB(64L << 30)).isEqualTo(192);
-  }
-
   /** Ctrl-C signals the terminal's process group, so the database must run in another one. */
   @Test
   void shouldLeaveTheProcessGroupWithoutASetsidCommand(@TempDir Path path) throws Exception {
