@@ -182,7 +182,7 @@ class ErasureIT {
     scenario.reportFirstMessage();
     scenario.useAccount();
     scenario.rewriteTexts();
-    await().until(() -> search.inTables(marker).contains("file_texts"));
+    await().until(() -> search.inTables(marker).contains("document_texts"));
     List<String> accounts =
         catalog.values("SELECT user_id FROM users u WHERE u::text LIKE '%" + marker + "%'");
     List<String> holds =
@@ -207,7 +207,7 @@ class ErasureIT {
     run("user-erasure", "database-cleanup", "data-expiry", "upload-expiry", "file-cleanup");
 
     assertThat(archives.assertHeld(holds, outOfScope)).doesNotContain(drafts);
-    assertThat(search.inTables(marker)).contains("held_files").doesNotContain("file_texts");
+    assertThat(search.inTables(marker)).contains("held_files").doesNotContain("document_texts");
     holds.forEach(hold -> admin.call("DELETE " + hold));
     // The audit log keeps the names and topics of rooms.
     catalog.execute("DELETE FROM audit_log WHERE target = '" + scenario.room() + "'");
@@ -233,7 +233,8 @@ class ErasureIT {
         CREATE SCHEMA test;
         CREATE TABLE test.inserts (name text);
         CREATE FUNCTION test.record() RETURNS trigger LANGUAGE plpgsql
-        AS 'BEGIN INSERT INTO test.inserts VALUES (TG_TABLE_NAME); RETURN NULL; END'""");
+        AS 'BEGIN INSERT INTO test.inserts VALUES (TG_TABLE_NAME); RETURN NULL; END'\
+        """);
     for (String table : TableLifecycle.tables(each -> each.erasure().is("expires"))) {
       catalog.execute(
           "CREATE TRIGGER recorded AFTER INSERT ON %s FOR EACH ROW EXECUTE FUNCTION test.record()"
@@ -277,7 +278,7 @@ class ErasureIT {
           for (String marker : markers) {
             assertThat(search.inIndex(marker)).isNotEmpty();
             assertThat(search.inFiles(marker)).anyMatch(file -> file.startsWith("files"));
-            assertThat(search.inTables(marker)).contains("messages", "uploads", "file_texts");
+            assertThat(search.inTables(marker)).contains("messages", "uploads", "document_texts");
           }
         });
   }

@@ -281,7 +281,7 @@ public final class FileReceiver {
     } else if (!new StagedFileStore(store.database()).claim(id)) {
       throw new FileAlreadyExistsException(id.toString());
     }
-    MediaInfo media = previewService.inspectUpload(id, tempFile, type);
+    MediaInfo media = previewService.forUser(incoming.sender()).inspectUpload(id, tempFile, type);
     Attachment file =
         new Attachment(
             id,

@@ -1,35 +1,51 @@
 package io.kodama.feature.attachments;
 
-import io.kodama.feature.attachments.FileTextStore.Claim;
+import io.kodama.feature.attachments.FileTextStore.SharedText;
+import io.kodama.feature.attachments.TextAttemptStore.Claim;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.document.DocumentFormat;
-import io.kodama.platform.document.DocumentText;
+import io.kodama.platform.fileworker.Extraction;
 import io.kodama.platform.fileworker.FileWorker;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.time.Duration;
 
 /**
- * Scans a stored file and passes it to the worker process. Blocking.
+ * Scans a stored file, and finds the text of its content or passes it to a worker process.
+ * Blocking.
  *
  * @param blobs must find forwarded files
  */
-record FileTextExtractor(BlobStore blobs, StoredFileScanner scanner, FileWorker worker) {
+record FileTextExtractor(
+    BlobStore blobs,
+    StoredFileScanner scanner,
+    FileTextStore texts,
+    FileWorker worker,
+    Sleeper sleeper) {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FileTextExtractor.class);
+  /** Larger files go straight to the retries. */
+  private static final long MAX_FIRST_BYTES = 32L << 20;
 
-  enum Outcome {
-    /** Another attempt would find no more text. */
-    DONE,
-    /** The file needs more time. */
-    TOO_SLOW,
+  interface Sleeper {
+    void sleep(Duration duration) throws InterruptedException;
+  }
+
+  sealed interface Outcome {
+    record Parsed(DocumentFormat format, Extraction result) implements Outcome {}
+
+    /** The text of this content is already stored. */
+    record Known(SharedText text) implements Outcome {}
+
+    record NotADocument() implements Outcome {}
+
+    /** The file needs more time than a first attempt has. */
+    record TooSlow() implements Outcome {}
+
     /** The virus scanner rejected the file. */
-    REJECTED,
-    /** The blob is missing, or the process crashed. */
-    FAILED
+    record Rejected() implements Outcome {}
+
+    record Missing() implements Outcome {}
   }
 
   boolean isScanning() {
@@ -37,34 +53,51 @@ record FileTextExtractor(BlobStore blobs, StoredFileScanner scanner, FileWorker 
   }
 
   /**
-   * Adds the passages of a file to {@code text}, which may be incomplete with any outcome.
-   *
-   * @param maxBytes a larger file is {@link Outcome#TOO_SLOW} to scan and to copy
-   * @throws IOException if the blob store or the virus scanner is unavailable
+   * @throws IOException if the blob store, the virus scanner or a worker process is unavailable
    */
-  Outcome extract(Claim claim, long maxBytes, DocumentText text) throws IOException {
+  Outcome extract(Claim claim, TextLane lane) throws IOException, InterruptedException {
     if (claim.isInfected() && isScanning()) {
-      return Outcome.REJECTED;
+      return new Outcome.Rejected();
     }
     Blob blob = blobs.find(claim.file()).orElse(null);
     if (blob == null) {
-      return Outcome.FAILED;
+      return new Outcome.Missing();
     }
     DocumentFormat format =
         DocumentFormat.detect(readHead(blob), claim.contentType(), claim.name(), blob.size())
             .orElse(null);
     if (format == null) {
-      return Outcome.DONE;
+      return new Outcome.NotADocument();
     }
-    if (blob.size() > maxBytes) {
-      return Outcome.TOO_SLOW;
+    long length = format.bytesToRead(blob.size());
+    if (lane == TextLane.NEW_FILES && length > MAX_FIRST_BYTES) {
+      return new Outcome.TooSlow();
     }
     if (!scanner.isExportable(claim.file(), blob)) {
-      return Outcome.REJECTED;
+      return new Outcome.Rejected();
     }
-    try (LocalBlob local = LocalBlob.of(blobs, blob, format.bytesToRead(blob.size()))) {
-      return parse(claim, local.path(), format, text);
+    SharedText known = texts.findShared(claim.file(), format).orElse(null);
+    if (known != null) {
+      return known.isKnownToUser() || lane == TextLane.OUTDATED_FILES
+          ? new Outcome.Known(known)
+          : imitateExtraction(known, lane);
     }
+    try (LocalBlob local = LocalBlob.of(blobs, blob, length)) {
+      // Outdated files have one share together, so that they make way for every user.
+      FileWorker share = lane == TextLane.OUTDATED_FILES ? worker : worker.forUser(claim.sender());
+      Extraction result = share.extractText(local.path(), format);
+      return lane == TextLane.NEW_FILES && result.end() == Extraction.End.TIMED_OUT
+          ? new Outcome.TooSlow()
+          : new Outcome.Parsed(format, result);
+    }
+  }
+
+  /** A file that became searchable at once would reveal that another user has sent it. */
+  private Outcome imitateExtraction(SharedText text, TextLane lane) throws InterruptedException {
+    Duration duration = Duration.ofMillis(text.durationMs());
+    boolean isTooSlow = lane == TextLane.NEW_FILES && duration.compareTo(worker.timeout()) > 0;
+    sleeper.sleep(isTooSlow ? worker.timeout() : duration);
+    return isTooSlow ? new Outcome.TooSlow() : new Outcome.Known(text);
   }
 
   private static byte[] readHead(Blob blob) throws IOException {
@@ -74,20 +107,6 @@ record FileTextExtractor(BlobStore blobs, StoredFileScanner scanner, FileWorker 
     }
     try (InputStream in = blob.read(0, length)) {
       return in.readNBytes(length);
-    }
-  }
-
-  private Outcome parse(Claim claim, Path file, DocumentFormat format, DocumentText text) {
-    try {
-      worker.extractText(file, format, text);
-      return Outcome.DONE;
-    } catch (FileWorker.TooLargeException e) {
-      return Outcome.DONE;
-    } catch (FileWorker.TimedOutException e) {
-      return Outcome.TOO_SLOW;
-    } catch (IOException e) {
-      LOG.debug("Failed to extract the text of file {}: {}", claim.file(), e.toString());
-      return Outcome.FAILED;
     }
   }
 }

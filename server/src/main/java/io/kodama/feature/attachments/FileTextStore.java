@@ -4,89 +4,111 @@ import io.kodama.model.FileId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.document.DocumentFormat;
 import io.kodama.platform.document.DocumentText;
-import io.kodama.platform.jobs.Backlog;
-import java.time.Instant;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import io.kodama.platform.fileworker.Extraction;
+import io.kodama.platform.version.Release;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
 
-/** The extracted text of files, and the files that are waiting for extraction. */
+/**
+ * The extracted text of files. Files with the same content and format share one text, which is
+ * deleted with the last of them. The caller of a method with a connection has locked the file.
+ */
 record FileTextStore(Database database) {
 
-  private static final Sql CLAIM_NEW = Sql.of("claim_new_file");
-  private static final Sql CLAIM_RETRY = Sql.of("claim_retry");
-  private static final Sql MEASURE_NEW = Sql.of("measure_new_files");
-  private static final Sql MEASURE_RETRIES = Sql.of("measure_retries");
-  private static final Sql END_ATTEMPT = Sql.of("end_attempt");
-  private static final Sql AWAIT_VERDICT = Sql.of("await_clean_verdict");
+  private static final Sql SAVE_SHARED = Sql.of("save_shared_text");
+  private static final Sql FIND_SHARED = Sql.of("find_shared_text");
+  private static final Sql LOCK_SHARED = Sql.of("lock_shared_text");
+  private static final Sql MEASURE_OWN = Sql.of("measure_own_text");
   private static final Sql LOCK_NUMBERS = Sql.of("lock_text_numbers");
   private static final Sql SAVE = Sql.of("save_text");
 
-  /** A claimed file. The first attempt has the number 1. */
-  record Claim(FileId file, String name, String contentType, boolean isInfected, int attempt) {}
-
-  /** Claims the newest file that has had no attempt, if there is one. */
-  List<Claim> claimNew(Instant leaseEnd) {
-    return database.query(CLAIM_NEW).set("lease_end", leaseEnd).all(Query.mapTo(Claim.class));
-  }
-
-  /** Claims at most one file. */
-  List<Claim> claimRetry(Instant now, Instant leaseEnd, boolean isScanning) {
-    return database
-        .query(CLAIM_RETRY)
-        .set("now", now)
-        .set("is_scanning", isScanning)
-        .set("lease_end", leaseEnd)
-        .all(Query.mapTo(Claim.class));
-  }
-
-  Backlog newFiles(Instant now) {
-    return database.query(MEASURE_NEW).set("now", now).single(Backlog::read);
-  }
-
-  Backlog retries(Instant now, boolean isScanning) {
-    return database
-        .query(MEASURE_RETRIES)
-        .set("now", now)
-        .set("is_scanning", isScanning)
-        .single(Backlog::read);
-  }
-
-  /** Removes a file from the queue until the virus scanner finds it clean or is turned off. */
-  void awaitCleanVerdict(Claim claim) {
-    database
-        .query(AWAIT_VERDICT)
-        .set("file_id", claim.file())
-        .set("attempt", claim.attempt())
-        .update();
-  }
+  private static final long NOT_SHARED = 0;
 
   /**
-   * Ends an attempt. Its text replaces that of an earlier attempt, unless it has fewer passages.
+   * The stored text of a file's content.
    *
-   * @param retryAt null after the last attempt
+   * @param isKnownToUser whether the file's sender knows that the server already has the content
    */
-  void finish(Claim claim, DocumentText text, @Nullable Instant retryAt) {
-    database.transact(
-        "save_file_text",
-        connection -> {
-          // Locks the file first, so that no transaction waits for a file with the global lock.
-          boolean isCurrent =
-              END_ATTEMPT
-                  .on(connection)
-                  .set("file_id", claim.file())
-                  .set("attempt", claim.attempt())
-                  .set("retry_at", retryAt)
-                  .updateAny();
-          if (isCurrent && !text.isEmpty()) {
-            LOCK_NUMBERS.on(connection).run();
-            SAVE.on(connection)
-                .set("file_id", claim.file())
-                .setTexts("passages", text.passages(), passage -> passage)
-                .setLongs("pages", text.pages(), Integer::longValue)
-                .update();
-          }
-          return isCurrent;
-        });
+  record SharedText(
+      long textId, int chars, boolean isComplete, long durationMs, boolean isKnownToUser) {}
+
+  /** Returns false while a server runs that would find no passages in a shared text. */
+  boolean canShare() {
+    return database.versions().isAtLeast(Release.V0_6_0);
+  }
+
+  Optional<SharedText> findShared(FileId file, DocumentFormat format) {
+    return canShare()
+        ? database
+            .query(FIND_SHARED)
+            .set("file_id", file)
+            .set("format", format.name())
+            .one(Query.mapTo(SharedText.class))
+        : Optional.empty();
+  }
+
+  /** Returns false if the text has been deleted since it was found. */
+  boolean reuse(Connection connection, FileId file, SharedText text) throws SQLException {
+    if (!LOCK_SHARED.on(connection).set("text_id", text.textId()).exists()) {
+      return false;
+    }
+    if (replacesOwnText(connection, file, text.chars(), text.isComplete())) {
+      save(connection, file, text.textId(), new DocumentText());
+    }
+    return true;
+  }
+
+  /** Stores a final result, for this file and for later ones with the same content. */
+  void saveShared(Connection connection, FileId file, DocumentFormat format, Extraction result)
+      throws SQLException {
+    DocumentText text = result.text();
+    boolean isComplete = result.end() == Extraction.End.COMPLETE;
+    if (replacesOwnText(connection, file, chars(text), isComplete)) {
+      long id =
+          SAVE_SHARED
+              .on(connection)
+              .set("file_id", file)
+              .set("format", format.name())
+              .setTexts("passages", text.passages(), passage -> passage)
+              .setLongs("pages", text.pages(), Integer::longValue)
+              .set("chars", chars(text))
+              .set("is_complete", isComplete)
+              .set("duration_ms", result.duration().toMillis())
+              .single(row -> row.getLong(1));
+      save(connection, file, id, new DocumentText());
+    }
+  }
+
+  /** Stores a text for this file only, unless it has a longer one. */
+  void saveOwn(Connection connection, FileId file, DocumentText text) throws SQLException {
+    if (!text.isEmpty() && replacesOwnText(connection, file, chars(text), false)) {
+      save(connection, file, NOT_SHARED, text);
+    }
+  }
+
+  /** An extraction that failed or found nothing must not make a file harder to find. */
+  private static boolean replacesOwnText(
+      Connection connection, FileId file, int chars, boolean isComplete) throws SQLException {
+    return (isComplete && chars > 0)
+        || chars >= MEASURE_OWN.on(connection).set("file_id", file).single(row -> row.getLong(1));
+  }
+
+  private static int chars(DocumentText text) {
+    return text.passages().stream().mapToInt(String::length).sum();
+  }
+
+  /** Takes the global lock last, so that no transaction waits for a row while it holds it. */
+  private static void save(Connection connection, FileId file, long textId, DocumentText own)
+      throws SQLException {
+    LOCK_NUMBERS.on(connection).run();
+    SAVE.on(connection)
+        .set("file_id", file)
+        .set("text_id", textId)
+        .setTexts("passages", own.passages(), passage -> passage)
+        .setLongs("pages", own.pages(), Integer::longValue)
+        .update();
   }
 }

@@ -14,6 +14,7 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
 import io.kodama.model.Message;
+import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.fileworker.FileWorker;
@@ -27,8 +28,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Retries thumbnails that timed out or crashed, and adds them to the messages that have the file.
@@ -38,10 +37,12 @@ record ThumbnailQueue(
     ThumbnailService thumbnails,
     MessageChangeStore changes,
     Consumer<RoomSignal> publisher,
+    Consumer<String> reportSkipped,
     InstantSource clock)
     implements WorkQueue<Claim> {
 
-  static final Job JOB = Job.of("thumbnail-generation", Duration.ofSeconds(5));
+  static final Job JOB =
+      Job.of("thumbnail-generation", Duration.ofSeconds(5)).skipping(TextKey.SKIPPED_THUMBNAIL);
 
   /** The delay before each attempt. */
   static final List<Duration> DELAYS =
@@ -56,11 +57,11 @@ record ThumbnailQueue(
   /** No user waits for a retry, so it may take longer than during an upload. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private static final Logger LOG = LoggerFactory.getLogger(ThumbnailQueue.class);
-
-  /** Uses a separate thumbnail process, so that a slow retry does not delay uploads. */
+  /** A slow retry makes way for the thumbnails of uploads. */
   static void start(CoreServices core, BlobStore blobs) throws StartupException {
-    var generator = new FileWorker(core.config().get(AttachmentSettings.HEIF_DECODERS), TIMEOUT);
+    var generator =
+        FileWorker.forBackgroundImages(
+            core.config().get(AttachmentSettings.HEIF_DECODERS), TIMEOUT);
     core.lifecycle().onStop("the thumbnail process for retries", generator::close);
     var publisher =
         new RoomChangePublisher(core.adapters().delivery(), core.stores().sendingRules());
@@ -70,6 +71,7 @@ record ThumbnailQueue(
             new ThumbnailService(blobs, generator),
             core.stores().changes(),
             publisher::publishSignal,
+            core.jobs().guard(JOB, core.database())::reportSkipped,
             core.clock());
     core.jobs().process(JOB, core.database(), queue);
   }
@@ -86,7 +88,7 @@ record ThumbnailQueue(
 
   @Override
   public String key(Claim claim) {
-    return claim.blob().toString();
+    return "file " + claim.blob();
   }
 
   @Override
@@ -96,8 +98,7 @@ record ThumbnailQueue(
     } else if (claim.attempt() < DELAYS.size()) {
       store.postpone(claim.blob(), clock.instant().plus(DELAYS.get(claim.attempt())));
     } else {
-      LOG.warn(
-          "Gave up on the thumbnails of file {} after {} retries", claim.blob(), claim.attempt());
+      reportSkipped.accept(key(claim));
       setAside(claim);
     }
   }

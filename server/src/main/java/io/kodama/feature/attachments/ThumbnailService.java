@@ -2,9 +2,11 @@ package io.kodama.feature.attachments;
 
 import io.kodama.model.Attachment.Dimensions;
 import io.kodama.model.FileId;
+import io.kodama.model.UserId;
 import io.kodama.platform.blob.Blob;
 import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.fileworker.FileWorker;
+import io.kodama.platform.fileworker.WorkerMemoryException;
 import io.kodama.platform.image.AnimationHeader;
 import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailRenderer;
@@ -32,6 +34,11 @@ record ThumbnailService(BlobStore blobStore, FileWorker previews) {
 
   private static final Logger LOG = LoggerFactory.getLogger(ThumbnailService.class);
   private static final String PDF_TYPE = "application/pdf";
+
+  /** Returns a view whose work counts toward one user's share of the worker processes. */
+  ThumbnailService forUser(UserId user) {
+    return new ThumbnailService(blobStore, previews.forUser(user));
+  }
 
   /**
    * Warms up the thumbnail generator if the file will need it.
@@ -124,7 +131,7 @@ record ThumbnailService(BlobStore blobStore, FileWorker previews) {
 
   private static MediaInfo failed(FileId id, @Nullable Dimensions shape, IOException cause) {
     LOG.warn("Failed to generate the thumbnails of file {}: {}", id, cause.toString());
-    return new MediaInfo(shape, null, List.of(), !(cause instanceof FileWorker.TooLargeException));
+    return new MediaInfo(shape, null, List.of(), !(cause instanceof WorkerMemoryException));
   }
 
   /** Generates the thumbnails of a stored file again. */

@@ -10,6 +10,24 @@ CREATE TABLE arriving_files (
   CONSTRAINT arriving_files_pkey PRIMARY KEY (file_id)
 );
 
+-- The extracted text that all files with the same content share.
+CREATE TABLE document_texts (
+  text_id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  sha256 bytea NOT NULL,
+  -- The parser. It also depends on the name of the file.
+  format text NOT NULL,
+  passages text[] NOT NULL,
+  -- The page number of each passage. Empty for a format without pages.
+  pages integer[] NOT NULL,
+  chars integer NOT NULL,
+  -- False if the file is damaged, or needed too much time or memory.
+  is_complete boolean NOT NULL,
+  -- How long the extraction took. Another user's upload waits as long, so that it does not reveal this row.
+  duration_ms bigint NOT NULL,
+  CONSTRAINT document_texts_pkey PRIMARY KEY (text_id),
+  CONSTRAINT document_texts_sha256_format_key UNIQUE (sha256, format)
+);
+
 -- Forwarded files, which share the blob of the original.
 CREATE TABLE file_copies (
   file_id bigint NOT NULL,
@@ -41,7 +59,7 @@ CREATE TABLE file_moves (
 );
 -- Trigger log_storage_usage: feature.attachments
 
--- The text that was extracted from attached files, for search.
+-- The attached files whose text has been extracted, for search.
 CREATE TABLE file_texts (
   file_id bigint NOT NULL,
   -- Increases in commit order, also across a restore. Search indexers follow it.
@@ -49,10 +67,15 @@ CREATE TABLE file_texts (
   passages text[] NOT NULL,
   -- The page number of each passage. Empty for a format without pages.
   pages integer[] NOT NULL,
+  -- Null if the file has its own passages: those of an earlier release, or of an attempt that crashed.
+  text_id bigint,
   CONSTRAINT file_texts_pkey PRIMARY KEY (file_id),
   CONSTRAINT file_texts_number_key UNIQUE (number),
-  CONSTRAINT file_texts_file_id_fkey FOREIGN KEY (file_id) REFERENCES files(file_id) ON DELETE CASCADE
+  CONSTRAINT file_texts_file_id_fkey FOREIGN KEY (file_id) REFERENCES files(file_id) ON DELETE CASCADE,
+  CONSTRAINT file_texts_text_id_fkey FOREIGN KEY (text_id) REFERENCES document_texts(text_id)
 );
+CREATE INDEX file_texts_by_text ON file_texts (text_id);
+-- Trigger file_texts_removed: feature.attachments
 -- Trigger log_file_texts: feature.attachments
 
 -- Uploaded files. The content is in the blob store.
@@ -83,12 +106,16 @@ CREATE TABLE files (
   text_attempts integer NOT NULL DEFAULT 0,
   -- When the text extraction is repeated. Null before the first attempt and after the last.
   text_retry_at timestamptz,
+  -- The version of the parsers at the last attempt to extract the text. A file with an older one is extracted again.
+  text_version smallint NOT NULL DEFAULT 0,
   CONSTRAINT files_pkey PRIMARY KEY (file_id)
 );
 CREATE INDEX files_awaiting_text ON files (created_at) WHERE seq IS NOT NULL AND (text_attempts = 0 OR text_attempts = '-1'::integer AND is_clean) AND content_type !~ '^(image|audio|video)/'::text;
+CREATE INDEX files_awaiting_text_by_user ON files (user_id, created_at) WHERE seq IS NOT NULL AND (text_attempts = 0 OR text_attempts = '-1'::integer AND is_clean) AND content_type !~ '^(image|audio|video)/'::text;
 CREATE INDEX files_of_room ON files (room_id, seq DESC, file_id DESC) WHERE seq IS NOT NULL;
 CREATE INDEX files_text_retries ON files (text_retry_at) WHERE text_retry_at IS NOT NULL;
 CREATE INDEX files_waiting ON files (created_at) WHERE seq IS NULL;
+CREATE INDEX files_with_outdated_text ON files (created_at) WHERE text_version < 1 AND text_attempts > 0 AND text_retry_at IS NULL;
 -- Trigger file_room_changed: feature.attachments
 -- Trigger files_come: feature.attachments
 -- Trigger files_of_scheduled_held: feature.compliance
@@ -140,6 +167,12 @@ CREATE TABLE uploads (
 CREATE INDEX uploads_expiring ON uploads (expires_at);
 CREATE INDEX uploads_of_user ON uploads (user_id, expires_at);
 
+-- The text of each file, shared or its own.
+CREATE VIEW file_passages AS
+ SELECT t.file_id, t.number, COALESCE(d.passages, t.passages) AS passages, COALESCE(d.pages, t.pages) AS pages
+   FROM file_texts t
+     LEFT JOIN document_texts d USING (text_id);
+
 CREATE FUNCTION delete_unsent_files()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -155,6 +188,26 @@ $function$;
 CREATE TRIGGER unsent_files_deleted AFTER DELETE ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION delete_unsent_files();
+
+CREATE FUNCTION delete_unused_texts()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  -- Without the lock, two transactions that delete the last two files would each see the other file.
+  PERFORM FROM document_texts WHERE text_id = ANY (ARRAY(SELECT text_id FROM gone)) ORDER BY text_id FOR UPDATE;
+  IF FOUND THEN
+    DELETE FROM document_texts d
+    WHERE text_id = ANY (ARRAY(SELECT text_id FROM gone)) AND NOT EXISTS (SELECT FROM file_texts t WHERE t.text_id = d.text_id OFFSET 0);
+  END IF;
+  RETURN NULL;
+END
+$function$;
+
+-- Deletes a shared text with its last file. Purpose: cascade.
+CREATE TRIGGER file_texts_removed AFTER DELETE ON file_texts REFERENCING OLD TABLE AS gone
+  FOR EACH STATEMENT
+  EXECUTE FUNCTION delete_unused_texts();
 
 CREATE FUNCTION forget_files()
  RETURNS trigger

@@ -17,6 +17,14 @@ file_texts:
   export: internal
   expiry: grows. One per attached document, until the file is deleted.
 
+document_texts:
+  erasure: optional
+  retention: deleted
+  hold: omitted internal
+  archive: omitted internal
+  export: internal
+  expiry: grows. One per distinct document, until its last file is deleted.
+
 file_copies:
   erasure: none
   retention: deleted

@@ -1,5 +1,5 @@
 -- name: read_texts
-SELECT file_id, passages FROM file_texts WHERE file_id = ANY (:file_ids)
+SELECT file_id, passages FROM file_passages WHERE file_id = ANY (:file_ids)
 
 -- name: get_last_number
 SELECT coalesce(max(number), 0) FROM file_texts
@@ -12,5 +12,5 @@ WHERE t.number > :number AND (NOT :recent_only OR f.created_at > now() - interva
 -- name: read_passages
 SELECT k.file_id, k.number, t.passages[k.number + 1], t.pages[k.number + 1]
 FROM unnest(:file_ids::bigint[], :numbers::bigint[]::integer[]) AS k (file_id, number)
-JOIN file_texts t USING (file_id) JOIN files f USING (file_id)
+JOIN file_passages t USING (file_id) JOIN files f USING (file_id)
 WHERE (f.is_clean IS NOT FALSE OR NOT :is_scanning) AND k.number < cardinality(t.passages)

@@ -1,7 +1,13 @@
 package io.kodama.platform.fileworker;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kodama.platform.document.DocumentFormat;
 import io.kodama.platform.document.DocumentText;
+import io.kodama.platform.fileworker.Extraction.End;
+import io.kodama.platform.fileworker.WorkerProcess.Kind;
+import io.kodama.platform.fileworker.WorkerScheduler.Account;
+import io.kodama.platform.fileworker.WorkerScheduler.Turn;
 import io.kodama.platform.image.ImageSize;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,17 +15,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Generates thumbnails of uploaded images and of the first page of PDFs, or extracts text, in a
- * child process, which a malicious file may crash. The process runs while there is work and handles
- * one file at a time. Thread-safe; blocks.
+ * child process, which a malicious file may crash. An instance stands for one kind of work, and is
+ * cheap: all of them share one {@link WorkerPool}. Thread-safe; blocks.
  */
 public final class FileWorker implements AutoCloseable {
 
@@ -32,38 +35,22 @@ public final class FileWorker implements AutoCloseable {
   private static final Duration TIMEOUT =
       Duration.ofSeconds(Long.getLong("kodama.test.preview-seconds", 10));
 
-  /** How long the process stays alive without work. */
-  private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
+  /** How long a background job waits for a process. With its timeout, it must fit in its lease. */
+  private static final Duration MAX_BACKGROUND_WAIT = Duration.ofMinutes(2);
 
-  /** The exit status of {@code -XX:+ExitOnOutOfMemoryError}. */
-  private static final int OUT_OF_MEMORY = 3;
-
-  /** The file needs more memory than the process has, so a retry would fail too. */
-  public static final class TooLargeException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    TooLargeException() {
-      super("the file worker ran out of memory");
-    }
+  /** Runs again from the beginning after a preemption. */
+  private interface Request<T> {
+    T sendTo(WorkerRun run) throws IOException, InterruptedException;
   }
 
-  /** The process was killed because the file took too long. */
-  public static final class TimedOutException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    TimedOutException(Duration timeout) {
-      super("timed out after %d s".formatted(timeout.toSeconds()));
-    }
-  }
-
-  private final List<String> decoders;
-  private final boolean isTextOnly;
+  private final WorkerPool pool;
+  private final Kind kind;
   private final Duration timeout;
-  private final Semaphore permit = new Semaphore(1, true);
-  private final AtomicLong uses = new AtomicLong();
-  private volatile @Nullable WorkerProcess process;
+  private final Account account;
 
   /**
+   * Returns an instance for images that a user waits for.
+   *
    * @param decoders programs that convert HEIC or AVIF to JPEG; the first one installed is used
    */
   public FileWorker(List<String> decoders) {
@@ -71,18 +58,39 @@ public final class FileWorker implements AutoCloseable {
   }
 
   public FileWorker(List<String> decoders, Duration timeout) {
-    this(decoders, timeout, false);
+    this(WorkerPool.SHARED, new Kind(List.copyOf(decoders), false), timeout, true);
   }
 
-  private FileWorker(List<String> decoders, Duration timeout, boolean isTextOnly) {
-    this.decoders = List.copyOf(decoders);
+  FileWorker(WorkerPool pool, Kind kind, Duration timeout, boolean isInteractive) {
+    this(pool, kind, timeout, new Account(new Object(), "server", isInteractive));
+  }
+
+  private FileWorker(WorkerPool pool, Kind kind, Duration timeout, Account account) {
+    this.pool = pool;
+    this.kind = kind;
     this.timeout = timeout;
-    this.isTextOnly = isTextOnly;
+    this.account = account;
   }
 
-  /** Returns an instance for {@link #extractText} only. Its process loads no system fonts. */
+  /** Returns an instance for the images of a background job. */
+  public static FileWorker forBackgroundImages(List<String> decoders, Duration timeout) {
+    return new FileWorker(
+        WorkerPool.SHARED, new Kind(List.copyOf(decoders), false), timeout, false);
+  }
+
+  /** Returns an instance for {@link #extractText} only. */
   public static FileWorker forText(Duration timeout) {
-    return new FileWorker(List.of(), timeout, true);
+    return new FileWorker(WorkerPool.SHARED, new Kind(List.of(), true), timeout, false);
+  }
+
+  /** Returns a view whose requests count toward one user's share. It need not be closed. */
+  public FileWorker forUser(Object user) {
+    return new FileWorker(
+        pool, kind, timeout, new Account(account.lane(), user, account.isInteractive()));
+  }
+
+  public Duration timeout() {
+    return timeout;
   }
 
   /**
@@ -93,7 +101,7 @@ public final class FileWorker implements AutoCloseable {
    */
   public Optional<ImageSize> generateThumbnails(Path image, SequencedMap<Integer, Path> targets)
       throws IOException {
-    return run(current -> current.generateThumbnails(image, targets));
+    return call(process -> process.generateThumbnails(image, targets));
   }
 
   /**
@@ -105,131 +113,81 @@ public final class FileWorker implements AutoCloseable {
    * @throws IOException if the process is busy, times out or crashes
    */
   public boolean reencode(Path image, Path target) throws IOException {
-    return run(current -> current.reencode(image, target));
+    return call(process -> process.reencode(image, target));
   }
 
   /**
-   * Adds the passages of a document to {@code text}, which keeps those that arrived before a
-   * failure. A damaged or encrypted file is not a failure.
-   *
-   * @throws IOException if the process is busy, times out or crashes
+   * @throws IOException if no process can be started, or the server is stopping
    */
-  public void extractText(Path file, DocumentFormat format, DocumentText text) throws IOException {
-    run(current -> current.extractText(file, format, text));
+  public Extraction extractText(Path file, DocumentFormat format) throws IOException {
+    AtomicReference<DocumentText> latest = new AtomicReference<>(new DocumentText());
+    return run(run -> {
+          DocumentText text = new DocumentText();
+          latest.set(text);
+          End end = extractText(run, file, format, text);
+          return new Extraction(text, end, run.elapsed());
+        })
+        .orElseGet(() -> new Extraction(requireNonNull(latest.get()), End.BUSY, Duration.ZERO));
   }
 
-  private interface Request<T> {
-    T sendTo(WorkerProcess process) throws IOException;
-  }
-
-  private <T> T run(Request<T> request) throws IOException {
-    try {
-      if (!permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException(
-            "timed out after %d s of waiting for other files".formatted(timeout.toSeconds()));
-      }
-      try {
-        return runInTime(ensureRunning(), request);
-      } catch (IOException | InterruptedException e) {
-        stop();
-        throw e;
-      } finally {
-        release();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
-  }
-
-  private <T> T runInTime(WorkerProcess current, Request<T> request)
+  private static End extractText(WorkerRun run, Path file, DocumentFormat format, DocumentText text)
       throws IOException, InterruptedException {
-    long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    // On timeout the process is killed, which also ends the blocking calls below.
-    Thread watchdog = Thread.ofVirtual().start(() -> killAfter(timeout, current));
     try {
-      T result = request.sendTo(current);
-      if (System.nanoTime() - deadlineNanos < 0) {
-        return result;
-      }
-    } catch (IOException e) {
-      int status = current.process().waitFor();
-      if (System.nanoTime() - deadlineNanos < 0) {
-        throw status == OUT_OF_MEMORY
-            ? new TooLargeException()
-            : new IOException("the file worker exited with status " + status, e);
-      }
-    } finally {
-      watchdog.interrupt();
+      boolean isComplete = run.call(process -> process.extractText(file, format, text));
+      return isComplete ? End.COMPLETE : End.UNREADABLE;
+    } catch (WorkerMemoryException e) {
+      return End.OUT_OF_MEMORY;
+    } catch (WorkerRun.TimedOutException e) {
+      return End.TIMED_OUT;
+    } catch (WorkerRun.CrashedException e) {
+      LOG.debug("Failed to extract text: {}", e.toString());
+      return End.CRASHED;
     }
-    throw new TimedOutException(timeout);
   }
 
-  /**
-   * Starts the process in advance, for an image that is still being uploaded. Returns immediately,
-   * and does nothing while a thumbnail is being generated.
-   */
+  private <T> T call(WorkerRun.Call<T> call) throws IOException {
+    return this.<T>run(run -> run.call(call))
+        .orElseThrow(
+            () ->
+                new IOException(
+                    "timed out after %d s of waiting for other files"
+                        .formatted(maxWait().toSeconds())));
+  }
+
+  private Duration maxWait() {
+    return account.isInteractive() ? timeout : MAX_BACKGROUND_WAIT;
+  }
+
+  /** Returns empty if other files have kept the processes busy. */
+  private <T> Optional<T> run(Request<T> request) throws IOException {
+    long deadlineNanos = System.nanoTime() + maxWait().toNanos();
+    do {
+      try (Turn turn = pool.scheduler().request(account)) {
+        if (turn.await(Duration.ofNanos(deadlineNanos - System.nanoTime()))) {
+          WorkerProcess process = pool.take(kind, account.lane());
+          return Optional.of(request.sendTo(new WorkerRun(pool, process, turn, timeout)));
+        }
+      } catch (WorkerRun.PreemptedException e) {
+        LOG.debug("A slow file made way for another one");
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", e);
+      }
+    } while (System.nanoTime() - deadlineNanos < 0);
+    return Optional.empty();
+  }
+
+  /** Starts a process in advance, for an image that is still being uploaded. Does not wait. */
   public void prepare() {
-    if (permit.tryAcquire()) {
-      try {
-        ensureRunning();
-      } catch (IOException e) {
-        LOG.debug("Failed to start the file worker: {}", e.toString());
-      } finally {
-        release();
-      }
-    }
-  }
-
-  /** Releases the permit and schedules the idle shutdown. */
-  private void release() {
-    long use = uses.incrementAndGet();
-    permit.release();
-    Thread.ofVirtual().name("previews-idle").start(() -> stopIfIdle(use));
-  }
-
-  private WorkerProcess ensureRunning() throws IOException {
-    WorkerProcess current = process;
-    if (current != null && current.isAlive()) {
-      return current;
-    }
-    stop();
-    WorkerProcess started = WorkerProcess.start(decoders, isTextOnly);
-    process = started;
-    return started;
-  }
-
-  private static void killAfter(Duration timeout, WorkerProcess process) {
     try {
-      Thread.sleep(timeout);
-      process.kill();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the request finished in time
-    }
-  }
-
-  private void stopIfIdle(long use) {
-    try {
-      Thread.sleep(IDLE_TIMEOUT);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    if (uses.get() == use && permit.tryAcquire()) {
-      stop();
-      permit.release();
-    }
-  }
-
-  private void stop() {
-    WorkerProcess current = process;
-    if (current != null) {
-      current.kill();
-      process = null;
+      pool.prepare(kind, account.lane());
+    } catch (IOException e) {
+      LOG.debug("Failed to start the file worker: {}", e.toString());
     }
   }
 
   @Override
   public void close() {
-    stop();
+    pool.stop(account.lane());
   }
 }

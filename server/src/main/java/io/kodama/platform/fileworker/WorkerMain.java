@@ -32,7 +32,7 @@ final class WorkerMain {
 
   /**
    * Starts a request with the name of a {@link DocumentFormat} and a path. The response is pairs of
-   * page number and passage, terminated by {@link #END_OF_TEXT}.
+   * page number and passage, terminated by {@link #END_OF_TEXT} and whether the text is complete.
    */
   static final int TEXT = 2;
 
@@ -91,18 +91,20 @@ final class WorkerMain {
   /** Flushes each passage, so that the server keeps it if this process is killed. */
   private static void extractText(DocumentFormat format, Path file, DataOutputStream out)
       throws IOException {
-    format.extract(
-        file,
-        (page, passage) -> {
-          try {
-            out.writeInt(page);
-            out.writeUTF(passage);
-            out.flush();
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    boolean isComplete =
+        format.extract(
+            file,
+            (page, passage) -> {
+              try {
+                out.writeInt(page);
+                out.writeUTF(passage);
+                out.flush();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
     out.writeInt(END_OF_TEXT);
+    out.writeBoolean(isComplete);
     out.flush();
   }
 }

@@ -11,12 +11,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +29,13 @@ import org.slf4j.LoggerFactory;
  *
  * @param folder its temporary directory, which is deleted with the process
  */
-record WorkerProcess(Process process, Path folder) {
+record WorkerProcess(Process process, Kind kind, Path folder) {
+
+  /**
+   * @param decoders programs that convert HEIC or AVIF to JPEG; the first one installed is used
+   * @param isTextOnly whether the process only extracts text. It then loads no system fonts.
+   */
+  record Kind(List<String> decoders, boolean isTextOnly) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
 
@@ -36,43 +45,83 @@ record WorkerProcess(Process process, Path folder) {
    */
   private static final Set<String> ENVIRONMENT = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE");
 
-  /** Starts the process with a small heap. Images that need more get no thumbnail. */
-  static WorkerProcess start(List<String> decoders, boolean isTextOnly) throws IOException {
+  /** A process that waits for a network file system does not end at once. */
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final Pattern ANONYMOUS_KIB = Pattern.compile("RssAnon:\\s*(\\d+)");
+
+  static WorkerProcess start(Kind kind, long heapBytes) throws IOException {
     Path folder = Files.createTempDirectory("kodama-previews");
     List<String> command =
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
+                "-Xmx" + (heapBytes >> 20) + "m",
+                // The heap grows only as needed, and nearly all of it can hold one large array.
+                "-Xms24m",
+                "-Xmn12m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-Djava.awt.headless=true",
                 "-Djava.io.tmpdir=" + folder,
                 "-Dpdfbox.fontcache=" + folder,
-                "-D" + WorkerMain.TEXT_ONLY + "=" + isTextOnly,
+                "-D" + WorkerMain.TEXT_ONLY + "=" + kind.isTextOnly(),
                 "-cp",
                 classPath(),
                 WorkerMain.class.getName()));
-    command.addAll(decoders);
+    command.addAll(kind.decoders());
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
     builder.environment().keySet().retainAll(ENVIRONMENT);
     try {
-      return new WorkerProcess(builder.start(), folder);
+      Process process = builder.start();
+      offerToOomKiller(process);
+      return new WorkerProcess(process, kind, folder);
     } catch (IOException e) {
       Files.delete(folder);
       throw e;
     }
   }
 
-  /** Returns the server's code, followed by the class path of this process. */
+  /** If the memory runs out, Linux then kills this process instead of the server. */
+  private static void offerToOomKiller(Process process) {
+    try {
+      Files.writeString(Path.of("/proc/" + process.pid(), "oom_score_adj"), "1000");
+    } catch (IOException e) {
+      LOG.debug("Failed to set the OOM score of the file worker: {}", e.toString());
+    }
+  }
+
+  /** Returns the server's code, the class path of this process, and the document parsers. */
   private static String classPath() {
-    return ServerCode.path() + File.pathSeparator + System.getProperty("java.class.path");
+    return String.join(
+        File.pathSeparator,
+        ServerCode.path().toString(),
+        System.getProperty("java.class.path"),
+        ServerCode.path().resolveSibling("lib/worker") + File.separator + "*");
   }
 
   boolean isAlive() {
     return process.isAlive();
+  }
+
+  /** Returns the memory of the process and its decoder that the kernel cannot reclaim. */
+  long residentBytes() {
+    Stream<ProcessHandle> decoders =
+        kind.decoders().isEmpty() ? Stream.empty() : process.descendants();
+    return residentBytes(process.toHandle())
+        + decoders.mapToLong(WorkerProcess::residentBytes).sum();
+  }
+
+  private static long residentBytes(ProcessHandle process) {
+    try {
+      Matcher line =
+          ANONYMOUS_KIB.matcher(Files.readString(Path.of("/proc/" + process.pid(), "status")));
+      return line.find() ? Long.parseLong(line.group(1)) << 10 : 0;
+    } catch (IOException e) {
+      return 0; // the process has ended, or the system is not Linux
+    }
   }
 
   /** See {@link FileWorker#generateThumbnails}. */
@@ -106,8 +155,8 @@ record WorkerProcess(Process process, Path folder) {
     return new DataInputStream(process.getInputStream()).readBoolean();
   }
 
-  /** See {@link FileWorker#extractText}. */
-  DocumentText extractText(Path file, DocumentFormat format, DocumentText text) throws IOException {
+  /** Adds the passages to {@code text}. Returns false if the parser failed before the end. */
+  boolean extractText(Path file, DocumentFormat format, DocumentText text) throws IOException {
     DataOutputStream out = new DataOutputStream(process.getOutputStream());
     out.writeByte(WorkerMain.TEXT);
     out.writeUTF(format.name());
@@ -118,17 +167,21 @@ record WorkerProcess(Process process, Path folder) {
       for (int page = in.readInt(); page != WorkerMain.END_OF_TEXT; page = in.readInt()) {
         text.add(page, in.readUTF());
       }
-      return text;
+      return in.readBoolean();
     } catch (IllegalArgumentException e) {
       kill();
       throw new IOException("the worker process returned invalid text", e);
     }
   }
 
-  /** Kills the process and its descendants immediately. */
+  /** Kills the process and its descendants. Its memory is free when this returns. */
   void kill() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly();
+    try {
+      process.destroyForcibly().waitFor(EXIT_TIMEOUT);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     if (!Files.isDirectory(folder)) {
       return; // already killed
     }

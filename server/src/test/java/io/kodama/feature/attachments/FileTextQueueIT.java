@@ -1,29 +1,23 @@
 package io.kodama.feature.attachments;
 
-import static io.kodama.feature.attachments.FileTextQueue.Lane.NEW_FILES;
-import static io.kodama.feature.attachments.FileTextQueue.Lane.RETRIES;
+import static io.kodama.feature.attachments.TextLane.NEW_FILES;
+import static io.kodama.feature.attachments.TextLane.RETRIES;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.core.store.Actor;
 import io.kodama.core.uploads.TestClamd;
 import io.kodama.core.uploads.TestUploadPolicy;
-import io.kodama.core.uploads.UploadPolicy;
-import io.kodama.feature.attachments.FileTextQueue.Lane;
-import io.kodama.feature.attachments.FileTextStore.Claim;
+import io.kodama.feature.attachments.TextAttemptStore.Claim;
 import io.kodama.model.FileId;
-import io.kodama.model.RoomId;
-import io.kodama.platform.blob.BlobStore;
 import io.kodama.platform.blob.s3.S3BlobStore;
 import io.kodama.platform.blob.s3.S3Config;
 import io.kodama.platform.blob.s3.TestS3Server;
-import io.kodama.platform.db.Sql;
-import io.kodama.platform.document.DocumentText;
 import io.kodama.platform.document.TestDocuments;
 import io.kodama.platform.fileworker.FileWorker;
+import io.kodama.platform.fileworker.TestWorkers;
 import io.kodama.platform.telemetry.Metrics;
 import io.kodama.testing.Program;
 import io.kodama.testing.Requires;
@@ -33,87 +27,17 @@ import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.zip.DeflaterOutputStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the extraction of text with the real worker process. */
-class FileTextQueueIT {
-
-  private final ApiFixture api = ApiFixture.shared();
-  private final ApiUser ann = api.createUser();
-  private final RoomId room = api.createGroup(ann);
-  private final String messages = "/rooms/" + room + "/messages";
-  private final FileTextStore store = new FileTextStore(api.database);
-  private BlobStore blobs = api.blobStore;
-  private UploadPolicy policy = TestUploadPolicy.allowingAll(api.database);
-  private Instant now = Instant.now();
-
-  @BeforeEach
-  void skipFilesOfOtherTests() {
-    execute("UPDATE files SET text_attempts = 1, text_retry_at = NULL");
-  }
-
-  private void execute(String sql) {
-    api.database.query(Sql.parse(sql)).update();
-  }
-
-  private FileId upload(String name, byte[] content) {
-    String id = ann.post("/rooms/" + room + "/files?name=" + name, content).text("file_id");
-    return new FileId(Long.parseLong(id));
-  }
-
-  private void send(String field, Object value) {
-    var body = Map.of("client_id", UUID.randomUUID().toString(), field, value);
-    assertThat(ann.post(messages, body).status()).isEqualTo(202);
-  }
-
-  private FileId attach(String name, byte[] content) {
-    FileId file = upload(name, content);
-    send("file_ids", List.of(file.toString()));
-    return file;
-  }
-
-  private FileId attach(String text) {
-    return attach("notes.txt", text.getBytes(UTF_8));
-  }
-
-  private void run(Lane lane) {
-    TestFileTexts.run(lane, api.database, blobs, policy, TestFileTexts.WORKER, () -> now);
-  }
-
-  private void runWithoutTime(Lane lane) {
-    try (FileWorker worker = FileWorker.forText(Duration.ZERO)) {
-      TestFileTexts.run(lane, api.database, blobs, policy, worker, () -> now);
-    }
-  }
-
-  private void retryLater() {
-    now = now.plus(FileTextQueue.DELAYS.getLast());
-    run(RETRIES);
-  }
-
-  /** Returns the passages and pages of the room's files, in the order of their numbers. */
-  private List<String> texts() {
-    return api.database
-        .query(
-            Sql.parse(
-                "SELECT passages::text || pages::text FROM file_texts JOIN files USING (file_id)"
-                    + " WHERE room_id = :room_id ORDER BY number"))
-        .set("room_id", room)
-        .all(row -> row.getString(1));
-  }
-
-  private long backlog() {
-    return store.newFiles(now).size() + store.retries(now, policy.isScanning()).size();
-  }
+class FileTextQueueIT extends FileTextFixture {
 
   @Test
   void shouldExtractAttachedFilesNewestFirst() throws IOException {
@@ -122,7 +46,7 @@ class FileTextQueueIT {
     attach("a.csv", "見積書".getBytes(Charset.forName("Shift_JIS")));
     attach("a.png", FilesIT.createImage(8, 8));
     attach("damaged.pdf", "%PDF-1.7 nothing".getBytes(UTF_8));
-    upload("unsent.txt", "unsent".getBytes(UTF_8));
+    upload(ann, room, "unsent.txt", "unsent".getBytes(UTF_8));
     execute(
         "UPDATE files SET created_at = now() + seq * interval '1 s' WHERE seq > 0 AND room_id = "
             + room);
@@ -135,22 +59,58 @@ class FileTextQueueIT {
   }
 
   @Test
-  void shouldKeepTheTextOfAForwardedCopyWhenTheOriginalIsDeleted() {
-    attach("Minutes");
-    send("forward", Map.of("room_id", room.toString(), "seq", 1));
+  void shouldClaimOneFilePerUser() {
+    ApiUser bob = api.createUser();
+    FileId earlier = attach(bob, api.createGroup(bob), "a.txt", "Bob".getBytes(UTF_8));
+    execute("UPDATE files SET created_at = now() - interval '1 h' WHERE file_id = " + earlier);
+    attach("Ann");
+    execute(
+        """
+        INSERT INTO files (file_id, room_id, user_id, seq, name, content_type, size, sha256, created_at)
+        SELECT 9000000 + n, room_id, user_id, seq, name, content_type, size, sha256, created_at
+        FROM files, generate_series(1, 150) n WHERE room_id = %s\
+        """
+            .formatted(room));
+
+    for (TextLane lane : List.of(NEW_FILES, RETRIES)) {
+      FileTextQueue queue = queue(lane, TestFileTexts.WORKER);
+      List<Claim> claims = new ArrayList<>();
+      for (int i = 0; i < queue.limits().concurrency(); i++) {
+        claims.addAll(queue.claim(now, now.minusSeconds(1), 1));
+      }
+      assertThat(claims)
+          .extracting(claim -> claim.sender().toString())
+          .containsExactlyInAnyOrder(ann.id(), bob.id());
+      claims.forEach(queue::release);
+      assertThat(queue.claim(now, now.minusSeconds(1), 1)).hasSize(1);
+    }
+    execute("DELETE FROM files WHERE file_id BETWEEN 9000001 AND 9000150");
+  }
+
+  @Test
+  void shouldSkipAndReportAFileThatKeepsCrashingTheWorker() {
+    FileId file = attach("Crash");
+    try (FileWorker crashing = TestWorkers.crashing()) {
+      run(NEW_FILES, crashing);
+      for (int i = 1; i < FileTextQueue.LAST_ATTEMPT_AFTER_CRASH; i++) {
+        assertThat(skipped).isEmpty();
+        now = now.plus(FileTextQueue.DELAYS.getLast());
+        run(RETRIES, crashing);
+      }
+    }
+    assertThat(skipped).containsExactly("file " + file);
+    assertThat(backlog()).isZero();
+
+    attach("Crash");
     run(NEW_FILES);
-    assertThat(texts()).hasSize(2);
-
-    ann.delete(messages + "/1");
-
-    assertThat(texts()).containsExactly("{Minutes}{}");
+    assertThat(texts()).as("a crash is not shared").containsExactly("{Crash}{}");
   }
 
   @Test
   void shouldRetryATimeoutOnceInTheOtherLane() {
     attach("Slow");
     runWithoutTime(NEW_FILES);
-    assertThat(store.newFiles(now).size()).isZero();
+    assertThat(attempts.newFiles(now).size()).isZero();
     run(RETRIES);
     attach("Endless");
     runWithoutTime(NEW_FILES);
@@ -170,6 +130,7 @@ class FileTextQueueIT {
     run(NEW_FILES);
 
     assertThat(texts()).containsExactly("{First}{1}", "{Next}{}");
+    assertThat(skipped).containsExactly("file " + bomb);
     assertThat(backlog()).isZero();
   }
 
@@ -184,20 +145,20 @@ class FileTextQueueIT {
       }
     }
     return """
-        %%PDF-1.4
-        1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
-        2 0 obj <</Type/Pages/Count 2/Kids[3 0 R 4 0 R]/MediaBox[0 0 99 99]
-          /Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
-        3 0 obj <</Type/Page/Parent 2 0 R/Contents 5 0 R>> endobj
-        4 0 obj <</Type/Page/Parent 2 0 R/Contents 6 0 R>> endobj
-        5 0 obj <</Length 31>> stream
-        BT /F 9 Tf 9 9 Td (First) Tj ET
-        endstream endobj
-        6 0 obj <</Length %s/Filter/FlateDecode>> stream
-        %s
-        endstream endobj
-        trailer <</Root 1 0 R>>
-        """
+    %%PDF-1.4
+    1 0 obj <</Type/Catalog/Pages 2 0 R>> endobj
+    2 0 obj <</Type/Pages/Count 2/Kids[3 0 R 4 0 R]/MediaBox[0 0 99 99]
+      /Resources<</Font<</F<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>>>>>>> endobj
+    3 0 obj <</Type/Page/Parent 2 0 R/Contents 5 0 R>> endobj
+    4 0 obj <</Type/Page/Parent 2 0 R/Contents 6 0 R>> endobj
+    5 0 obj <</Length 31>> stream
+    BT /F 9 Tf 9 9 Td (First) Tj ET
+    endstream endobj
+    6 0 obj <</Length %s/Filter/FlateDecode>> stream
+    %s
+    endstream endobj
+    trailer <</Root 1 0 R>>
+    """
         .formatted(stream.size(), stream.toString(ISO_8859_1))
         .getBytes(ISO_8859_1);
   }
@@ -205,15 +166,15 @@ class FileTextQueueIT {
   @Test
   void shouldRetryAfterACrashAndIgnoreTheEarlierAttempt() {
     attach("Current");
-    Claim lost = store.claimNew(now.plusSeconds(300)).getFirst();
+    Claim lost = attempts.claimNew(now.plusSeconds(300), Set.of()).getFirst();
     run(RETRIES);
     assertThat(texts()).isEmpty();
 
     retryLater();
-    DocumentText stale = new DocumentText();
-    stale.add(0, "Stale");
-    store.finish(lost, stale, now);
+    boolean isCurrent =
+        api.database.transact("test", connection -> attempts.end(connection, lost, now, true));
 
+    assertThat(isCurrent).isFalse();
     assertThat(texts()).containsExactly("{Current}{}");
     assertThat(backlog()).isZero();
   }

@@ -56,6 +56,7 @@ class ThumbnailRepairIT {
   private final UserId ann = store.user();
   private final RoomId room = store.group(List.of(ann));
   private final List<RoomSignal> signals = new CopyOnWriteArrayList<>();
+  private final List<String> skipped = new CopyOnWriteArrayList<>();
   private Instant now = StoreFixture.NOW;
   private BlobStore blobs;
 
@@ -93,7 +94,12 @@ class ThumbnailRepairIT {
     now = now.plus(ThumbnailQueue.DELAYS.getLast());
     var queue =
         new ThumbnailQueue(
-            jobs, new ThumbnailService(blobs, generator), store.changes, signals::add, () -> now);
+            jobs,
+            new ThumbnailService(blobs, generator),
+            store.changes,
+            signals::add,
+            skipped::add,
+            () -> now);
     TestJobs.run(
         TestJobs.manual(new Metrics(), () -> now)
             .process(ThumbnailQueue.JOB, store.database, queue));
@@ -156,11 +162,12 @@ class ThumbnailRepairIT {
 
   @Test
   void shouldGiveUpAfterTheLastRetry() throws IOException {
-    upload(TIMING_OUT);
+    Attachment file = upload(TIMING_OUT);
     for (var _ : ThumbnailQueue.DELAYS) {
       assertThat(jobs.backlog().size()).isOne();
       retry(TIMING_OUT);
     }
+    assertThat(skipped).containsExactly("file " + file.fileId());
     assertThat(jobs.backlog().size()).isZero();
   }
 

@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.kodama.platform.document.DocumentFormat;
+import io.kodama.platform.fileworker.WorkerProcess.Kind;
 import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailRenderer;
 import java.awt.Color;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.pdmodel.PDDocument;
@@ -122,26 +125,64 @@ class FileWorkerIT {
   }
 
   /** Each of ten forms draws the next one ten times. */
+  private static void makeEndless(PDDocument document) throws IOException {
+    PDResources resources = new PDResources();
+    for (int i = 0; i < 10; i++) {
+      PDFormXObject form = new PDFormXObject(document);
+      form.setBBox(PDRectangle.A4);
+      form.setResources(resources);
+      try (OutputStream content = form.getStream().createOutputStream()) {
+        content.write((i == 0 ? "0 0 500 500 re f" : "/X Do ".repeat(10)).getBytes(ISO_8859_1));
+      }
+      resources = new PDResources();
+      resources.put(COSName.getPDFName("X"), form);
+    }
+    document.getPage(0).setResources(resources);
+    try (PDPageContentStream content = new PDPageContentStream(document, document.getPage(0))) {
+      content.drawForm((PDFormXObject) resources.getXObject(COSName.getPDFName("X")));
+    }
+  }
+
+  @Test
+  void shouldServeAnotherUserWithTheOnlyProcessWhileAFileIsEndless() throws Exception {
+    WorkerPool pool = TestWorkers.poolOfOne();
+    previews = new FileWorker(pool, new Kind(List.of(), false), TIMEOUT, true);
+    try (PDDocument document = document(PDRectangle.A4, 1);
+        var text = new FileWorker(pool, new Kind(List.of(), true), TIMEOUT, false)) {
+      Path good = Files.copy(save(document), folder.resolve("good.pdf"));
+      makeEndless(document);
+      Path endless = save(document);
+      var slow =
+          new FutureTask<>(() -> text.forUser("ann").extractText(endless, DocumentFormat.PDF));
+      Thread.ofVirtual().start(slow);
+      WorkerProcess first = await().until(pool::processes, all -> !all.isEmpty()).getFirst();
+
+      assertThat(render(good)).isPresent();
+
+      assertThat(first.isAlive()).isFalse();
+      await().until(() -> pool.processes().stream().anyMatch(each -> each.kind().isTextOnly()));
+      assertThat(pool.processes()).hasSize(1);
+      assertThat(slow).as("started again").isNotDone();
+    }
+  }
+
+  @Test
+  void shouldKillADecoderThatExceedsTheMemory() throws IOException {
+    Path decoder = writeScript("greedy", "head -c 400M /dev/zero | tail -c 400M | sleep 60");
+    var kind = new Kind(List.of(decoder.toString()), false);
+    previews = new FileWorker(TestWorkers.poolOfOne(), kind, TIMEOUT, true);
+
+    assertThatThrownBy(
+            () -> render(Files.writeString(folder.resolve("heic"), "\0\0\0\030ftypheic")))
+        .isInstanceOf(WorkerMemoryException.class);
+  }
+
   @Test
   void shouldTimeOutEndlessPdfAndProcessNext() throws IOException {
     previews = new FileWorker(List.of(), Duration.ofSeconds(1));
     try (PDDocument document = document(PDRectangle.A4, 1)) {
       Path good = Files.copy(save(document), folder.resolve("good.pdf"));
-      PDResources resources = new PDResources();
-      for (int i = 0; i < 10; i++) {
-        PDFormXObject form = new PDFormXObject(document);
-        form.setBBox(PDRectangle.A4);
-        form.setResources(resources);
-        try (OutputStream content = form.getStream().createOutputStream()) {
-          content.write((i == 0 ? "0 0 500 500 re f" : "/X Do ".repeat(10)).getBytes(ISO_8859_1));
-        }
-        resources = new PDResources();
-        resources.put(COSName.getPDFName("X"), form);
-      }
-      document.getPage(0).setResources(resources);
-      try (PDPageContentStream content = new PDPageContentStream(document, document.getPage(0))) {
-        content.drawForm((PDFormXObject) resources.getXObject(COSName.getPDFName("X")));
-      }
+      makeEndless(document);
       assertThatThrownBy(() -> render(save(document))).hasMessage("timed out after 1 s");
       previews.close();
       previews = new FileWorker(List.of(), TIMEOUT);
@@ -151,6 +192,7 @@ class FileWorkerIT {
 
   @Test
   void shouldPrestartAndReuseWorkerProcess() throws IOException {
+    previews = new FileWorker(TestWorkers.poolOfOne(), new Kind(List.of(), false), TIMEOUT, true);
     Set<ProcessHandle> others = ProcessHandle.current().children().collect(toSet());
 
     previews.prepare();
