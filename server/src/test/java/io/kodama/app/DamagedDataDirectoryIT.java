@@ -177,7 +177,7 @@ class DamagedDataDirectoryIT {
         "backups/kodama-1.tar.gz",
         "postgres/initialised",
         "postgres.unfinished/password",
-        "search/a/lucene-4-0/segments_1"
+        "search/a/lucene-5-0/segments_1"
       })
   void shouldNotCreateDatabaseNextTo(String name) throws IOException {
     Files.createDirectories(scratch.resolve(name).getParent());

@@ -7,6 +7,7 @@ import io.kodama.feature.search.index.CloseHits.CloseHit;
 import io.kodama.feature.search.index.Highlights;
 import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.Phrase.SearchableText;
+import io.kodama.feature.search.index.QueryTerms;
 import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
@@ -81,9 +82,11 @@ record CloseMatchVerifier(Interpretation query, List<Interpretation> exact, High
   /** Returns the matches in a text, in ascending order and without overlaps. */
   List<Span> highlight(String text) {
     List<Span> spans = highlights.findIn(text);
-    if (!quoted().isEmpty()) {
+    List<Phrase> phrases = new ArrayList<>(quoted());
+    phrases.addAll(QueryTerms.numbersOf(query.query().phrases()));
+    if (!phrases.isEmpty()) {
       SearchableText searchable = new SearchableText(text);
-      quoted().forEach(phrase -> spans.addAll(phrase.findIn(searchable)));
+      phrases.forEach(phrase -> spans.addAll(phrase.findIn(searchable)));
     }
     return Highlights.merge(spans);
   }

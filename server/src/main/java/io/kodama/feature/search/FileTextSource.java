@@ -1,7 +1,7 @@
 package io.kodama.feature.search;
 
 import io.kodama.core.store.MessagePosition;
-import io.kodama.feature.search.index.FileTexts;
+import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the text that was extracted from attached files. It checks no permissions. */
-public interface FileTextSource extends FileTexts {
+public interface FileTextSource {
 
   /** The message of a file whose text was stored. The numbers increase in commit order. */
   record NewText(long number, MessagePosition message) {}
@@ -34,6 +34,12 @@ public interface FileTextSource extends FileTexts {
 
   /** Like {@link #listAfter}, but only for files that were uploaded within the last hour. */
   List<NewText> listRecentAfter(long number, int limit);
+
+  /** Returns the numbers of the texts of those files that have one. */
+  Map<FileId, Long> findNumbers(Collection<Attachment> files);
+
+  /** Returns the passages of a file, or none. */
+  List<String> read(FileId file);
 
   /** Omits the passages of files that are deleted, or blocked as infected. */
   Map<PassageKey, PassageText> readPassages(Collection<PassageKey> keys);

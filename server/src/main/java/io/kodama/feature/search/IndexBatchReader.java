@@ -11,7 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -53,14 +53,14 @@ final class IndexBatchReader {
     this.prefetched = prefetch();
   }
 
-  /** Returns the next batch, or empty when everything has been read. */
-  Optional<Batch> next() {
-    if (prefetched == null) {
-      return Optional.empty();
-    }
-    Batch batch = prefetched.join();
+  boolean hasNext() {
+    return prefetched != null;
+  }
+
+  Batch next() {
+    Batch batch = Objects.requireNonNull(prefetched).join();
     prefetched = prefetch();
-    return Optional.of(batch);
+    return batch;
   }
 
   private @Nullable CompletableFuture<Batch> prefetch() {

@@ -1,6 +1,7 @@
 package io.kodama.feature.search;
 
 import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.platform.capacity.FairShare;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,8 +16,15 @@ record IndexGeneration(long number, SearchIndex index, SearchIndexer indexer) {
     return number < 0;
   }
 
+  /** Returns whether the index is built in the current format, and is being updated. */
   boolean isComplete() {
-    return !isOutdated() && isWritable() && indexer.hasCaughtUp();
+    return !isOutdated() && isWritable() && indexer.hasCaughtUp() && index.hasDiskSpace();
+  }
+
+  /** Returns the index for one search. It can wait briefly for a throttled indexer. */
+  ActiveIndex beginSearch(FairShare queries) {
+    indexer.onSearch();
+    return new ActiveIndex(this, queries, isComplete() && !indexer.isLagging());
   }
 
   boolean isWritable() {

@@ -27,6 +27,11 @@ final class IndexThrottle {
 
   private static final int BACKGROUND_SLOWDOWN = 100;
 
+  /** The longest pause, however long the work took: when it is prioritized, and otherwise. */
+  static final Duration MAX_PRIORITY_PAUSE = Duration.ofSeconds(1);
+
+  static final Duration MAX_BACKGROUND_PAUSE = Duration.ofSeconds(10);
+
   private static final Duration MEASUREMENT_INTERVAL = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -83,13 +88,16 @@ final class IndexThrottle {
     do {
       parkNanos.accept(PAUSE.toNanos());
       pausedNanos = nanoTime.getAsLong() - startNanos;
-    } while (busy
-        && pausedNanos
-            < workNanos
-                * ((isPrioritized.getAsBoolean() ? PRIORITY_SLOWDOWN : BACKGROUND_SLOWDOWN) - 1));
+    } while (busy && pausedNanos < pauseNanos(workNanos, isPrioritized.getAsBoolean()));
     if (isMeasuring) {
       busy = load.getAsDouble() > BUSY_LOAD;
       nextMeasurementNanos = nanoTime.getAsLong() + MEASUREMENT_INTERVAL.toNanos();
     }
+  }
+
+  private static long pauseNanos(long workNanos, boolean isPrioritized) {
+    return isPrioritized
+        ? Math.min(workNanos * (PRIORITY_SLOWDOWN - 1), MAX_PRIORITY_PAUSE.toNanos())
+        : Math.min(workNanos * (BACKGROUND_SLOWDOWN - 1), MAX_BACKGROUND_PAUSE.toNanos());
   }
 }

@@ -3,11 +3,9 @@ package io.kodama.feature.search;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
-import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
-import io.kodama.platform.media.ContentType;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.Collection;
 import java.util.List;
@@ -22,24 +20,27 @@ import java.util.function.BooleanSupplier;
 record PostgresFileTextSource(Database database, BooleanSupplier isScanning)
     implements FileTextSource {
 
-  private static final Sql READ_TEXTS = Sql.of("read_texts");
+  private static final Sql FIND_NUMBERS = Sql.of("find_numbers");
+  private static final Sql READ_TEXT = Sql.of("read_text");
   private static final Sql GET_LAST_NUMBER = Sql.of("get_last_number");
   private static final Sql LIST_NEW_TEXTS = Sql.of("list_new_texts");
   private static final Sql READ_PASSAGES = Sql.of("read_passages");
 
   @Override
-  public Map<FileId, List<String>> of(Message message) {
-    List<Attachment> files = message.allFiles();
-    if (files.isEmpty()
-        || files.stream().allMatch(file -> ContentType.isImage(file.contentType()))) {
-      return Map.of();
-    }
+  public Map<FileId, Long> findNumbers(Collection<Attachment> files) {
     return database
-        .query(READ_TEXTS)
+        .query(FIND_NUMBERS)
         .setLongs("file_ids", files, file -> file.fileId().value())
-        .toMap(
-            row -> new FileId(row.getLong(1)),
-            row -> List.of((String[]) row.getArray(2).getArray()));
+        .toMap(row -> new FileId(row.getLong(1)), row -> row.getLong(2));
+  }
+
+  @Override
+  public List<String> read(FileId file) {
+    return database
+        .query(READ_TEXT)
+        .set("file_id", file.value())
+        .one(row -> List.of((String[]) row.getArray(1).getArray()))
+        .orElse(List.of());
   }
 
   @Override

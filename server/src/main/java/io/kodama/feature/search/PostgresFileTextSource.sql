@@ -1,5 +1,8 @@
--- name: read_texts
-SELECT file_id, passages FROM file_passages WHERE file_id = ANY (:file_ids)
+-- name: find_numbers
+SELECT file_id, number FROM file_texts WHERE file_id = ANY (:file_ids)
+
+-- name: read_text
+SELECT passages FROM file_passages WHERE file_id = :file_id
 
 -- name: get_last_number
 SELECT coalesce(max(number), 0) FROM file_texts

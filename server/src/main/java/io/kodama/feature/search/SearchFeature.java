@@ -9,6 +9,7 @@ import io.kodama.feature.search.relay.SearchRelay;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.ScheduledJob;
 import io.kodama.platform.runtime.InstanceName;
 import java.util.List;
@@ -40,11 +41,14 @@ public final class SearchFeature implements Feature {
   public void registerRoutes(ApiContext api) {
     api.add(
         new SearchRoutes(
-            sharedService.get().orElseGet(this::open), core.stores().changes(), core.clock()));
+            sharedService.get().orElseGet(this::open),
+            core.stores().changes(),
+            SearchLimits.forRequests(),
+            core.clock()));
   }
 
   /**
-   * Describes why this process's index is damaged or unusable, from the detection until the
+   * Describes why this process's index is damaged, unusable or paused, from the detection until the
    * repaired index has caught up. Empty during a first build or a requested rebuild, and in a
    * process without the API role. Thread-safe and non-blocking.
    */
@@ -65,7 +69,8 @@ public final class SearchFeature implements Feature {
   private SearchService open() {
     SearchStore store = new PostgresSearchStore(core.database(), UploadPolicy.of(core)::isScanning);
     var directory = new LuceneIndexDirectory(core.config().get(SearchSettings.GROUP).dir());
-    var manager = new SearchIndexManager(directory, store, core.metrics(), core.clock());
+    ItemGuard guard = core.jobs().replayGuard(SearchIndexManager.INDEXING, core.database());
+    var manager = new SearchIndexManager(directory, store, guard, core.metrics(), core.clock());
     core.lifecycle().onStop("the search index", manager::close);
     indexes = manager;
     if (core.config().composition() == Composition.CLUSTER) {

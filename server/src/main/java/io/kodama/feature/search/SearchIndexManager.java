@@ -1,11 +1,12 @@
 package io.kodama.feature.search;
 
 import io.kodama.feature.search.index.DamagedIndexException;
-import io.kodama.feature.search.index.HitQuery;
-import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.HitSource;
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -37,8 +38,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class SearchIndexManager implements SearchService.Indexes, AutoCloseable {
 
-  static final Job INDEXING =
-      Job.of("search-indexing", Duration.ofMillis(500)).formerly("search-index");
+  public static final Job INDEXING =
+      Job.of("search-indexing", Duration.ofMillis(500))
+          .formerly("search-index")
+          .skipping(TextKey.SKIPPED_SEARCH_ENTRY);
 
   /** The interval is also the time that a running search has to finish on a replaced index. */
   static final Job MAINTENANCE =
@@ -60,27 +63,19 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
           "kodama.search.replica", "1 if this server keeps a search index, otherwise 0");
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
 
+  private static final String LOW_DISK =
+      "Indexing is paused, because the disk of search.dir is almost full. Free up disk space";
+
   private enum Purpose {
     SEARCH
-  }
-
-  /**
-   * The index to query during the next few seconds.
-   *
-   * @param isComplete false until it has caught up with the store for the first time, while it
-   *     cannot be written, and while it has the format of an earlier release
-   */
-  public record ActiveIndex(SearchIndex index, boolean isComplete) implements HitSource {
-    @Override
-    public HitReply find(HitQuery query) throws IOException {
-      return query.runOn(index, isComplete);
-    }
   }
 
   private final IndexDirectory directory;
   private final SearchStore store;
   private final InstantSource clock;
+  private final ItemGuard guard;
   private final RebuildRequests requests;
+  private final FairShare queries = SearchLimits.forQueries();
 
   /**
    * Counts the failures that {@link #problem} reports, so that the job is not also reported as
@@ -102,9 +97,14 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
   private boolean isClosed;
 
   public SearchIndexManager(
-      IndexDirectory directory, SearchStore store, Metrics metrics, InstantSource clock) {
+      IndexDirectory directory,
+      SearchStore store,
+      ItemGuard guard,
+      Metrics metrics,
+      InstantSource clock) {
     this.directory = directory;
     this.store = store;
+    this.guard = guard;
     this.clock = clock;
     this.requests = new RebuildRequests(store);
     this.failures =
@@ -171,13 +171,18 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     if (current != null && current.isComplete()) {
       return ReplicaState.COMPLETE;
     }
-    boolean hasFailed = current == null ? problem != null : !current.isWritable();
+    boolean hasFailed = current == null ? problem != null : !current.isWritable() || isPaused();
     return hasFailed ? ReplicaState.FAILED : ReplicaState.BUILDING;
   }
 
   /** See {@link SearchFeature#problem}. */
   Optional<String> problem() {
-    return Optional.ofNullable(problem);
+    return Optional.ofNullable(problem == null && isPaused() ? LOW_DISK : problem);
+  }
+
+  private boolean isPaused() {
+    IndexGeneration current = active;
+    return current != null && !current.index().hasDiskSpace();
   }
 
   /** Returns the number of indexed messages, or 0 without an index. */
@@ -187,7 +192,7 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
   }
 
   @Override
-  public ActiveIndex activeIndex() throws IOException {
+  public HitSource activeIndex() throws IOException {
     IndexGeneration current = active;
     IndexGeneration upcoming = next;
     if (current == null) {
@@ -196,8 +201,7 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     if (current.isOutdated() && upcoming != null) {
       upcoming.indexer().prioritize();
     }
-    current.indexer().onSearch();
-    return new ActiveIndex(current.index(), current.isComplete());
+    return current.beginSearch(queries);
   }
 
   @Override
@@ -348,13 +352,13 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
       deleteDamaged(number, e);
       index = directory.open(number);
     }
-    return new IndexGeneration(number, index, new SearchIndexer(store, index, clock));
+    return new IndexGeneration(number, index, new SearchIndexer(store, index, guard, clock));
   }
 
   private synchronized void finishRebuild() throws IOException {
     IndexGeneration upcoming = next;
     IndexGeneration newest = upcoming == null && problem != null ? active : upcoming;
-    if (isClosed || newest == null || !newest.indexer().hasCaughtUp()) {
+    if (isClosed || newest == null || !newest.indexer().hasCaughtUpWithFiles()) {
       return;
     }
     newest.indexer().commit(); // on a full disk, an index catches up only in memory

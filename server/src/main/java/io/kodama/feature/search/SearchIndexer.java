@@ -1,26 +1,21 @@
 package io.kodama.feature.search;
 
-import io.kodama.core.store.EpochChange;
-import io.kodama.core.store.RoomHead;
-import io.kodama.core.store.changes.ChangedRooms;
-import io.kodama.core.store.changes.RoomChangeFeed;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.IndexBatchReader.Batch;
-import io.kodama.feature.search.IndexBatchReader.PendingRange;
 import io.kodama.feature.search.index.IndexCheckpoints;
-import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.runtime.StartupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this server's search index in sync with the store. The index can always be rebuilt from the
- * store, so no write waits for it. It falls behind while the machine is busy and catches up
- * afterwards.
+ * store, so no write waits for it. It falls behind while the machine is busy or the disk is low,
+ * and catches up afterwards.
  */
 final class SearchIndexer implements AutoCloseable {
 
@@ -65,8 +60,9 @@ final class SearchIndexer implements AutoCloseable {
   private final FileTextIndexer fileTexts;
   private final IndexThrottle throttle;
   private final Duration searchTimeout;
-  private final Map<RoomId, RoomHead> pendingRooms = new LinkedHashMap<>();
-  private long cursor = RoomChangeFeed.START;
+  private final ItemGuard guard;
+  private final PendingRooms rooms;
+  private final IndexLag lag;
   private Instant nextPurge = Instant.MIN;
   private Instant lastCommit;
   private @Nullable IndexBatchReader unfinishedPass;
@@ -83,12 +79,14 @@ final class SearchIndexer implements AutoCloseable {
   private volatile boolean closing;
   private volatile long backlog;
   private volatile boolean caughtUp;
+  private volatile boolean caughtUpWithFiles;
 
   /**
    * @throws IOException if the index cannot be read
    */
-  SearchIndexer(SearchStore store, SearchIndex index, InstantSource clock) throws IOException {
-    this(store, index, clock, IndexThrottle.forSystemLoad(), DEFAULT_SEARCH_TIMEOUT);
+  SearchIndexer(SearchStore store, SearchIndex index, ItemGuard guard, InstantSource clock)
+      throws IOException {
+    this(store, index, guard, clock, IndexThrottle.forSystemLoad(), DEFAULT_SEARCH_TIMEOUT);
   }
 
   /**
@@ -97,6 +95,7 @@ final class SearchIndexer implements AutoCloseable {
   SearchIndexer(
       SearchStore store,
       SearchIndex index,
+      ItemGuard guard,
       InstantSource clock,
       IndexThrottle throttle,
       Duration searchTimeout)
@@ -105,7 +104,10 @@ final class SearchIndexer implements AutoCloseable {
     this.store = store;
     this.index = index;
     this.positions = index.checkpoints();
-    this.fileTexts = new FileTextIndexer(store, index, positions);
+    this.fileTexts = new FileTextIndexer(store, index, positions, guard);
+    this.guard = guard;
+    this.rooms = new PendingRooms(store, index, positions);
+    this.lag = new IndexLag(store.changes(), clock);
     this.throttle = throttle;
     this.clock = clock;
     this.lastCommit = clock.instant();
@@ -124,6 +126,7 @@ final class SearchIndexer implements AutoCloseable {
     long now = System.nanoTime();
     lastSearch = now;
     while (throttle.isBusy() && ended < awaitedPass && !closing) {
+      Cancellation.current().throwIfCancelled();
       if (System.nanoTime() - now > searchTimeout.toNanos()) {
         awaitedPass = 0; // later searches need not wait either
       }
@@ -150,45 +153,86 @@ final class SearchIndexer implements AutoCloseable {
     return caughtUp;
   }
 
+  /** Returns whether the text of all files has been indexed at least once. Thread-safe. */
+  boolean hasCaughtUpWithFiles() {
+    return caughtUpWithFiles;
+  }
+
+  /** Returns whether recent messages may be missing for longer than usual. Thread-safe. */
+  boolean isLagging() {
+    return lag.isExcessive();
+  }
+
+  /** Returns whether the text of a file in these rooms waits to be indexed. Thread-safe. */
+  boolean lacksFilesIn(Set<RoomId> searched) {
+    return fileTexts.isBehindIn(searched);
+  }
+
   /**
-   * Indexes everything that was in the store when the pass started. Returns whether another pass is
+   * Indexes everything that was in the store when the run started. Returns whether another run is
    * needed even if the store does not change.
    */
   synchronized boolean runOnce() {
-    if (closing) {
-      return true;
-    }
+    lag.onRunStarted();
     boolean isResumed = unfinishedPass != null;
     long deadlineNanos = System.nanoTime() + MAX_RUN_TIME.toNanos();
     try {
-      IndexBatchReader batches = unfinishedPass == null ? startPass() : unfinishedPass;
-      unfinishedPass = null;
-      while (!closing) {
-        Optional<Batch> batch = batches.next();
-        if (batch.isEmpty()) {
-          break;
-        }
-        long startNanos = System.nanoTime();
-        indexBatch(batch.get());
-        backlog = countBacklog();
-        commitIfDue();
-        throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
-        if (System.nanoTime() - deadlineNanos > 0) {
-          unfinishedPass = batches;
+      // A pass follows each batch of files, so that files do not delay new messages.
+      do {
+        if (!mayContinue(deadlineNanos) || !runPass(deadlineNanos)) {
           return true;
         }
-      }
-      // One batch in each run, so that the texts of many old files do not delay new messages.
-      boolean hasNewTexts = !closing && fileTexts.indexBatch();
-      dirty |= hasNewTexts;
-      updateCaughtUp();
-      ended = passesStarted;
+        indexFiles();
+      } while (fileTexts.hasWork());
+      caughtUpWithFiles = caughtUp;
       commitIfDue();
+      lag.onRunEnded();
       // A resumed pass has missed the changes that were signaled between its runs.
-      return isResumed || !caughtUp || backlog > 0 || hasNewTexts;
+      return isResumed || !caughtUp || backlog > 0;
     } catch (IOException e) {
       throw new UncheckedIOException("Failed to write the search index", e);
     }
+  }
+
+  private boolean mayContinue(long deadlineNanos) {
+    return !closing && System.nanoTime() - deadlineNanos < 0 && index.hasDiskSpace();
+  }
+
+  /** Starts or resumes a pass over the new messages and changes. Returns whether it has ended. */
+  private boolean runPass(long deadlineNanos) throws IOException {
+    IndexBatchReader batches = unfinishedPass == null ? startPass() : unfinishedPass;
+    unfinishedPass = null;
+    while (batches.hasNext()) {
+      if (!mayContinue(deadlineNanos)) {
+        unfinishedPass = batches;
+        return false;
+      }
+      if (fileTexts.isFull()) {
+        indexFiles();
+      } else {
+        Batch batch = batches.next();
+        long startNanos = System.nanoTime();
+        indexBatch(batch);
+        afterWork(startNanos);
+      }
+    }
+    updateCaughtUp();
+    ended = passesStarted;
+    lag.onPassEnded();
+    return true;
+  }
+
+  private void indexFiles() throws IOException {
+    long startNanos = System.nanoTime();
+    if (!closing && fileTexts.indexBatch()) {
+      dirty = true;
+      afterWork(startNanos);
+    }
+  }
+
+  private void afterWork(long startNanos) throws IOException {
+    commitIfDue();
+    throttle.pauseAfterWork(System.nanoTime() - startNanos, this::isPrioritized);
   }
 
   /**
@@ -206,130 +250,43 @@ final class SearchIndexer implements AutoCloseable {
   private IndexBatchReader startPass() throws IOException {
     long pass = passesStarted + 1;
     passesStarted = pass;
+    lag.onPassStarted();
     fileTexts.skipIfEmpty();
-    pollHeads();
-    passSize = backlog;
-    return new IndexBatchReader(store, pendingRanges());
-  }
-
-  private void pollHeads() throws IOException {
-    ChangedRooms changed = store.findChangedRooms(cursor);
-    for (RoomId room : changed.deleted(positions::rooms)) {
-      removeRoom(room);
-    }
-    if (changed.complete()) {
-      removeRestoredRooms();
-    }
-    for (var room : changed.rooms().entrySet()) {
-      onRoomHead(room.getKey(), room.getValue().head());
-    }
-    cursor = changed.cursor();
-    backlog = countBacklog();
+    dirty |= rooms.poll();
+    backlog = rooms.countBacklog();
     if (backlog > BACKLOG_LOG_THRESHOLD) {
       LOG.info("Indexing a backlog of {} messages for search", backlog);
     }
-  }
-
-  /** Removes the rooms in which a restore has lost indexed text, even if they have grown since. */
-  private void removeRestoredRooms() throws IOException {
-    EpochChange change = store.findEpochChange(positions.epoch(), positions.rooms());
-    if (change.epoch() == positions.epoch()) {
-      return;
-    }
-    pendingRooms.clear();
-    for (RoomId room : positions.rooms()) {
-      Checkpoint position = positionOf(room);
-      if (change.hasLost(room, new RoomHead(position.seq(), position.rev()))) {
-        removeRoom(room);
-      }
-    }
-    positions.setEpoch(change.epoch());
-    dirty = true;
-  }
-
-  private void onRoomHead(RoomId room, RoomHead head) throws IOException {
-    Checkpoint position = positions.get(room);
-    if (position != null && (head.seq() < position.seq() || head.rev() < position.rev())) {
-      removeRoom(room); // the store was restored from an older backup
-      position = null;
-    }
-    if (position == null) {
-      // Its messages will be read in their current state, which includes all earlier changes.
-      position = new Checkpoint(0, head.rev());
-      positions.put(room, position);
-    }
-    if (head.seq() > position.seq() || head.rev() > position.rev()) {
-      pendingRooms.put(room, head);
-    }
-  }
-
-  private void removeRoom(RoomId room) throws IOException {
-    index.deleteRoom(room);
-    positions.remove(room);
-    pendingRooms.remove(room);
-    dirty = true;
-  }
-
-  private Checkpoint positionOf(RoomId room) {
-    return Objects.requireNonNull(positions.get(room));
-  }
-
-  private long countBacklog() {
-    return pendingRooms.entrySet().stream()
-        .mapToLong(
-            entry ->
-                entry.getValue().seq()
-                    - positionOf(entry.getKey()).seq()
-                    + entry.getValue().rev()
-                    - positionOf(entry.getKey()).rev())
-        .sum();
-  }
-
-  private Map<RoomId, PendingRange> pendingRanges() {
-    Map<RoomId, PendingRange> ranges = new LinkedHashMap<>();
-    pendingRooms.forEach(
-        (room, head) -> ranges.put(room, new PendingRange(positionOf(room), head)));
-    return ranges;
+    passSize = backlog;
+    return new IndexBatchReader(store, rooms.ranges());
   }
 
   private void indexBatch(Batch batch) throws IOException {
-    index.add(batch.messages(), store.fileTexts());
-    batch
-        .messageRanges()
-        .forEach(
-            range ->
-                positions.put(
-                    range.roomId(),
-                    new Checkpoint(range.upTo(), positionOf(range.roomId()).rev())));
-    // Messages that are not indexed yet will be read in their current state.
-    index.replace(
-        batch.changed().stream()
-            .filter(
-                message ->
-                    message.seq() <= positionOf(message.roomId()).seq() && hasChangedText(message))
-            .toList(),
-        store.fileTexts());
-    batch
-        .changeRanges()
-        .forEach(
-            range ->
-                positions.put(
-                    range.roomId(),
-                    new Checkpoint(positionOf(range.roomId()).seq(), range.upTo())));
     dirty = true;
-    pendingRooms
-        .entrySet()
-        .removeIf(
-            entry ->
-                positionOf(entry.getKey()).seq() >= entry.getValue().seq()
-                    && positionOf(entry.getKey()).rev() >= entry.getValue().rev());
+    // The other changed messages will be read in their current state.
+    List<Message> changed =
+        index.filterChanged(
+            batch.changed().stream()
+                .filter(message -> positions.includes(MessagePosition.of(message)))
+                .toList());
+    try {
+      guard.<Message, IOException>run(
+          batch.messages(), SearchIndexer::keyOf, index::add, index::remove);
+      guard.<Message, IOException>run(changed, SearchIndexer::keyOf, index::replace, index::remove);
+    } catch (RuntimeException e) {
+      if (index.writeFailure().isEmpty()) {
+        index.remove(batch.messages()); // the next pass adds them again
+      }
+      throw e;
+    }
+    fileTexts.enqueue(batch.messages());
+    fileTexts.enqueue(changed);
+    rooms.advance(batch);
+    backlog = rooms.countBacklog();
   }
 
-  /** Reactions and pins do not change the indexed text. */
-  private static boolean hasChangedText(Message message) {
-    return message.isDeleted()
-        || message.revision().editedAt() != null
-        || message.extras().stream() != null;
+  private static String keyOf(Message message) {
+    return "message " + message.roomId() + "/" + message.seq();
   }
 
   private void commitIfDue() throws IOException {
@@ -339,7 +296,11 @@ final class SearchIndexer implements AutoCloseable {
     }
   }
 
+  /** Does nothing while the disk is low. */
   synchronized void commit() throws IOException {
+    if (!index.hasDiskSpace()) {
+      return;
+    }
     boolean awaitsPurge = index.writeFailure().isEmpty() && purgeIfDue();
     index.commit(positions);
     lastCommit = clock.instant();

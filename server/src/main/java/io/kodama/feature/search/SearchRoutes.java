@@ -18,8 +18,11 @@ import io.kodama.feature.search.SearchService.Order;
 import io.kodama.feature.search.SearchService.Page;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
+import io.kodama.feature.search.index.SearchUser;
 import io.kodama.model.FoldedText.Span;
 import io.kodama.model.Message;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.FairShare;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -31,7 +34,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Full-text search of messages. */
-record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSource clock)
+record SearchRoutes(
+    SearchService service, MessageChangeStore changes, FairShare share, InstantSource clock)
     implements Routes {
 
   private static final int MAX_QUERY_LENGTH = 1_000;
@@ -39,7 +43,15 @@ record SearchRoutes(SearchService service, MessageChangeStore changes, InstantSo
 
   @Override
   public List<Endpoint> endpoints() {
-    return List.of(Endpoint.of("GET", "/search", READ, this::search));
+    return List.of(
+        Endpoint.of("GET", "/search", READ, this::searchAsUser)
+            .expensive(share, SearchLimits.DEADLINE));
+  }
+
+  /** The requester of an MCP call is only an address. */
+  private ApiResponse searchAsUser(ApiRequest request) {
+    var user = new SearchUser(request.userId().toString(), Cancellation.current());
+    return user.call(() -> search(request));
   }
 
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -6,6 +6,7 @@ import io.kodama.feature.search.CloseMatchVerifier.CloseMatch;
 import io.kodama.feature.search.SearchFilterResolver.Interpretation;
 import io.kodama.feature.search.index.CloseHits;
 import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.HitReply;
 import io.kodama.feature.search.index.HitSource;
 import io.kodama.feature.search.index.SearchIndex.Criteria;
 import io.kodama.feature.search.index.SearchIndex.Hit;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -70,7 +72,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
 
   /**
    * @param nextCursor null if there are no more results
-   * @param isComplete false while the index is being built and messages may be missing
+   * @param isComplete false while the index is being built or lags, and messages may be missing
    */
   public record Page(List<SearchResult> found, @Nullable String nextCursor, boolean isComplete) {
     static final Page EMPTY = new Page(List.of(), null, true);
@@ -121,16 +123,17 @@ public record SearchService(SearchStore store, Indexes indexes) {
     Page exact = findExact(loader, interpretations, index, order, cursor, limit);
     Interpretation parsed = interpretations.getFirst();
     int wanted = Math.min(limit, MAX_CLOSE_MATCHES);
-    Optional<CloseHits> reply =
+    HitReply reply =
         isFirst && canMatchClosely(query, parsed)
             ? findCloseCandidates(index, parsed, exact, wanted)
-            : Optional.of(CloseHits.NONE);
-    CloseHits candidates = reply.orElse(CloseHits.NONE);
+            : new HitReply(List.of(), true, CloseHits.NONE);
+    CloseHits candidates = Objects.requireNonNullElse(reply.close(), CloseHits.NONE);
     var verifier = new CloseMatchVerifier(parsed, interpretations, candidates.highlights());
     var finder = new CloseMatchFinder(loader, store.fileTexts(), verifier);
     List<CloseMatch> matches = finder.findMatches(candidates.hits(), wanted);
     List<CloseMatch> threads = finder.findThreads(messagesOf(exact, matches));
-    return new ClosePage(exact, matches, threads, reply.isPresent() && index.isComplete());
+    boolean isComplete = reply.close() != null && reply.complete() && index.isComplete();
+    return new ClosePage(exact, matches, threads, isComplete);
   }
 
   /** Close matches need words, and filters that can match as they were typed. */
@@ -138,8 +141,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
     return first.query().equals(query) && !query.phrases().isEmpty();
   }
 
-  /** Returns empty if the index cannot find close matches. */
-  private Optional<CloseHits> findCloseCandidates(
+  private HitReply findCloseCandidates(
       HitSource index, Interpretation parsed, Page exact, int wanted) throws IOException {
     boolean filesOnly = exact.nextCursor() != null && exact.found().size() >= ENOUGH_MATCHES;
     Set<MessageId> known =
@@ -149,7 +151,7 @@ public record SearchService(SearchStore store, Indexes indexes) {
     HitQuery close =
         HitQuery.close(
             parsed.selection(), new HitQuery.Close(filesOnly, known), wanted + EXTRA_CANDIDATES);
-    return Optional.ofNullable(read(() -> index.find(close)).close());
+    return read(() -> index.find(close));
   }
 
   private static Stream<Message> messagesOf(Page exact, List<CloseMatch> close) {

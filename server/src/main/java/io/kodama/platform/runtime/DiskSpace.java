@@ -1,8 +1,10 @@
 package io.kodama.platform.runtime;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 
 /** The free and total space of a disk. */
 public record DiskSpace(long freeBytes, long totalBytes) {
@@ -10,6 +12,9 @@ public record DiskSpace(long freeBytes, long totalBytes) {
   /** The error message for users. */
   public static final String FULL_MESSAGE =
       "The server's disk is full. Ask an administrator to free up space, then try again.";
+
+  /** Space that files and the search index leave free, because the database may share the disk. */
+  public static final long RESERVE_BYTES = 512L << 20;
 
   /**
    * PostgreSQL allocates its WAL in whole segments of this size (wal_segment_size). With less free
@@ -42,6 +47,17 @@ public record DiskSpace(long freeBytes, long totalBytes) {
     return total == 0
         ? new DiskSpace(Long.MAX_VALUE, Long.MAX_VALUE)
         : new DiskSpace(existing.toFile().getUsableSpace(), total);
+  }
+
+  /** Returns a check, cheap enough for each request, that a folder's disk has spare space. */
+  public static BooleanSupplier watchReserve(Path folder) {
+    File file = folder.toFile();
+    return () -> file.getUsableSpace() > RESERVE_BYTES || of(folder).spareBytes() > 0;
+  }
+
+  /** Returns the free space beyond the reserve, which is at most half of a small disk. */
+  public long spareBytes() {
+    return freeBytes - Math.min(RESERVE_BYTES, totalBytes / 2);
   }
 
   boolean isFull() {

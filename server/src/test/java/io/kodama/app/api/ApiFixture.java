@@ -255,7 +255,7 @@ public final class ApiFixture {
     return Shared.FIXTURE;
   }
 
-  private final SearchService searchService = createSearchService();
+  public final SearchService searchService = createSearchService();
 
   public ApiFixture() {
     this(TestPostgres.migrated());
@@ -547,6 +547,7 @@ public final class ApiFixture {
         new SearchIndexManager(
             new LuceneIndexDirectory(TestFolders.untilExit("kodama-search")),
             store,
+            jobs.replayGuard(SearchIndexManager.INDEXING, database),
             metrics,
             CLOCK);
     indexes.start(jobs);

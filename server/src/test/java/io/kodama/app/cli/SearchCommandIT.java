@@ -62,6 +62,6 @@ class SearchCommandIT {
       Files.delete(search);
       assertThat(rebuild(server)).isZero();
     }
-    assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-4-*");
+    assertThat(search).isDirectoryRecursivelyContaining("glob:**/lucene-5-*");
   }
 }

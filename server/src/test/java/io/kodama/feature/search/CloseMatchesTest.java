@@ -6,18 +6,17 @@ import io.kodama.Fuzz;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.CloseMatchVerifier.CloseMatch;
 import io.kodama.feature.search.CloseMatchVerifier.FileMatch;
-import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
 import io.kodama.feature.search.SearchService.ClosePage;
 import io.kodama.feature.search.SearchService.Order;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.feature.search.index.SearchQuery;
 import io.kodama.feature.search.index.SearchQueryParser;
 import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
-import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
 import io.kodama.model.FoldedText.Span;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
+import io.kodama.platform.jobs.TestJobs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,12 +24,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +76,51 @@ class CloseMatchesTest {
       会议记录 | «會議記錄»已上傳
       """;
 
+  /** A query and a text, with the expected highlights if it matches. ¶ is a line break. */
+  private static final String SEPARATORS =
+      """
+      1234567 | Total «1,234,567» yen
+      1234567 | Summe «1.234.567»,89
+      1234567 | Total «1\u00A0234\u00A0567» €
+      1234567 | Total «12,34,567»
+      1234567 | 合計«１，２３４，５６７»円
+      1,234,567 | Total «1234567» yen
+      1,234,567 | Total «1,234,567» yen
+      1,234,567 | Total «1'234'567» CHF
+      1,234,567.89 | Total «1234567.89»
+      "total 1234567 yen" | «Total 1,234,567 yen»
+      "1,234,567" | Total «1234567»
+      1,234 | Order 12345
+      375 | Share 37.5
+      2026-04-17 | From 2026-01-17 to «2026-04-17»
+      2026-04-17 | Due «20260417»
+      2026-04-17 | From 2026-05-17 to 2025-04-01
+      20260417 | Due «2026/4/17»
+      17042026 | Due «17.04.2026»
+      2026年6月30日 | 期限は«2026年6月30日»です
+      2026-06-30 | 期限は«2026年6月30日»です
+      2026年6月30日 | Due «2026-06-30»
+      "14:45" | At «14:45» sharp
+      "14:45" | Room 1445
+      37.5% | 5 of 37 are «37.5%»
+      2.14 | Release v«2.14»
+      "INV-004711" | Paid «INV-004711»
+      INV004711 | Paid «INV-004711»
+      "INV-004711" | Paid «INV004711»
+      0312345678 | Call «03-1234-5678»
+      請求書 | 御中 «請　求　書» 第一号
+      "請求書" | «請 求 書»
+      氏名 | «氏　　名» 山田太郎
+      confidential | «C O N F I D E N T I A L»
+      "top secret" | «T O P  S E C R E T»
+      ya | Juan y a Marta
+      "cross-border" | Our «cross-¶border» trade
+      "well-known cross-border" | A «well-known cross-¶border» case
+      crossborder | Our «cross-¶border» trade
+      "the invoice" | Pay «the in-¶voice» now
+      "resign" | Please re-sign it
+      """;
+
   private final MemorySearchStore store = new MemorySearchStore();
   private SearchIndex index;
   private SearchIndexer indexer;
@@ -84,7 +129,9 @@ class CloseMatchesTest {
   void open(@TempDir Path folder) throws IOException {
     index = new LuceneIndexDirectory(folder).open(0);
     var throttle = new IndexThrottle(() -> 0, () -> 0, _ -> {});
-    indexer = new SearchIndexer(store, index, InstantSource.system(), throttle, Duration.ZERO);
+    indexer =
+        new SearchIndexer(
+            store, index, TestJobs.unguarded(), InstantSource.system(), throttle, Duration.ZERO);
   }
 
   @AfterEach
@@ -119,14 +166,7 @@ class CloseMatchesTest {
   }
 
   private MessagePosition appendFiles(String text, long... ids) {
-    List<Attachment> files =
-        Arrays.stream(ids)
-            .mapToObj(
-                id ->
-                    new Attachment(
-                        new FileId(id), "scan.pdf", "application/pdf", 1, null, null, List.of()))
-            .toList();
-    return store.append(ROOM, text, message -> message.with(files));
+    return store.appendFiles(ROOM, text, ids);
   }
 
   private ClosePage search(String query, int limit) throws IOException {
@@ -136,7 +176,9 @@ class CloseMatchesTest {
   }
 
   private ClosePage searchWithoutIndexing(String query, int limit) throws IOException {
-    return new SearchService(store, () -> new ActiveIndex(index, true))
+    return new SearchService(
+            store,
+            () -> new IndexGeneration(0, index, indexer).beginSearch(SearchLimits.forQueries()))
         .searchClose(MemorySearchStore.ANN, parse(query), Order.NEWEST, null, true, limit);
   }
 
@@ -373,17 +415,69 @@ class CloseMatchesTest {
 
   @Test
   void shouldIndexANewUploadBeforeABacklogOfOldFiles() throws IOException {
-    MessagePosition old = appendFiles("Old", 1);
-    MessagePosition upload = appendFiles("New", 2);
+    List<MessagePosition> messages =
+        IntStream.rangeClosed(1, 1_200).mapToObj(id -> appendFiles("Report", id)).toList();
     indexer.runOnce();
-    IntStream.range(0, 500)
-        .forEach(_ -> store.fileTexts.put(old, new FileId(1), List.of("Minutes")));
-    indexer.runOnce();
+    for (int id = 1; id < messages.size(); id++) {
+      store.fileTexts.put(messages.get(id - 1), new FileId(id), List.of("Minutes"));
+    }
 
-    store.fileTexts.recent.add(upload);
-    store.fileTexts.put(upload, new FileId(2), List.of("Budget"));
+    store.fileTexts.recent.add(messages.getLast());
+    store.fileTexts.put(messages.getLast(), new FileId(1_200), List.of("Budget"));
 
-    assertThat(found("budget")).containsExactly("New [2, page 1: «Budget»]");
+    assertThat(found("budget")).containsExactly("Report [1200, page 1: «Budget»]");
+    assertThat(store.fileTexts.reads).startsWith(1_200L).hasSize(1_200);
+  }
+
+  @Test
+  void shouldCombineTheChunksOfALongFile() throws IOException {
+    List<String> passages = new ArrayList<>(Collections.nCopies(100, "lorem ipsum ".repeat(80)));
+    passages.set(0, "The penalty");
+    passages.set(99, "A final clause");
+    store.fileTexts.put(appendFiles("Contract", 1), new FileId(1), passages);
+
+    assertThat(found("\"the penalty\" \"final clause\"")).hasSize(1);
+    assertThat(found("clause")).containsExactly("Contract [1, page 100: A final «clause»]");
+    assertThat(found("penalty -clause")).isEmpty();
+    assertThat(search("in:room50", 50).exact().found()).hasSize(1);
+    assertThat(index.messageCount()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldMatchWithAndWithoutSeparatorsInMessagesAndFiles() throws IOException {
+    List<List<String>> examples =
+        SEPARATORS.lines().map(line -> List.of(line.split(" \\| ", 2))).toList();
+    for (int i = 0; i < examples.size(); i++) {
+      RoomId room = new RoomId(100 + i);
+      String text = examples.get(i).getLast().replaceAll("[«»]", "").replace('¶', '\n');
+      store.append(room, text);
+      store.fileTexts.put(
+          store.appendFiles(room, "File", i + 1), new FileId(i + 1), List.of("Cover", text));
+    }
+
+    SoftAssertions softly = new SoftAssertions();
+    for (int i = 0; i < examples.size(); i++) {
+      String query = examples.get(i).getFirst();
+      String expected = examples.get(i).getLast();
+      ClosePage page = search(query + " in:room" + (100 + i), 50);
+      List<String> inMessages =
+          page.exact().found().stream()
+              .map(found -> mark(found.message().content(), found.matches()))
+              .toList();
+      List<String> inFiles =
+          page.close().stream()
+              .flatMap(match -> match.files().stream())
+              .map(file -> mark(file.excerpt().text(), file.excerpt().matches()).replace("»«", ""))
+              .toList();
+      List<String> matching = expected.contains("«") ? List.of(expected) : List.of();
+      softly.assertThat(inMessages).as(query).isEqualTo(replace(matching, '\n'));
+      softly.assertThat(inFiles).as(query + " in a file").isEqualTo(replace(matching, ' '));
+    }
+    softly.assertAll();
+  }
+
+  private static List<String> replace(List<String> texts, char lineBreak) {
+    return texts.stream().map(text -> text.replace('¶', lineBreak)).toList();
   }
 
   @Test
@@ -425,6 +519,10 @@ class CloseMatchesTest {
             "👍",
             "+",
             "12",
+            ",345",
+            "2026年6月3日",
+            "-\n",
+            "請 求",
             "\0");
     Random random = new Random(1);
     for (long i = 1; i <= 100; i++) {

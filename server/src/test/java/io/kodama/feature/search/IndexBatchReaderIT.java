@@ -33,10 +33,11 @@ class IndexBatchReaderIT {
         new IndexBatchReader(new PostgresSearchStore(store.database), Map.of(room, pending));
     List<Long> seqs = new ArrayList<>();
 
-    for (var batch = reader.next(); batch.isPresent(); batch = reader.next()) {
-      batch.get().messages().stream().map(Message::seq).forEach(seqs::add);
-      assertThat(batch.get().messages().size()).isLessThan(COUNT);
-      assertThat(batch.get().messageRanges().getLast().upTo()).isEqualTo(seqs.getLast());
+    while (reader.hasNext()) {
+      var batch = reader.next();
+      batch.messages().stream().map(Message::seq).forEach(seqs::add);
+      assertThat(batch.messages().size()).isLessThan(COUNT);
+      assertThat(batch.messageRanges().getLast().upTo()).isEqualTo(seqs.getLast());
     }
 
     assertThat(seqs).hasSize(COUNT).isSorted().doesNotHaveDuplicates();

@@ -47,6 +47,22 @@ class IndexThrottleTest {
   }
 
   @Test
+  void shouldLimitThePauseAfterLongWork() {
+    IndexThrottle throttle = new IndexThrottle(() -> 0.9, nanos::get, nanos::addAndGet);
+    pauseMillis(throttle);
+
+    for (boolean isPrioritized : new boolean[] {false, true}) {
+      long began = nanos.get();
+      throttle.pauseAfterWork(Duration.ofMinutes(1).toNanos(), () -> isPrioritized);
+      assertThat(Duration.ofNanos(nanos.get() - began))
+          .isEqualTo(
+              isPrioritized
+                  ? IndexThrottle.MAX_PRIORITY_PAUSE
+                  : IndexThrottle.MAX_BACKGROUND_PAUSE);
+    }
+  }
+
+  @Test
   void shouldPauseLongWhenLoadIsHigh() {
     IndexThrottle throttle = new IndexThrottle(() -> 0.9, nanos::get, nanos::addAndGet);
     pauseMillis(throttle);

@@ -11,6 +11,7 @@ import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.jobs.TestJobs;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,7 +62,13 @@ class IndexerTest {
   private void withIndex(IndexAction work) throws IOException {
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
         SearchIndexer indexer =
-            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
+            new SearchIndexer(
+                store,
+                index,
+                TestJobs.unguarded(),
+                InstantSource.system(),
+                throttle(0),
+                SEARCH_TIMEOUT)) {
       indexer.runOnce();
       work.run(index);
     }
@@ -146,7 +153,13 @@ class IndexerTest {
     store.append(ROOM, "plum");
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
         SearchIndexer indexer =
-            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
+            new SearchIndexer(
+                store,
+                index,
+                TestJobs.unguarded(),
+                InstantSource.system(),
+                throttle(0),
+                SEARCH_TIMEOUT)) {
       assertThat(found(index, "plum")).isEmpty();
       assertThat(indexer.hasCaughtUp()).isFalse();
 
@@ -164,7 +177,13 @@ class IndexerTest {
     }
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
         SearchIndexer indexer =
-            new SearchIndexer(store, index, InstantSource.system(), throttle(0), SEARCH_TIMEOUT)) {
+            new SearchIndexer(
+                store,
+                index,
+                TestJobs.unguarded(),
+                InstantSource.system(),
+                throttle(0),
+                SEARCH_TIMEOUT)) {
       indexer.runOnce();
       store.append(ROOM, "plum");
       assertThat(indexer.hasCaughtUp()).isFalse();
@@ -186,7 +205,13 @@ class IndexerTest {
     }
     try (SearchIndex index = new LuceneIndexDirectory(folder).open(0);
         SearchIndexer indexer =
-            new SearchIndexer(store, index, InstantSource.system(), throttle, SEARCH_TIMEOUT)) {
+            new SearchIndexer(
+                store,
+                index,
+                TestJobs.unguarded(),
+                InstantSource.system(),
+                throttle,
+                SEARCH_TIMEOUT)) {
       jobs.poll(SearchIndexManager.INDEXING, store.changes(), indexer::runOnce);
       await().until(() -> index.messageCount() == count && throttle.isBusy());
       store.append(OTHER, "plum");

@@ -3,7 +3,6 @@ package io.kodama.feature.search;
 import io.kodama.core.store.MessagePosition;
 import io.kodama.model.Attachment;
 import io.kodama.model.FileId;
-import io.kodama.model.Message;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Each passage is a page. */
 final class MemoryFileTextSource implements FileTextSource {
@@ -22,6 +22,12 @@ final class MemoryFileTextSource implements FileTextSource {
   /** The messages whose files are new uploads. */
   final Set<MessagePosition> recent = new HashSet<>();
 
+  /** The IDs of the files that indexers have read, in order. */
+  final List<Long> reads = new ArrayList<>();
+
+  Consumer<FileId> onRead = _ -> {};
+
+  private final Map<FileId, Long> numbers = new HashMap<>();
   private final Map<FileId, List<String>> texts = new HashMap<>();
   private final List<NewText> log = new ArrayList<>();
   private final ChangeSignal changes = new ChangeSignal();
@@ -29,14 +35,22 @@ final class MemoryFileTextSource implements FileTextSource {
   void put(MessagePosition message, FileId file, List<String> passages) {
     texts.put(file, passages);
     log.add(new NewText(log.size() + 1L, message));
+    numbers.put(file, lastNumber());
     changes.signal();
   }
 
   @Override
-  public Map<FileId, List<String>> of(Message message) {
-    Map<FileId, List<String>> found = new HashMap<>(texts);
-    found.keySet().retainAll(message.allFiles().stream().map(Attachment::fileId).toList());
+  public Map<FileId, Long> findNumbers(Collection<Attachment> files) {
+    Map<FileId, Long> found = new HashMap<>(numbers);
+    found.keySet().retainAll(files.stream().map(Attachment::fileId).toList());
     return found;
+  }
+
+  @Override
+  public List<String> read(FileId file) {
+    reads.add(file.value());
+    onRead.accept(file);
+    return texts.getOrDefault(file, List.of());
   }
 
   @Override

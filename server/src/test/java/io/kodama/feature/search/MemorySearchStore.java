@@ -5,6 +5,8 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.changes.ChangedRooms;
 import io.kodama.core.store.changes.RoomState;
+import io.kodama.model.Attachment;
+import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.Revision;
@@ -13,6 +15,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.runtime.ChangeSignal;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -87,6 +90,25 @@ final class MemorySearchStore implements SearchStore {
     Message message = at(room, seq).edited(text, List.of(), Instant.EPOCH);
     room(room).put(seq, message.withRev(revs.merge(room, 1L, Long::sum)));
     changes.signal();
+  }
+
+  /** Changes a message without changing its text, as a reaction does. */
+  void pin(RoomId room, long seq) {
+    room(room)
+        .put(seq, at(room, seq).pinned(Instant.EPOCH).withRev(revs.merge(room, 1L, Long::sum)));
+    changes.signal();
+  }
+
+  /** Appends a message with documents, and returns its position. */
+  MessagePosition appendFiles(RoomId room, String text, long... ids) {
+    List<Attachment> files =
+        Arrays.stream(ids)
+            .mapToObj(
+                id ->
+                    new Attachment(
+                        new FileId(id), "scan.pdf", "application/pdf", 1, null, null, List.of()))
+            .toList();
+    return append(room, text, message -> message.with(files));
   }
 
   void delete(RoomId room, long seq) {

@@ -12,6 +12,8 @@ import io.kodama.feature.attachments.TestFileTexts;
 import io.kodama.feature.search.FileTextSource.PassageKey;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Permit;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.document.TestDocuments;
 import io.kodama.platform.runtime.Json;
@@ -23,7 +25,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,6 +84,42 @@ class SearchIT {
 
   private static void awaitFound(ApiUser person, String query, String... texts) {
     await().untilAsserted(() -> assertThat(found(person, query)).containsExactly(texts));
+  }
+
+  @Test
+  void shouldRejectOnlyTheExcessOfOneUser() throws IOException {
+    int admitted = SearchLimits.RUNNING_PER_USER + SearchLimits.WAITING_PER_USER;
+    String assistant = ann.post("/auth/assistants", Map.of("name", "Desk")).text("token");
+    Map<String, Object> tool = Map.of("name", "find_messages", "arguments", Map.of("q", "plum"));
+    Map<String, Object> call =
+        Map.of("jsonrpc", "2.0", "id", 1, "method", "tools/call", "params", tool);
+    FairShare queries = ((ActiveIndex) api.searchService.indexes().activeIndex()).share();
+    List<Permit> held = new ArrayList<>(List.of(queries.acquire(ann.id().toString())));
+    Queue<TestResponse> replies = new ConcurrentLinkedQueue<>();
+
+    try (var clients = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (int i = 1; i < SearchLimits.queriesPerUser(); i++) {
+          held.add(queries.acquire(ann.id().toString()));
+        }
+        for (int i = 0; i < admitted + 3; i++) {
+          clients.execute(() -> replies.add(search(ann, "plum", "&close=true")));
+        }
+        await().until(() -> replies.size() >= 3);
+
+        assertThat(replies)
+            .allMatch(reply -> reply.status() == 429)
+            .allMatch(reply -> reply.headers().firstValue("Retry-After").isPresent());
+        assertThat(api.client.call(assistant, "POST", "/mcp", call).body())
+            .contains("You have too many searches");
+        assertThat(search(bob, "plum").status()).isEqualTo(200);
+        send(ann, room, "still sending");
+      } finally {
+        held.forEach(Permit::close);
+      }
+    }
+
+    awaitFound(ann, "sending", "still sending");
   }
 
   @Test

@@ -69,7 +69,7 @@ class SearchIndexRepairTest {
   @BeforeEach
   void createIndex(@TempDir Path temporary) {
     root = temporary.resolve("search");
-    folder = root.resolve("lucene-4-0");
+    folder = root.resolve("lucene-5-0");
     store.append(ROOM, "plum");
     start();
     indexes.index();
@@ -86,7 +86,9 @@ class SearchIndexRepairTest {
 
   private void start() {
     Metrics metrics = new Metrics();
-    indexes = new SearchIndexManager(new LuceneIndexDirectory(root), store, metrics, () -> now);
+    indexes =
+        new SearchIndexManager(
+            new LuceneIndexDirectory(root), store, TestJobs.unguarded(), metrics, () -> now);
     indexes.start(TestJobs.manual(metrics, () -> now));
   }
 
@@ -176,7 +178,7 @@ class SearchIndexRepairTest {
   @Test
   void shouldFindSilentCorruptionByMerging() throws IOException {
     corruptSilently();
-    SearchIndex index = indexes.activeIndex().index();
+    SearchIndex index = ((ActiveIndex) indexes.activeIndex()).index();
     await()
         .pollInterval(Duration.ofMillis(1))
         .ignoreExceptions()
@@ -185,7 +187,7 @@ class SearchIndexRepairTest {
               if (index.writeFailure().isPresent()) {
                 return true;
               }
-              index.add(store.room(ROOM).values(), store.fileTexts());
+              index.add(store.room(ROOM).values());
               index.refresh();
               return false;
             });
@@ -241,8 +243,8 @@ class SearchIndexRepairTest {
   @Test
   void shouldRebuildAfterRestoreAndDeleteAbandonedGenerations() throws IOException {
     indexes.close();
-    Files.move(folder, root.resolve("lucene-4-7"));
-    Files.createDirectory(root.resolve("lucene-4-8"));
+    Files.move(folder, root.resolve("lucene-5-7"));
+    Files.createDirectory(root.resolve("lucene-5-8"));
     start();
     indexes.maintain();
     indexes.maintain();

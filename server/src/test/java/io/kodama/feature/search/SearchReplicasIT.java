@@ -2,6 +2,8 @@ package io.kodama.feature.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.ingest.rabbit.TestBroker;
 import io.kodama.core.store.postgres.StoreFixture;
@@ -14,6 +16,10 @@ import io.kodama.feature.search.index.lucene.LuceneIndexDirectory;
 import io.kodama.feature.search.relay.SearchRelay;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.capacity.OverloadException.Reason;
+import io.kodama.platform.capacity.Requester;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -30,7 +36,9 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -70,7 +78,9 @@ class SearchReplicasIT {
       InstantSource clock = InstantSource.fixed(Instant.EPOCH);
       JobRunner jobs = TestJobs.manual(new Metrics(), clock);
       var replicas = new ReplicaStore(fixture.database, instance, 2);
-      local = new SearchIndexManager(new LuceneIndexDirectory(dir), messages, new Metrics(), clock);
+      local =
+          new SearchIndexManager(
+              new LuceneIndexDirectory(dir), messages, TestJobs.unguarded(), new Metrics(), clock);
       relay = new SearchRelay(List.of(TestBroker.shared().uri()), instance, Duration.ofHours(1));
       indexes = new ClusterIndexes(local, replicas, relay);
       lease = new ReplicaLease(replicas, local);
@@ -311,6 +321,37 @@ class SearchReplicasIT {
     } finally {
       resume.release();
       client.close();
+    }
+  }
+
+  @Test
+  void shouldForwardTheUserAndTheCancellationOfAQuery() {
+    Cancellation client = new Cancellation();
+    CompletableFuture<Object> cancelledFor = new CompletableFuture<>();
+    try (var relay =
+        new SearchRelay(List.of(TestBroker.shared().uri()), "busy", Duration.ofDays(1))) {
+      relay.start(
+          TestJobs.manual(InstantSource.system()),
+          query -> {
+            if (query.limit() == 1) {
+              Object owner = Requester.current().owner();
+              Cancellation.current().onCancel(() -> cancelledFor.complete(owner));
+              client.cancel();
+              cancelledFor.join();
+            }
+            throw new OverloadException(Reason.OVER_SHARE, "too many");
+          });
+      IntFunction<OverloadException> rejection =
+          limit ->
+              catchThrowableOfType(
+                  OverloadException.class,
+                  () ->
+                      relay.query("busy", HitQuery.highestIds(List.of(), new MessageId(1), limit)));
+
+      assertThat(client.call(() -> rejection.apply(1)).reason()).isEqualTo(Reason.CANCELLED);
+      await().until(cancelledFor::isDone);
+      assertThat(cancelledFor).isCompletedWithValue(Requester.current().owner().toString());
+      assertThat(rejection.apply(2).reason()).isEqualTo(Reason.OVER_SHARE);
     }
   }
 

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.kodama.Fuzz;
 import io.kodama.docs.LanguageSamples;
-import io.kodama.feature.search.SearchIndexManager.ActiveIndex;
 import io.kodama.feature.search.SearchService.Order;
 import io.kodama.feature.search.SearchService.Page;
 import io.kodama.feature.search.index.SearchIndex;
@@ -58,11 +57,15 @@ class SearchServiceTest {
             new SearchIndexer(
                 store,
                 index,
+                TestJobs.unguarded(),
                 InstantSource.system(),
                 new IndexThrottle(() -> 0, () -> 0, _ -> {}),
                 Duration.ZERO)) {
       indexer.runOnce();
-      searches.run(new SearchService(store, () -> new ActiveIndex(index, true)));
+      searches.run(
+          new SearchService(
+              store,
+              () -> new IndexGeneration(0, index, indexer).beginSearch(SearchLimits.forQueries())));
     }
   }
 
@@ -274,17 +277,21 @@ class SearchServiceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lucene-1-0", "lucene-2-0", "lucene-2-7", "lucene-3-0"})
+  @ValueSource(strings = {"lucene-1-0", "lucene-2-0", "lucene-2-7", "lucene-3-0", "lucene-4-0"})
   void shouldServePreviousIndexFormatUntilRebuilt(String name) throws IOException {
     // In lower case, the identifier gets the tokens that the previous format had for it.
     withIndexed(List.of("nullpointerexception"), _ -> {});
-    Path previous = Files.move(folder.resolve("lucene-4-0"), folder.resolve(name));
+    Path previous = Files.move(folder.resolve("lucene-5-0"), folder.resolve(name));
     store.rooms.clear();
     store.append(ROOM, "NullPointerException");
 
     try (SearchIndexManager indexes =
         new SearchIndexManager(
-            new LuceneIndexDirectory(folder), store, new Metrics(), InstantSource.system())) {
+            new LuceneIndexDirectory(folder),
+            store,
+            TestJobs.unguarded(),
+            new Metrics(),
+            InstantSource.system())) {
       indexes.start(TestJobs.manual(new Metrics(), InstantSource.system()));
       SearchService search = new SearchService(store, indexes);
       Page duringRebuild = page(search, "nullpointer", Order.NEWEST);

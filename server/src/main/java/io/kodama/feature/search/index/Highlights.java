@@ -19,6 +19,15 @@ public record Highlights(Set<String> words, Set<String> fragments) {
 
   /** Returns the matches in a text, in any order. */
   public List<Span> findIn(String text) {
+    List<Span> spans = findAsWritten(text);
+    JoinedText joined = JoinedText.of(text);
+    if (joined != null) {
+      findAsWritten(joined.text()).forEach(span -> spans.add(joined.toOriginal(span)));
+    }
+    return spans;
+  }
+
+  private List<Span> findAsWritten(String text) {
     FoldedText folded = FoldedText.of(text);
     List<Span> spans = new ArrayList<>();
     Segment previous = null;

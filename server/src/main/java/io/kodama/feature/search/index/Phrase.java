@@ -7,8 +7,12 @@ import io.kodama.model.spelling.Umlauts;
 import io.kodama.model.text.SearchCharacters;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +46,23 @@ public record Phrase(String text, Mode mode) {
     private @Nullable WordParts parts;
     private @Nullable InnerStarts innerStarts;
     private int @Nullable [] codePoints;
+    private @Nullable List<Variant> variants;
 
     public SearchableText(String text) {
       this.original = text;
       this.folded = FoldedText.of(text);
+    }
+
+    private List<Variant> variants() {
+      if (variants == null) {
+        variants =
+            Stream.concat(
+                    Stream.ofNullable(JoinedText.of(original)),
+                    Stream.ofNullable(JoinedText.unwrapped(original)))
+                .map(joined -> new Variant(joined, new SearchableText(joined.text())))
+                .toList();
+      }
+      return variants;
     }
 
     private FoldedText literal() {
@@ -77,6 +94,8 @@ public record Phrase(String text, Mode mode) {
     }
   }
 
+  private record Variant(JoinedText joined, SearchableText searchable) {}
+
   /** The offsets inside the words of a folded text at which a match can start. */
   private record InnerStarts(BitSet ofParts, BitSet inCompounds) {
 
@@ -98,8 +117,39 @@ public record Phrase(String text, Mode mode) {
    * matches in another {@link Spelling} and inside {@link Compounds}.
    */
   public List<Span> findIn(SearchableText target) {
+    return findWithOrWithoutSeparators(target, Phrase::findSpellings);
+  }
+
+  /**
+   * Returns this phrase as a {@link JoinedText}, or null if it has no separators. It matches whole
+   * words, so that {@code 1,234} does not find "12345".
+   */
+  public @Nullable Phrase joined() {
+    JoinedText joined = mode == Mode.VERBATIM ? null : JoinedText.of(text);
+    return joined == null ? null : new Phrase(joined.text(), Mode.QUOTED);
+  }
+
+  private List<Span> findWithOrWithoutSeparators(
+      SearchableText target, BiFunction<Phrase, SearchableText, List<Span>> finder) {
+    if (mode == Mode.VERBATIM) {
+      return finder.apply(this, target);
+    }
+    Phrase joined = joined();
+    Set<Span> spans = new LinkedHashSet<>();
+    for (Phrase phrase : joined == null ? List.of(this) : List.of(this, joined)) {
+      spans.addAll(finder.apply(phrase, target));
+      for (Variant variant : target.variants()) {
+        finder
+            .apply(phrase, variant.searchable())
+            .forEach(span -> spans.add(variant.joined().toOriginal(span)));
+      }
+    }
+    return List.copyOf(spans);
+  }
+
+  private List<Span> findSpellings(SearchableText target) {
     if (mode != Mode.WORD) {
-      return findAsTyped(target);
+      return findTyped(target);
     }
     List<Span> spans = new ArrayList<>();
     for (Spelling spelling : Spelling.of(text)) {
@@ -120,6 +170,10 @@ public record Phrase(String text, Mode mode) {
    * -port} does not hide "transport".
    */
   public List<Span> findAsTyped(SearchableText target) {
+    return findWithOrWithoutSeparators(target, Phrase::findTyped);
+  }
+
+  private List<Span> findTyped(SearchableText target) {
     return mode == Mode.WORD
         ? find(
             FoldedText.of(text).text().strip(),

@@ -3,7 +3,8 @@ package io.kodama.feature.search.index;
 import java.util.Set;
 
 /**
- * A part of a query that a close match can contain. All texts are folded, except a quoted one.
+ * A part of a query that a close match can contain. All texts are folded, except a quoted one and a
+ * number.
  *
  * @param spellings the texts that count as this term, including its own
  * @param importance from 0 to 1. It is low for a term that looks like a function word.
@@ -14,6 +15,8 @@ public record QueryTerm(Kind kind, String text, Set<String> spellings, float imp
   public enum Kind {
     /** A phrase that every match must contain. */
     QUOTED,
+    /** A number, date, time or version with separators. Its groups of digits stay together. */
+    NUMBER,
     /** A word in a script with spaces. It also matches its word forms and typos. */
     WORD,
     /** Two adjacent characters of a script without spaces, or one that stands alone. */

@@ -56,11 +56,22 @@ public final class QueryTerms {
       if (phrase.mode() == Phrase.Mode.QUOTED) {
         query.add(Kind.QUOTED, phrase.text(), Set.of(), 1);
       } else {
-        words.add(phrase.text());
+        words.add(JoinedText.NUMBER.matcher(phrase.text()).replaceAll(" "));
       }
     }
+    numbersOf(phrases).forEach(number -> query.add(Kind.NUMBER, number.text(), Set.of(), 1));
     query.addText(String.join(" ", words));
     return query.terms.values().stream().limit(MAX_TERMS).toList();
+  }
+
+  /** Returns the texts of the {@link Kind#NUMBER} terms, which {@link Highlights} do not cover. */
+  public static List<Phrase> numbersOf(List<Phrase> phrases) {
+    return phrases.stream()
+        .filter(phrase -> phrase.mode() != Phrase.Mode.QUOTED)
+        .flatMap(phrase -> JoinedText.NUMBER.matcher(phrase.text()).results())
+        .limit(MAX_WORDS)
+        .map(number -> new Phrase(number.group(), Phrase.Mode.WORD))
+        .toList();
   }
 
   private void addText(String text) {

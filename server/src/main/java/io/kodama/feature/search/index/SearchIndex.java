@@ -122,10 +122,25 @@ public interface SearchIndex extends AutoCloseable {
   CloseHits searchClose(Criteria criteria, HitQuery.Close close, int limit) throws IOException;
 
   /** Adds messages that are not indexed yet. */
-  void add(Collection<Message> messages, FileTexts files) throws IOException;
+  void add(Collection<Message> messages) throws IOException;
 
-  /** Reindexes changed messages and removes deleted ones. */
-  void replace(Collection<Message> messages, FileTexts files) throws IOException;
+  /** Returns the messages that are deleted, or whose text differs from the indexed text. */
+  List<Message> filterChanged(List<Message> messages) throws IOException;
+
+  /** Reindexes messages, apart from their files, and removes deleted ones. */
+  void replace(Collection<Message> messages) throws IOException;
+
+  /** Removes messages and their files. */
+  void remove(Collection<Message> messages) throws IOException;
+
+  /** Returns whether a file's text was indexed before the last {@link #refresh}. */
+  boolean contains(IndexedFile file) throws IOException;
+
+  /** Adds or replaces a file's text. The memory for that does not depend on its length. */
+  void put(IndexedFile file, List<String> passages) throws IOException;
+
+  /** Returns false while writes would use the disk space that is reserved for the database. */
+  boolean hasDiskSpace();
 
   /** Removes all messages of a room. */
   void deleteRoom(RoomId room) throws IOException;

@@ -7,7 +7,12 @@ import com.rabbitmq.client.Delivery;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.HitReply;
+import io.kodama.feature.search.index.SearchUser;
 import io.kodama.model.Ids;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.capacity.OverloadException.Reason;
+import io.kodama.platform.capacity.Requester;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
 import io.kodama.platform.jobs.ScheduledJob;
@@ -18,10 +23,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +39,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Request and reply over the direct exchange {@code kodama.search}. Each API server binds one
  * exclusive queue with its instance name. RabbitMQ deletes the queue with its connection, so a
- * query for a crashed server fails at once. Messages are transient. Thread-safe.
+ * query for a crashed server fails at once. Messages are transient.
+ *
+ * <p>A query names its user, so that it counts against that user's share on the other server. The
+ * sender cancels it when its client leaves. Thread-safe.
  */
 public final class SearchRelay implements AutoCloseable {
 
@@ -38,6 +51,15 @@ public final class SearchRelay implements AutoCloseable {
 
   private static final Job CONNECTION = Job.delayed("search-connection", Duration.ofSeconds(1));
   private static final String EXCHANGE = "kodama.search";
+
+  /** The header with the {@linkplain Requester#owner owner} of a query. */
+  private static final String OWNER = "owner";
+
+  /** The type of a message that cancels the query with the same correlation ID. */
+  private static final String CANCEL = "cancel";
+
+  /** The type of an empty reply if the user has too many queries in progress. */
+  private static final String OVER_SHARE = "over-share";
 
   /** Further queries are dropped, and their senders try another server after the timeout. */
   private static final int MAX_CONCURRENT_QUERIES = 256;
@@ -53,8 +75,14 @@ public final class SearchRelay implements AutoCloseable {
   private final String instance;
   private final Duration timeout;
 
-  /** An empty reply reports a failure. */
-  private final RequestTracker<byte[]> requests = new RequestTracker<>(MAX_CONCURRENT_QUERIES);
+  /** An empty body reports a failure. */
+  @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+  private record Reply(byte[] body, boolean isOverShare) {}
+
+  private final RequestTracker<Reply> requests = new RequestTracker<>(MAX_CONCURRENT_QUERIES);
+
+  /** The queries of other servers that are in progress, by sender and correlation ID. */
+  private final Map<String, Cancellation> running = new ConcurrentHashMap<>();
 
   private volatile @Nullable RabbitConnection connection;
   private volatile @Nullable Channel channel;
@@ -104,15 +132,36 @@ public final class SearchRelay implements AutoCloseable {
    * Runs a query on another server, and waits for the reply.
    *
    * @throws IOException if RabbitMQ, that server or its index is unavailable
+   * @throws OverloadException if the user is over their share there, or the search is cancelled
    */
   public HitReply query(String server, HitQuery query) throws IOException {
+    Cancellation cancellation = Cancellation.current();
+    cancellation.throwIfCancelled();
+    AtomicLong sentId = new AtomicLong();
+    CompletableFuture<Optional<Reply>> pending =
+        requests.request(
+            server,
+            timeout,
+            id -> {
+              sentId.set(id);
+              return send(server, id, query);
+            });
+    cancellation.onCancel(() -> pending.cancel(false));
     try {
-      byte[] body =
-          requests.request(server, timeout, id -> send(server, id, query)).get().orElseThrow();
-      if (body.length == 0) {
-        throw new IOException(server + " is disconnected or cannot read its index");
+      Reply reply = pending.get().orElseThrow();
+      if (reply.isOverShare()) {
+        throw new OverloadException(
+            Reason.OVER_SHARE, "You have too many searches in progress. Wait for one to finish.");
       }
-      return RelayCodec.decode(body, HitReply.class);
+      if (reply.body().length == 0) {
+        throw new IOException(server + " is disconnected, busy or cannot read its index");
+      }
+      return RelayCodec.decode(reply.body(), HitReply.class);
+    } catch (CancellationException e) {
+      String id = Long.toString(sentId.get());
+      publish(server, properties(id).replyTo(instance).type(CANCEL).build(), new byte[0]);
+      cancellation.throwIfCancelled();
+      throw e;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure
           ? failure
@@ -124,20 +173,41 @@ public final class SearchRelay implements AutoCloseable {
   }
 
   private CompletableFuture<Long> send(String server, long id, HitQuery query) throws IOException {
+    Map<String, Object> headers = Map.of(OWNER, Requester.current().owner().toString());
     publish(
-        server, properties(Long.toString(id)).replyTo(instance).build(), RelayCodec.encode(query));
+        server,
+        properties(Long.toString(id)).replyTo(instance).headers(headers).build(),
+        RelayCodec.encode(query));
     // Without a receiver, the broker returns the query, which counts as the reply.
     return CompletableFuture.completedFuture(1L);
   }
 
   /** Runs on the connection's reading thread, and must not block. */
   private void receive(Delivery message, Handler handler) {
-    if (!isQuery(message.getProperties())) {
-      complete(message.getProperties(), message.getBody());
-    } else {
-      Executor thread = Thread.ofVirtual().name("search-relay")::start;
-      requests.limit(1, () -> CompletableFuture.runAsync(() -> reply(message, handler), thread));
+    AMQP.BasicProperties sender = message.getProperties();
+    if (!isQuery(sender)) {
+      complete(sender, message.getBody());
+      return;
     }
+    String key = sender.getReplyTo() + " " + sender.getCorrelationId();
+    if (CANCEL.equals(sender.getType())) {
+      Optional.ofNullable(running.get(key)).ifPresent(Cancellation::cancel);
+      return;
+    }
+    Map<String, Object> headers = Objects.requireNonNullElse(sender.getHeaders(), Map.of());
+    // A server of 0.5.0 names no user, so its users share one quota.
+    String owner = String.valueOf(headers.getOrDefault(OWNER, sender.getReplyTo()));
+    Requester user = new SearchUser(owner, new Cancellation().withTimeout(timeout));
+    running.put(key, user.cancellation());
+    Executor thread = Thread.ofVirtual().name("search-relay")::start;
+    requests
+        .limit(
+            1,
+            () ->
+                CompletableFuture.supplyAsync(
+                        () -> user.call(() -> run(message.getBody(), handler)), thread)
+                    .thenAcceptAsync(reply -> reply(sender, reply), thread))
+        .whenComplete((_, _) -> running.remove(key));
   }
 
   private static boolean isQuery(AMQP.BasicProperties message) {
@@ -146,27 +216,32 @@ public final class SearchRelay implements AutoCloseable {
 
   private void complete(AMQP.BasicProperties message, byte[] body) {
     Ids.parse(String.valueOf(message.getCorrelationId()))
-        .ifPresent(id -> requests.onReply(id, body));
+        .ifPresent(
+            id -> requests.onReply(id, new Reply(body, OVER_SHARE.equals(message.getType()))));
   }
 
-  private void reply(Delivery query, Handler handler) {
-    AMQP.BasicProperties sender = query.getProperties();
+  private void reply(AMQP.BasicProperties sender, Reply reply) {
     try {
       publish(
           sender.getReplyTo(),
-          properties(sender.getCorrelationId()).build(),
-          run(query.getBody(), handler));
+          properties(sender.getCorrelationId())
+              .type(reply.isOverShare() ? OVER_SHARE : null)
+              .build(),
+          reply.body());
     } catch (IOException e) {
       LOG.debug("Failed to reply to a relayed search", e);
     }
   }
 
-  private static byte[] run(byte[] query, Handler handler) {
+  private static Reply run(byte[] query, Handler handler) {
     try {
-      return RelayCodec.encode(handler.run(RelayCodec.decode(query, HitQuery.class)));
+      return new Reply(
+          RelayCodec.encode(handler.run(RelayCodec.decode(query, HitQuery.class))), false);
+    } catch (OverloadException e) {
+      return new Reply(new byte[0], e.reason() == Reason.OVER_SHARE);
     } catch (IOException | RuntimeException e) {
       LOG.debug("Failed to run a relayed search", e);
-      return new byte[0];
+      return new Reply(new byte[0], false);
     }
   }
 

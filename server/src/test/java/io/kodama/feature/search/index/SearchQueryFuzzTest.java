@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -120,8 +119,7 @@ class SearchQueryFuzzTest {
       String content = contents.get(seq - 1);
       index.add(
           List.of(
-              new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)),
-          _ -> Map.of());
+              new Message(ROOM, seq, id, new UserId(1), new UUID(0, seq), "text", content, NOW)));
     }
     index.commit(new IndexCheckpoints());
     index.close();

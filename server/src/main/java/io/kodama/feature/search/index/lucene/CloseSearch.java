@@ -6,6 +6,7 @@ import io.kodama.feature.search.index.CloseHits.CloseHit;
 import io.kodama.feature.search.index.CloseHits.Passage;
 import io.kodama.feature.search.index.Highlights;
 import io.kodama.feature.search.index.HitQuery;
+import io.kodama.feature.search.index.Phrase;
 import io.kodama.feature.search.index.QueryTerm;
 import io.kodama.feature.search.index.QueryTerm.Kind;
 import io.kodama.feature.search.index.QueryTerms;
@@ -75,14 +76,15 @@ final class CloseSearch {
     }
   }
 
-  private CloseSearch(IndexSearcher searcher, Criteria criteria) throws IOException {
+  private CloseSearch(SnapshotSearcher searcher, Criteria criteria) throws IOException {
     this.searcher = searcher;
     this.docs = new DocSets(searcher);
     this.criteria = criteria;
     this.searched = docs.messagesOf(criteria.rooms());
   }
 
-  static CloseHits run(IndexSearcher searcher, Criteria criteria, HitQuery.Close close, int limit)
+  static CloseHits run(
+      SnapshotSearcher searcher, Criteria criteria, HitQuery.Close close, int limit)
       throws IOException {
     String field = close.filesOnly() ? MessageDocuments.FILE_TEXT : MessageDocuments.ID;
     boolean hasField =
@@ -103,10 +105,12 @@ final class CloseSearch {
   }
 
   private void matchTerms(List<QueryTerm> queryTerms) throws IOException {
-    TermVariants variants = new TermVariants(searcher.getIndexReader(), searched);
+    TermVariants variants =
+        new TermVariants(searcher.getIndexReader(), docs.fileChunks(), searched);
     FixedBitSet scratch = docs.empty();
     int total = searched.cardinality();
     for (QueryTerm term : queryTerms) {
+      docs.checkpoint();
       TermMatches matches =
           new TermMatches(term, queryTerms.size() > MAX_KEYWORDS, docs, searched, total);
       matches.add(variants.formsOf(term), scratch);
@@ -119,6 +123,7 @@ final class CloseSearch {
             .sorted(Comparator.comparingInt(TermMatches::count))
             .limit(MAX_CORRECTED_WORDS)
             .toList()) {
+      docs.checkpoint();
       rare.add(variants.correctionsOf(rare.term().text(), rare.count() > 0), scratch);
     }
   }
@@ -126,17 +131,21 @@ final class CloseSearch {
   /** Applies the filters, the exclusions and the quoted phrases. */
   private FixedBitSet allowedMessages(HitQuery.Close close) throws IOException {
     FixedBitSet allowed = docs.empty();
-    docs.addMatches(LuceneQueries.closeFilter(criteria, searcher.getIndexReader()), allowed);
+    docs.addMatches(LuceneQueries.filters(criteria, searcher.getIndexReader()).build(), allowed);
     allowed.and(searched);
-    FixedBitSet exact = docs.empty();
+    FixedBitSet omitted = docs.empty();
+    for (Phrase phrase : criteria.excluded()) {
+      docs.addMatches(LuceneQueries.quoted(MessageDocuments.FILE_TEXT, phrase), omitted);
+    }
+    docs.fileChunks().addMessages(omitted);
     docs.addMatches(
         close.filesOnly()
             ? LuceneQueries.allPhrases(criteria.phrases())
             : LongField.newSetQuery(
                 MessageDocuments.ID,
                 close.skipped().stream().mapToLong(MessageId::value).toArray()),
-        exact);
-    allowed.andNot(exact);
+        omitted);
+    allowed.andNot(omitted);
     for (TermMatches term : terms) {
       if (term.term().kind() == Kind.QUOTED) {
         allowed.and(messagesIn(term.tiers(), _ -> true));
@@ -163,6 +172,7 @@ final class CloseSearch {
   private void findFiles(FixedBitSet allowed) throws IOException {
     PassageFinder passages = new PassageFinder(docs, terms, notableTerms());
     for (int doc : findBest(true, allowed, FILE_CANDIDATES)) {
+      docs.checkpoint();
       Candidate candidate = candidate(doc);
       candidate.passages().addAll(passages.addMatches(doc, candidate.evidence()));
     }

@@ -1,13 +1,16 @@
 package io.kodama.feature.search.index.lucene;
 
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.Cancellation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.Terms;
@@ -33,13 +36,33 @@ final class DocSets {
   /** A set with a larger share of the documents is stored as plain bits. */
   private static final int SPARSE_DIVISOR = 128;
 
+  /** A search runs on a virtual thread, which keeps its core until it yields. */
+  private static final long TIME_SLICE_NANOS = Duration.ofMillis(5).toNanos();
+
   private final IndexSearcher searcher;
+  private final FileChunks fileChunks;
+  private final Cancellation cancellation = Cancellation.current();
+  private long sliceStartNanos = System.nanoTime();
 
   /** By field and segment. Creating one costs more than the lookups of a query's term. */
   private final Map<String, List<TermsEnum>> dictionaries = new HashMap<>();
 
-  DocSets(IndexSearcher searcher) {
+  DocSets(SnapshotSearcher searcher) throws IOException {
     this.searcher = searcher;
+    this.fileChunks = searcher.fileChunks();
+  }
+
+  FileChunks fileChunks() {
+    return fileChunks;
+  }
+
+  /** Ends a cancelled search, and lets other requests run. Call it between steps. */
+  void checkpoint() {
+    cancellation.throwIfCancelled();
+    if (System.nanoTime() - sliceStartNanos > TIME_SLICE_NANOS) {
+      LockSupport.parkNanos(1); // unmounts the thread
+      sliceStartNanos = System.nanoTime();
+    }
   }
 
   List<LeafReaderContext> leaves() {
@@ -105,8 +128,9 @@ final class DocSets {
     return bySegment;
   }
 
-  private static void add(DocIdSetIterator matches, LeafReaderContext leaf, FixedBitSet docs)
+  private void add(DocIdSetIterator matches, LeafReaderContext leaf, FixedBitSet docs)
       throws IOException {
+    checkpoint();
     matches.nextDoc();
     matches.intoBitSet(leaf.reader().maxDoc(), docs, -leaf.docBase);
   }

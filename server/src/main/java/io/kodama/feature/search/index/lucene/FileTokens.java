@@ -1,7 +1,9 @@
 package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.CloseHits.Passage;
+import io.kodama.feature.search.index.JoinedText;
 import io.kodama.feature.search.index.TextSegmenter;
+import io.kodama.feature.search.index.TextSegmenter.Segment;
 import io.kodama.feature.search.index.lucene.IndexTokens.Token;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -21,22 +23,13 @@ final class FileTokens {
 
   private FileTokens() {}
 
-  /**
-   * Returns the tokens lazily, because all of them would take many times the memory of the text.
-   *
-   * @param files the passages of each file
-   */
-  static Iterator<Token> of(List<List<String>> files) {
+  /** Returns the tokens of a range of a file's passages, one passage at a time. */
+  static Iterator<Token> of(int file, List<String> passages, int from, int to) {
     FileTokens tokens = new FileTokens();
-    return IntStream.range(0, files.size())
+    return IntStream.range(from, Math.min(to, PASSAGES_PER_FILE))
         .boxed()
         .flatMap(
-            file ->
-                IntStream.range(0, Math.min(PASSAGES_PER_FILE, files.get(file).size()))
-                    .mapToObj(number -> new Passage(file, number)))
-        .toList()
-        .stream()
-        .flatMap(each -> tokens.tokenize(each, files.get(each.file()).get(each.number())).stream())
+            number -> tokens.tokenize(new Passage(file, number), passages.get(number)).stream())
         .iterator();
   }
 
@@ -48,7 +41,9 @@ final class FileTokens {
   private List<Token> tokenize(Passage passage, String text) {
     int start = (passage.file() * PASSAGES_PER_FILE + passage.number()) * POSITIONS_PER_PASSAGE;
     List<Token> tokens = new ArrayList<>();
-    for (Token token : IndexTokens.ofPassage(TextSegmenter.split(text))) {
+    List<Segment> segments = new ArrayList<>(TextSegmenter.split(text));
+    segments.addAll(JoinedText.segmentsOf(text));
+    for (Token token : IndexTokens.ofPassage(segments)) {
       int increment = tokens.isEmpty() ? start - position : token.positionIncrement();
       if (position + increment >= start + POSITIONS_PER_PASSAGE) {
         break;

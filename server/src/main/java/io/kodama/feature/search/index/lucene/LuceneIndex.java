@@ -2,14 +2,16 @@ package io.kodama.feature.search.index.lucene;
 
 import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.search.index.CloseHits;
-import io.kodama.feature.search.index.FileTexts;
 import io.kodama.feature.search.index.HitQuery;
 import io.kodama.feature.search.index.IndexCheckpoints;
+import io.kodama.feature.search.index.IndexedFile;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.feature.search.index.lucene.MessageDocuments.IndexedMessage;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.runtime.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,34 +19,33 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.lucene.document.LongField;
-import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.KeepOnlyLastCommitDeletionPolicy;
 import org.apache.lucene.index.SnapshotDeletionPolicy;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.FieldDoc;
+import org.apache.lucene.search.FieldExistsQuery;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreDoc;
 import org.apache.lucene.search.SearcherManager;
 import org.apache.lucene.search.Sort;
 import org.apache.lucene.search.SortedNumericSelector;
+import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopFieldCollectorManager;
 import org.apache.lucene.search.TopScoreDocCollectorManager;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.Directory;
-import org.apache.lucene.store.FSDirectory;
-import org.apache.lucene.store.NRTCachingDirectory;
 import org.apache.lucene.util.IOFunction;
 import org.apache.lucene.util.IOUtils;
 import org.jspecify.annotations.Nullable;
@@ -58,24 +59,8 @@ final class LuceneIndex implements SearchIndex {
 
   private static final Duration MAX_STALENESS = Duration.ofMillis(300);
 
-  private static final double BUFFER_MB = 16;
-
-  /**
-   * About 1.5 million messages. A merge of the default 5 GB would occupy a core for many minutes.
-   */
-  private static final double MAX_SEGMENT_MB = 128;
-
-  /**
-   * Segments up to this size stay in memory until the next commit, so a search creates no files.
-   */
-  private static final double CACHED_SEGMENT_MB = 2;
-
-  private static final double SEGMENT_CACHE_MB = 8;
-
   /** Rewriting an index of this size does not noticeably delay new messages. */
   private static final long MAX_AWAITED_PURGE_BYTES = 4 << 20;
-
-  private static final String CHECKPOINTS_KEY = "places";
 
   /** The number of newest candidates that are ranked by relevance. */
   private static final int MAX_RANKED_CANDIDATES = 2_000;
@@ -95,21 +80,23 @@ final class LuceneIndex implements SearchIndex {
   private final SearcherManager searchers;
   private final IndexVerifier verifier;
   private final MessageDocuments documents = new MessageDocuments();
-
-  /** Bounds their memory, which is about one bit per message for each common word. */
-  private final Semaphore closeSearches =
-      new Semaphore(Runtime.getRuntime().availableProcessors(), true);
-
+  private final BooleanSupplier hasDiskSpace;
   private volatile @Nullable Throwable commitFailure;
   private volatile long lastRefreshNanos = System.nanoTime() - MAX_STALENESS.toNanos();
 
-  private LuceneIndex(Path folder, Directory directory, IndexWriter writer, IndexVerifier verifier)
+  private LuceneIndex(
+      Path folder,
+      Directory directory,
+      IndexWriter writer,
+      IndexVerifier verifier,
+      BooleanSupplier hasDiskSpace)
       throws IOException {
     this.verifier = verifier;
     this.folder = folder;
     this.directory = directory;
     this.writer = writer;
-    this.searchers = new SearcherManager(writer, null);
+    this.searchers = new SearcherManager(writer, SnapshotSearcher.FACTORY);
+    this.hasDiskSpace = hasDiskSpace;
   }
 
   /**
@@ -117,35 +104,21 @@ final class LuceneIndex implements SearchIndex {
    *
    * @throws IOException if the directory is unusable or in use by another process
    */
-  static LuceneIndex open(Path folder) throws IOException {
+  static LuceneIndex open(Path folder, BooleanSupplier hasDiskSpace) throws IOException {
     Path lock = Files.createDirectories(folder).resolve(IndexWriter.WRITE_LOCK_NAME);
     if (lock.toFile().length() > 0) {
       Files.delete(lock); // Lucene would reject every write
     }
-    Directory directory =
-        new NRTCachingDirectory(FSDirectory.open(folder), CACHED_SEGMENT_MB, SEGMENT_CACHE_MB);
-    IndexWriterConfig config = new IndexWriterConfig();
+    Directory directory = WriterSettings.openDirectory(folder);
+    IndexWriterConfig config = WriterSettings.newConfig(hasDiskSpace);
     config.setIndexSort(BY_ID);
-    config.setRAMBufferSizeMB(BUFFER_MB);
-    config.setMaxFullFlushMergeWaitMillis(0);
-    config.setCommitOnClose(false);
-    config.setMergePolicy(
-        new TieredMergePolicy()
-            .setMaxMergedSegmentMB(MAX_SEGMENT_MB)
-            .setForceMergeDeletesPctAllowed(0));
     var commits = new SnapshotDeletionPolicy(new KeepOnlyLastCommitDeletionPolicy());
     config.setIndexDeletionPolicy(commits);
-    config.setMergeScheduler(
-        new ConcurrentMergeScheduler() {
-          @Override
-          protected void handleMergeException(Throwable failure) {
-            // Reported by writeFailure().
-          }
-        });
     IndexWriter writer = null;
     try {
       writer = new IndexWriter(directory, config);
-      return new LuceneIndex(folder, directory, writer, new IndexVerifier(folder, commits));
+      return new LuceneIndex(
+          folder, directory, writer, new IndexVerifier(folder, commits), hasDiskSpace);
     } catch (IOException | RuntimeException e) {
       IOUtils.closeWhileHandlingException(writer, directory);
       throw e;
@@ -208,12 +181,7 @@ final class LuceneIndex implements SearchIndex {
   @Override
   public CloseHits searchClose(Criteria criteria, HitQuery.Close close, int limit)
       throws IOException {
-    closeSearches.acquireUninterruptibly();
-    try {
-      return search(searcher -> CloseSearch.run(searcher, criteria, close, limit));
-    } finally {
-      closeSearches.release();
-    }
+    return search(searcher -> CloseSearch.run(searcher, criteria, close, limit));
   }
 
   @Override
@@ -229,22 +197,30 @@ final class LuceneIndex implements SearchIndex {
     return search(searcher -> toHits(searcher, query.apply(searcher)));
   }
 
-  private <T> T search(IOFunction<IndexSearcher, T> query) throws IOException {
+  private <T> T search(IOFunction<SnapshotSearcher, T> query) throws IOException {
     try {
+      // A refresh writes the buffered documents to the disk.
       if (System.nanoTime() - lastRefreshNanos > MAX_STALENESS.toNanos()
-          && writeFailure().isEmpty()) {
+          && writeFailure().isEmpty()
+          && hasDiskSpace()) {
         lastRefreshNanos = System.nanoTime();
         searchers.maybeRefreshBlocking();
       }
-      IndexSearcher searcher = searchers.acquire();
-      try {
-        return query.apply(searcher);
-      } finally {
-        searchers.release(searcher);
-      }
+      return read(query);
+    } catch (OverloadException e) {
+      throw e;
     } catch (RuntimeException | AssertionError | InternalError e) {
       // Corrupt bytes cause arbitrary exceptions, and a truncated mapped file an InternalError.
       throw new IOException("Failed to read the search index", e);
+    }
+  }
+
+  private <T> T read(IOFunction<SnapshotSearcher, T> query) throws IOException {
+    IndexSearcher searcher = searchers.acquire();
+    try {
+      return query.apply((SnapshotSearcher) searcher);
+    } finally {
+      searchers.release(searcher);
     }
   }
 
@@ -267,48 +243,93 @@ final class LuceneIndex implements SearchIndex {
   }
 
   @Override
-  public void add(Collection<Message> messages, FileTexts files) throws IOException {
+  public void add(Collection<Message> messages) throws IOException {
     for (Message message : messages) {
       if (!message.isDeleted()) {
-        writer.addDocument(documents.toDocument(message, files));
+        writer.addDocument(documents.toDocument(message));
       }
     }
   }
 
   @Override
-  public void replace(Collection<Message> messages, FileTexts files) throws IOException {
+  public List<Message> filterChanged(List<Message> messages) throws IOException {
+    if (messages.stream().anyMatch(MessageDocuments::hasVersion)) {
+      refresh();
+    }
+    List<Message> changed = new ArrayList<>();
     for (Message message : messages) {
-      writer.deleteDocuments(MessageDocuments.formerKey(message));
-      if (message.isDeleted()) {
-        writer.deleteDocuments(MessageDocuments.key(message));
-      } else {
-        writer.updateDocument(MessageDocuments.key(message), documents.toDocument(message, files));
+      if (message.isDeleted()
+          || (MessageDocuments.hasVersion(message) && !has(MessageDocuments.version(message)))) {
+        changed.add(message);
       }
+    }
+    return changed;
+  }
+
+  private boolean has(Term term) throws IOException {
+    return read(searcher -> searcher.count(new TermQuery(term))) > 0;
+  }
+
+  @Override
+  public void replace(Collection<Message> messages) throws IOException {
+    for (Message message : messages) {
+      if (message.isDeleted()) {
+        remove(List.of(message));
+      } else {
+        writer.deleteDocuments(MessageDocuments.formerKey(message));
+        writer.updateDocument(MessageDocuments.key(message), documents.toDocument(message));
+      }
+    }
+  }
+
+  @Override
+  public void remove(Collection<Message> messages) throws IOException {
+    for (Message message : messages) {
+      writer.deleteDocuments(
+          MessageDocuments.formerKey(message),
+          MessageDocuments.key(message),
+          FileDocuments.chunksOf(MessagePosition.of(message)));
+    }
+  }
+
+  @Override
+  public boolean contains(IndexedFile file) throws IOException {
+    return has(FileDocuments.version(file));
+  }
+
+  @Override
+  public void put(IndexedFile file, List<String> passages) throws IOException {
+    int to = FileDocuments.endOfChunk(passages, 0);
+    writer.updateDocument(
+        FileDocuments.chunksOf(file), FileDocuments.toChunk(file, passages, 0, to));
+    for (int from = to; from < passages.size(); from = to) {
+      to = FileDocuments.endOfChunk(passages, from);
+      writer.addDocument(FileDocuments.toChunk(file, passages, from, to));
     }
   }
 
   @Override
   public void deleteRoom(RoomId room) throws IOException {
-    writer.deleteDocuments(new Term(MessageDocuments.ROOM, room.toString()));
+    writer.deleteDocuments(
+        new Term(MessageDocuments.ROOM, room.toString()), FileDocuments.chunksOf(room));
+  }
+
+  @Override
+  public boolean hasDiskSpace() {
+    return hasDiskSpace.getAsBoolean();
   }
 
   @Override
   public IndexCheckpoints checkpoints() {
-    Iterable<Map.Entry<String, String>> data = writer.getLiveCommitData();
-    if (data != null) {
-      for (Map.Entry<String, String> entry : data) {
-        if (entry.getKey().equals(CHECKPOINTS_KEY)) {
-          return IndexCheckpoints.decode(entry.getValue());
-        }
-      }
-    }
-    return new IndexCheckpoints();
+    Map<String, String> stored = new HashMap<>();
+    writer.getLiveCommitData().forEach(entry -> stored.put(entry.getKey(), entry.getValue()));
+    return IndexCheckpoints.decode(stored);
   }
 
   @Override
   public void commit(IndexCheckpoints checkpoints) throws IOException {
     try {
-      writer.setLiveCommitData(Map.of(CHECKPOINTS_KEY, checkpoints.encode()).entrySet());
+      writer.setLiveCommitData(checkpoints.encode().entrySet());
       writer.commit();
       searchers.maybeRefreshBlocking(); // an open searcher keeps the replaced files
     } catch (IOException | RuntimeException e) {
@@ -325,8 +346,7 @@ final class LuceneIndex implements SearchIndex {
   @Override
   public void purgeDeletions() throws IOException {
     long size = sizeInBytes();
-    // A merge that fills the disk would stop the writer, and possibly the database.
-    if (folder.toFile().getUsableSpace() > 2 * size) {
+    if (DiskSpace.of(folder).spareBytes() > 2 * size) {
       try {
         writer.forceMergeDeletes(size <= MAX_AWAITED_PURGE_BYTES);
       } catch (IllegalStateException e) {
@@ -348,7 +368,12 @@ final class LuceneIndex implements SearchIndex {
 
   @Override
   public long messageCount() {
-    return writer.isOpen() ? writer.getDocStats().numDocs : 0;
+    try {
+      Query chunks = new FieldExistsQuery(FileDocuments.MESSAGE_ID);
+      return Math.max(0, writer.getDocStats().numDocs - read(searcher -> searcher.count(chunks)));
+    } catch (IOException | RuntimeException | AssertionError | InternalError e) {
+      return 0; // the index is closed or damaged
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.kodama.feature.search.index.lucene;
 
 import io.kodama.feature.search.index.IndexDirectory;
 import io.kodama.feature.search.index.SearchIndex;
+import io.kodama.platform.runtime.DiskSpace;
 import io.kodama.platform.runtime.FileTree;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -27,18 +29,28 @@ public final class LuceneIndexDirectory implements IndexDirectory {
   }
 
   /**
+   * Format 4 has the text of files in the documents of their messages, and lacks joined spellings.
    * Format 3 lacks positions, threads and the text of files. Format 2 also lacks the tokens for
    * compounds and Arabic. Format 1 also lacks those for identifier parts and operators.
    */
-  private static final int FORMAT = 4;
+  private static final int FORMAT = 5;
 
   /** Each earlier format has its own range of this many negative generation numbers. */
   private static final long FORMAT_RANGE = 1_000_000_000_000_000_000L;
 
   private final Path root;
+  private final BooleanSupplier hasDiskSpace;
 
   public LuceneIndexDirectory(Path root) {
+    this(root, DiskSpace.watchReserve(root));
+  }
+
+  /**
+   * @param hasDiskSpace see {@link SearchIndex#hasDiskSpace}
+   */
+  public LuceneIndexDirectory(Path root, BooleanSupplier hasDiskSpace) {
     this.root = root;
+    this.hasDiskSpace = hasDiskSpace;
   }
 
   @Override
@@ -70,7 +82,7 @@ public final class LuceneIndexDirectory implements IndexDirectory {
   @Override
   public SearchIndex open(long generation) throws IOException {
     try {
-      return LuceneIndex.open(folder(generation));
+      return LuceneIndex.open(folder(generation), hasDiskSpace);
     } catch (IOException | RuntimeException e) {
       throw IndexVerifier.classify(folder(generation), e);
     }

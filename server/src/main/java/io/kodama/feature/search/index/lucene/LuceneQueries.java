@@ -66,22 +66,27 @@ final class LuceneQueries {
     return union(any);
   }
 
-  /**
-   * Matches the messages, in any room, that pass the filters and whose files lack the exclusions.
-   */
-  static Query closeFilter(Criteria selection, IndexReader reader) throws IOException {
-    BooleanQuery.Builder all = filters(selection, reader);
-    for (Phrase phrase : selection.excluded()) {
-      all.add(quoted(MessageDocuments.FILE_TEXT, phrase), Occur.MUST_NOT);
-    }
-    return all.build();
+  /** Matches the candidates for a phrase as whole words, with or without its separators. */
+  static Query quoted(String field, Phrase phrase) {
+    return orJoined(field, phrase, inOrder(field, segmentsOf(phrase), Mode.QUOTED, false));
   }
 
-  /** Matches the candidates for a phrase as whole words. */
-  static Query quoted(String field, Phrase phrase) {
-    List<Segment> segments =
-        TextSegmenter.split(phrase.text()).stream().limit(MAX_SEGMENTS).toList();
-    return inOrder(field, segments, Mode.QUOTED, false);
+  /** Like {@link #quoted}. The number can also end an identifier, as in {@code v2.14}. */
+  static Query number(String field, String text) {
+    Phrase phrase = new Phrase(text, Mode.QUOTED);
+    return union(
+        List.of(quoted(field, phrase), inOrder(field, segmentsOf(phrase), Mode.QUOTED, true)));
+  }
+
+  private static Query orJoined(String field, Phrase phrase, Query asTyped) {
+    Phrase joined = phrase.joined();
+    return joined == null
+        ? asTyped
+        : union(List.of(asTyped, inOrder(field, segmentsOf(joined), Mode.QUOTED, false)));
+  }
+
+  private static List<Segment> segmentsOf(Phrase phrase) {
+    return TextSegmenter.split(phrase.text()).stream().limit(MAX_SEGMENTS).toList();
   }
 
   static Query union(List<Query> queries) {
@@ -94,17 +99,19 @@ final class LuceneQueries {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
     for (Phrase phrase : phrases) {
-      if (phrase.mode() == Mode.WORD && phrases.size() <= MAX_EXPANDED_PHRASES) {
-        all.add(expand(phrase), Occur.FILTER);
-      } else {
+      if (phrases.size() > MAX_EXPANDED_PHRASES || phrase.mode() == Mode.VERBATIM) {
         phraseQueries(phrase).forEach(query -> all.add(query, Occur.FILTER));
+      } else if (phrase.mode() == Mode.QUOTED) {
+        all.add(quoted(MessageDocuments.TEXT, phrase), Occur.FILTER);
+      } else {
+        all.add(orJoined(MessageDocuments.TEXT, phrase, expand(phrase)), Occur.FILTER);
       }
     }
     return all.build();
   }
 
-  private static BooleanQuery.Builder filters(Criteria selection, IndexReader reader)
-      throws IOException {
+  /** Matches the documents, in any room, that pass the filters and the exclusions. */
+  static BooleanQuery.Builder filters(Criteria selection, IndexReader reader) throws IOException {
     BooleanQuery.Builder all = new BooleanQuery.Builder();
     all.add(MatchAllDocsQuery.INSTANCE, Occur.FILTER);
     for (Phrase phrase : selection.excluded()) {
@@ -193,8 +200,7 @@ final class LuceneQueries {
 
   /** Returns the queries for a phrase, all of which must match. */
   static List<Query> phraseQueries(Phrase phrase) {
-    List<Segment> segments =
-        TextSegmenter.split(phrase.text()).stream().limit(MAX_SEGMENTS).toList();
+    List<Segment> segments = segmentsOf(phrase);
     if (segments.isEmpty()) {
       return List.of();
     }

@@ -1,12 +1,11 @@
 package io.kodama.feature.search.index.lucene;
 
 import io.kodama.core.store.MessagePosition;
-import io.kodama.feature.search.index.FileTexts;
+import io.kodama.feature.search.index.JoinedText;
 import io.kodama.feature.search.index.SearchQuery.Kind;
 import io.kodama.feature.search.index.SecondaryTexts;
 import io.kodama.feature.search.index.TextSegmenter;
 import io.kodama.feature.search.index.TextSegmenter.Segment;
-import io.kodama.model.FileId;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
@@ -14,7 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.FieldType;
@@ -29,6 +28,7 @@ import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.ReaderUtil;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.StringHelper;
 import org.jspecify.annotations.Nullable;
 
 /** Converts messages to Lucene documents. Not thread-safe. */
@@ -52,10 +52,12 @@ final class MessageDocuments {
   static final String COMPOUND = "compound";
   static final String FILE_TEXT = "file_text";
 
+  private static final String VERSION = "version";
+
   /** Identifies a message in an index of format 3 or earlier, which is in use during a rebuild. */
   private static final String FORMER_KEY = "key";
 
-  private static final FieldType TEXT_FIELD_TYPE = new FieldType();
+  static final FieldType TEXT_FIELD_TYPE = new FieldType();
   private static final FieldType COMPOUND_FIELD_TYPE = new FieldType(StringField.TYPE_NOT_STORED);
 
   static {
@@ -69,7 +71,6 @@ final class MessageDocuments {
 
   private final ListTokenStream tokenStream = new ListTokenStream();
   private final ListTokenStream compoundStream = new ListTokenStream();
-  private final ListTokenStream fileStream = new ListTokenStream();
 
   /**
    * @param thread the position of the first message, for a reply
@@ -87,6 +88,17 @@ final class MessageDocuments {
 
   static Term formerKey(Message message) {
     return new Term(FORMER_KEY, message.messageId().toString());
+  }
+
+  /** Returns whether a message's text can differ from the one that was sent. */
+  static boolean hasVersion(Message message) {
+    return message.revision().editedAt() != null || message.extras().stream() != null;
+  }
+
+  /** Identifies a message together with its current text. */
+  static Term version(Message message) {
+    long[] hash = StringHelper.murmurhash3_x64_128(new BytesRef(message.content()));
+    return new Term(VERSION, message.roomId() + "/" + message.seq() + "/" + hash[0]);
   }
 
   static BytesRef encode(MessagePosition position) {
@@ -120,7 +132,7 @@ final class MessageDocuments {
     return values.longValue();
   }
 
-  Document toDocument(Message message, FileTexts files) {
+  Document toDocument(Message message) {
     Document document = new Document();
     document.add(new LongField(ID, message.messageId().value(), Field.Store.NO));
     document.add(new StringField(POSITION, encode(MessagePosition.of(message)), Field.Store.NO));
@@ -137,12 +149,15 @@ final class MessageDocuments {
     document.add(new LongField(TIME, message.timestamp().toEpochMilli(), Field.Store.NO));
     Kind.of(message)
         .forEach(kind -> document.add(new StringField(HAS, kind.name(), Field.Store.NO)));
-    List<Segment> segments = segments(message);
+    List<String> texts = textsOf(message);
+    List<Segment> segments = new ArrayList<>();
+    texts.forEach(text -> segments.addAll(TextSegmenter.split(text)));
     int length = 0;
     for (Segment segment : segments) {
       length += segment.isUnsegmented() ? segment.text().length() : 1;
     }
     document.add(new NumericDocValuesField(LENGTH, length));
+    texts.forEach(text -> segments.addAll(JoinedText.segmentsOf(text)));
     document.add(
         new Field(
             TEXT, tokenStream.withTokens(IndexTokens.of(segments).iterator()), TEXT_FIELD_TYPE));
@@ -151,26 +166,18 @@ final class MessageDocuments {
             COMPOUND,
             compoundStream.withTokens(IndexTokens.ofCompounds(segments).iterator()),
             COMPOUND_FIELD_TYPE));
-    Map<FileId, List<String>> texts = files.of(message);
-    if (!texts.isEmpty()) {
-      List<List<String>> passages =
-          message.allFiles().stream()
-              .map(file -> texts.getOrDefault(file.fileId(), List.of()))
-              .toList();
-      document.add(
-          new Field(FILE_TEXT, fileStream.withTokens(FileTokens.of(passages)), TEXT_FIELD_TYPE));
+    if (hasVersion(message)) {
+      document.add(new StringField(VERSION, version(message).bytes(), Field.Store.NO));
     }
     return document;
   }
 
-  private static List<Segment> segments(Message message) {
-    List<Segment> segments = new ArrayList<>(TextSegmenter.split(message.content()));
+  private static List<String> textsOf(Message message) {
     // The content of a file message already consists of the file names.
-    if (!message.messageType().equals(Message.FILE_TYPE)) {
-      for (String text : SecondaryTexts.of(message)) {
-        segments.addAll(TextSegmenter.split(text));
-      }
-    }
-    return segments;
+    List<String> secondary =
+        message.messageType().equals(Message.FILE_TYPE) ? List.of() : SecondaryTexts.of(message);
+    return secondary.isEmpty()
+        ? List.of(message.content())
+        : Stream.concat(Stream.of(message.content()), secondary.stream()).toList();
   }
 }

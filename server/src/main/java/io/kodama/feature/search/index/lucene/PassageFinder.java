@@ -47,10 +47,11 @@ final class PassageFinder {
   List<Passage> addMatches(int doc, Evidence evidence) throws IOException {
     List<Set<Passage>> occurrences = new ArrayList<>();
     Map<Passage, Float> scores = new HashMap<>();
+    int[] chunks = docs.fileChunks().textOf(doc);
     for (TermMatches term : terms) {
       Tier tier = term.tierOf(doc, Tier::inFiles);
       Set<Passage> passages =
-          tier != null && notable.contains(term) ? passagesOf(term, doc) : Set.of();
+          tier != null && notable.contains(term) ? passagesOf(term, chunks) : Set.of();
       occurrences.add(passages);
       if (tier != null) {
         passages.forEach(passage -> scores.merge(passage, tier.weight(), Float::sum));
@@ -78,7 +79,7 @@ final class PassageFinder {
     return List.copyOf(found);
   }
 
-  private Set<Passage> passagesOf(TermMatches term, int doc) throws IOException {
+  private Set<Passage> passagesOf(TermMatches term, int[] chunks) throws IOException {
     Weight weight = weights.get(term);
     if (weight == null) {
       weight =
@@ -88,13 +89,16 @@ final class PassageFinder {
       weights.put(term, weight);
     }
     List<LeafReaderContext> leaves = docs.leaves();
-    LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc, leaves));
-    Matches matches = weight.matches(leaf, doc - leaf.docBase);
-    MatchesIterator positions =
-        matches == null ? null : matches.getMatches(MessageDocuments.FILE_TEXT);
     Set<Passage> passages = new HashSet<>();
-    while (positions != null && positions.next()) {
-      passages.add(FileTokens.passageAt(positions.startPosition()));
+    for (int doc : chunks) {
+      docs.checkpoint();
+      LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc, leaves));
+      Matches matches = weight.matches(leaf, doc - leaf.docBase);
+      MatchesIterator positions =
+          matches == null ? null : matches.getMatches(MessageDocuments.FILE_TEXT);
+      while (positions != null && positions.next()) {
+        passages.add(FileTokens.passageAt(positions.startPosition()));
+      }
     }
     return passages;
   }

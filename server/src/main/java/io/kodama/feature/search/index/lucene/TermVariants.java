@@ -49,6 +49,7 @@ final class TermVariants {
   private static final int LAST_ALPHABETIC_LETTER = 0x1FFF;
 
   private final List<Terms> dictionaries = new ArrayList<>();
+  private final FileChunks fileChunks;
   private final Bits searched;
 
   /** The texts that resemble a term equally closely. */
@@ -76,6 +77,9 @@ final class TermVariants {
       for (Query query : isFile ? inFiles : inMessages) {
         docs.addMatches(query, matches);
       }
+      if (isFile) {
+        docs.fileChunks().addMessages(matches);
+      }
     }
 
     Query fileQuery() {
@@ -88,7 +92,8 @@ final class TermVariants {
   /**
    * @param searched the messages of the searched rooms
    */
-  TermVariants(IndexReader reader, Bits searched) throws IOException {
+  TermVariants(IndexReader reader, FileChunks fileChunks, Bits searched) throws IOException {
+    this.fileChunks = fileChunks;
     this.searched = searched;
     for (String field : List.of(MessageDocuments.TEXT, MessageDocuments.FILE_TEXT)) {
       Terms terms = MultiTerms.getTerms(reader, field);
@@ -107,6 +112,10 @@ final class TermVariants {
         Phrase phrase = new Phrase(term.text(), Phrase.Mode.QUOTED);
         same.inMessages.add(LuceneQueries.quoted(MessageDocuments.TEXT, phrase));
         same.inFiles.add(LuceneQueries.quoted(MessageDocuments.FILE_TEXT, phrase));
+      }
+      case NUMBER -> {
+        same.inMessages.add(LuceneQueries.number(MessageDocuments.TEXT, term.text()));
+        same.inFiles.add(LuceneQueries.number(MessageDocuments.FILE_TEXT, term.text()));
       }
       case WORD -> {
         for (String spelling : term.spellings()) {
@@ -176,7 +185,7 @@ final class TermVariants {
   private boolean isInSearchedRoom(TermsEnum token) throws IOException {
     PostingsEnum docs = token.postings(null, PostingsEnum.NONE);
     while (docs.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
-      if (searched.get(docs.docID())) {
+      if (searched.get(docs.docID()) || fileChunks.belongsTo(docs.docID(), searched)) {
         return true;
       }
     }
