@@ -1,9 +1,7 @@
 package io.kodama.platform.document;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Objects;
+import org.apache.commons.io.IOUtils;
 import org.apache.fontbox.FontBoxFont;
 import org.apache.fontbox.ttf.TTFParser;
 import org.apache.fontbox.ttf.TrueTypeFont;
@@ -16,19 +14,17 @@ import org.apache.pdfbox.pdmodel.font.PDCIDSystemInfo;
 import org.apache.pdfbox.pdmodel.font.PDFontDescriptor;
 
 /**
- * Substitutes the font that PDFBox ships for every font that a PDF does not embed. Text extraction
- * needs no glyphs, and the default mapper takes seconds to index the machine's fonts.
+ * Substitutes PDFBox's own font for every font that a PDF does not embed, in the whole process.
+ * Text extraction needs no glyphs, and the default mapper takes seconds to index the machine's
+ * fonts.
  */
-record BundledFontMapper(TrueTypeFont font) implements FontMapper {
+public record BundledFontMapper(TrueTypeFont font) implements FontMapper {
 
   private static final String FONT = "/org/apache/pdfbox/resources/ttf/LiberationSans-Regular.ttf";
 
-  static void install() {
-    try (InputStream in = Objects.requireNonNull(FontMapper.class.getResourceAsStream(FONT))) {
-      FontMappers.set(new BundledFontMapper(new TTFParser().parse(new RandomAccessReadBuffer(in))));
-    } catch (IOException e) {
-      throw new UncheckedIOException("failed to read the font of PDFBox", e);
-    }
+  public static void install() throws IOException {
+    var bytes = new RandomAccessReadBuffer(IOUtils.resourceToByteArray(FONT));
+    FontMappers.set(new BundledFontMapper(new TTFParser().parse(bytes)));
   }
 
   @Override

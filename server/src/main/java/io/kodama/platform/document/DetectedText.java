@@ -1,9 +1,8 @@
 package io.kodama.platform.document;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import org.apache.commons.io.function.Uncheck;
 import org.apache.tika.detect.BOMDetector;
 import org.apache.tika.detect.CompositeEncodingDetector;
 import org.apache.tika.detect.EncodingDetector;
@@ -20,8 +19,8 @@ import org.apache.tika.parser.html.charsetdetector.StandardHtmlEncodingDetector;
  */
 public final class DetectedText {
 
-  private static final MojibusterEncodingDetector STATISTICAL = loadModel();
-
+  private static final MojibusterEncodingDetector STATISTICAL =
+      Uncheck.get(MojibusterEncodingDetector::new);
   private static final int BLOCK_BYTES = 1024;
 
   private DetectedText() {}
@@ -41,12 +40,9 @@ public final class DetectedText {
     EncodingDetector detector =
         new CompositeEncodingDetector(
             List.of(new BOMDetector(), declared, (_, _, _) -> STATISTICAL.detect(sample(bytes))));
-    try (TikaInputStream in = TikaInputStream.get(bytes)) {
-      return new String(
-          bytes, detector.detect(in, header, new ParseContext()).getFirst().getDecodeAs());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    TikaInputStream in = TikaInputStream.get(bytes); // in memory
+    var results = Uncheck.get(() -> detector.detect(in, header, new ParseContext()));
+    return new String(bytes, results.getFirst().getDecodeAs());
   }
 
   /**
@@ -63,13 +59,5 @@ public final class DetectedText {
     }
     int from = first - first % BLOCK_BYTES;
     return Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + 2 * BLOCK_BYTES));
-  }
-
-  private static MojibusterEncodingDetector loadModel() {
-    try {
-      return new MojibusterEncodingDetector();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

@@ -8,14 +8,12 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** The formats whose text can be extracted. */
 public enum DocumentFormat {
   PDF,
-  /** RTF, or a ZIP or OLE container, which has text if it is an Office or OpenDocument file. */
   OFFICE,
   EMAIL,
   HTML,
@@ -30,10 +28,10 @@ public enum DocumentFormat {
   /** The rest of an HTML or text file is ignored. */
   private static final int MAX_TEXT_BYTES = 16 << 20;
 
-  private static final Set<String> HTML_TYPES = Set.of("text/html", "application/xhtml+xml");
-
+  /** The signatures of ZIP, OLE, RTF, and Excel 2 to 4. */
   private static final Pattern OFFICE_SIGNATURE =
-      Pattern.compile("PK\3\4|\320\317\21\340|\\{\\\\rtf");
+      Pattern.compile("PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0|\\{\\\\rtf|\\x09.[\\x04\\x06]\\x00");
+
   private static final Pattern ANSI_ESCAPE = Pattern.compile("\\e(?:\\[[0-?]*+|\\()[@-~]");
 
   /**
@@ -53,12 +51,11 @@ public enum DocumentFormat {
       return Optional.of(EMAIL);
     }
     boolean isGeneric = type.equals("application/octet-stream") || type.equals("text/plain");
-    if (HTML_TYPES.contains(isGeneric ? byName : type)) {
+    if ((isGeneric ? byName : type).matches("text/html|application/xhtml\\+xml")) {
       return Optional.of(HTML);
     }
-    boolean isText =
-        isGeneric || (ContentType.isText(type) && !type.equals("application/postscript"));
-    return isText && size > 0 ? Optional.of(TEXT) : Optional.empty();
+    boolean isText = ContentType.isText(type) && !type.equals("application/postscript");
+    return (isGeneric || isText) && size > 0 ? Optional.of(TEXT) : Optional.empty();
   }
 
   /** Returns how many leading bytes of a file the parser may read. */
@@ -66,10 +63,8 @@ public enum DocumentFormat {
     return Math.min(size, this == HTML || this == TEXT ? MAX_TEXT_BYTES : MAX_FILE_BYTES);
   }
 
-  /**
-   * Prepares a process that extracts text and renders nothing. Affects all of its PDF documents.
-   */
-  public static void configureProcess() {
+  /** Prepares a process that only extracts text. Its PDF documents can then not be rendered. */
+  public static void configureProcess() throws IOException {
     BundledFontMapper.install();
   }
 
@@ -85,7 +80,7 @@ public enum DocumentFormat {
     try {
       write(file, "", out);
       return true;
-    } catch (IOException | RuntimeException | StackOverflowError | AssertionError e) {
+    } catch (Exception | StackOverflowError | AssertionError e) {
       return out.isFull();
     } finally {
       out.finish();
@@ -93,7 +88,7 @@ public enum DocumentFormat {
   }
 
   /** The charset is empty, or the one that an email declares for a part. */
-  void write(Path file, String charset, PassageWriter out) throws IOException {
+  void write(Path file, String charset, PassageWriter out) throws Exception {
     switch (this) {
       case PDF -> PdfText.extract(file, out);
       case OFFICE, EMAIL -> TikaText.extract(file, out);

@@ -29,7 +29,7 @@ public final class DocumentText {
         || passage.length() > MAX_PASSAGE_CHARS
         || passages.size() == MAX_PASSAGES
         || chars + passage.length() > MAX_CHARS
-        || passage.codePoints().anyMatch(DocumentText::isForbidden)) {
+        || !passage.matches("[\n[^\\p{Cc}\\p{Cs}]]*+")) {
       throw new IllegalArgumentException("invalid passage at index " + passages.size());
     }
     passages.add(passage);
@@ -37,10 +37,6 @@ public final class DocumentText {
     if (page > 0) {
       pages.add(page);
     }
-  }
-
-  private static boolean isForbidden(int c) {
-    return (Character.isISOControl(c) && c != '\n') || Character.getType(c) == Character.SURROGATE;
   }
 
   public boolean isEmpty() {

@@ -22,6 +22,7 @@ import org.apache.poi.openxml4j.util.ZipFileZipEntrySource;
 final class OfficeArchive extends ZipFileZipEntrySource {
 
   static final long MAX_ENTRY_BYTES = 32L << 20;
+  private static final int ENTRY_COST_BYTES = 4_096;
 
   /** Covers the namespace declarations of a part, and all of a list of slides or relationships. */
   private static final int HEAD_BYTES = 1 << 20;
@@ -56,21 +57,24 @@ final class OfficeArchive extends ZipFileZipEntrySource {
 
   @Override
   public InputStream getInputStream(ZipArchiveEntry entry) throws IOException {
-    InputStream in = limit(super.getInputStream(entry), bytesLeft, 4_096);
-    return edit(in, HEAD_BYTES, head -> adapt(entry.getName(), head));
+    InputStream in = limit(super.getInputStream(entry), bytesLeft, ENTRY_COST_BYTES);
+    String name = entry.getName();
+    if (name.equals("ppt/_rels/presentation.xml.rels")) {
+      return edit(in, HEAD_BYTES, xml -> sortSlides(toKnownNames(xml)));
+    }
+    return name.matches(".*\\.(xml|rels)") ? edit(in, HEAD_BYTES, OfficeArchive::toKnownNames) : in;
   }
 
-  /** Tika knows neither Strict Open XML nor newer slide comments, and sorts slides by their ID. */
-  private String adapt(String name, String head) throws IOException {
-    String xml = head;
-    if (name.equals("ppt/_rels/presentation.xml.rels")) {
-      var ids = SLIDE.matcher(head("ppt/presentation.xml")).results().map(s -> s.group(1)).toList();
-      xml = ID.matcher(xml).replaceAll(id -> "$0r%06d".formatted(ids.indexOf(id.group(1)) + 1));
-    } else if (!name.endsWith(".xml") && !name.endsWith(".rels")) {
-      return head;
-    }
+  /** Tika knows neither Strict names nor newer slide comments, but reads any text as a diagram. */
+  private static String toKnownNames(String xml) {
     return xml.replaceAll("purl\\.oclc\\.org/ooxml/(\\w+)/", "schemas.openxmlformats.org/$1/2006/")
-        .replaceAll("http:[\\w./]{1,60}/2018/10/relationships/comments", DIAGRAM);
+        .replace("http://schemas.microsoft.com/office/2018/10/relationships/comments", DIAGRAM);
+  }
+
+  /** Starts the ID of each slide's relationship with its position, because Tika sorts by ID. */
+  private String sortSlides(String xml) throws IOException {
+    var ids = SLIDE.matcher(head("ppt/presentation.xml")).results().map(s -> s.group(1)).toList();
+    return ID.matcher(xml).replaceAll(id -> "$0r%06d".formatted(ids.indexOf(id.group(1)) + 1));
   }
 
   String head(String name) throws IOException {

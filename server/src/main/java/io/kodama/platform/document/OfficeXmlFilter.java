@@ -22,18 +22,17 @@ final class OfficeXmlFilter extends XMLFilterImpl {
       Set.of("tracked-changes", "note-citation", "binary-data", "cellStyleXfs", "dxfs");
 
   private static final Set<String> FURIGANA = Set.of("rt", "rPh", "ruby-text");
-
   private static final Pattern CONTROL_ESCAPE = Pattern.compile("_x00[01][0-9A-F]_");
 
   private final PassageWriter out;
   private final CellFormats formats;
   private final StringBuilder value = new StringBuilder();
   private int skippedDepth;
-  private int slide;
   private int cellStyle;
   private boolean isNumberCell;
   private boolean isSpreadsheet;
   private boolean isInReading;
+  private boolean isRaised;
 
   private OfficeXmlFilter(PassageWriter out, CellFormats formats) {
     this.out = out;
@@ -98,15 +97,17 @@ final class OfficeXmlFilter extends XMLFilterImpl {
     }
     flush("");
     switch (name) {
-      case "page" -> out.startPage(++slide);
+      case "page", "sld" -> out.nextPage();
       case "spreadsheet" -> isSpreadsheet = true;
-      case "table" -> out.appendLine(isSpreadsheet ? atts.getValue(uri, "name") : null);
+      case "table" -> out.appendLine(isSpreadsheet ? atts.getValue(uri, "name") : "");
       case "textpath" -> out.append(PassageWriter.annotation(atts.getValue("string")));
+      case "txbxContent", "ptab" -> super.startElement(uri, "br", "br", atts);
+      case "vertAlign" -> isRaised = "superscript".equals(atts.getValue(uri, "val"));
       case "numFmt" ->
-          formats.define(toInt(atts.getValue("numFmtId")), "" + atts.getValue("formatCode"));
+          formats.define(toInt(atts.getValue("numFmtId"), -1), atts.getValue("formatCode"));
       case "xf" -> formats.styles.add(toInt(atts.getValue("numFmtId")));
       case "c" -> {
-        isNumberCell = atts.getIndex("t") < 0 || "nd".contains(atts.getValue("t"));
+        isNumberCell = atts.getIndex("t") < 0 || Set.of("n", "d").contains(atts.getValue("t"));
         cellStyle = toInt(atts.getValue("s"));
       }
       default -> isInReading |= FURIGANA.contains(name);
@@ -143,6 +144,9 @@ final class OfficeXmlFilter extends XMLFilterImpl {
     value.setLength(0);
     if (isInReading) {
       text = PassageWriter.annotation(text);
+    } else if (isRaised && element.equals("t")) {
+      text = PassageWriter.SUPERSCRIPT + text;
+      isRaised = false;
     } else if (isNumberCell && element.equals("v")) {
       text = formats.format(text, cellStyle);
     } else if (element.endsWith("Header") || element.endsWith("Footer")) {

@@ -1,45 +1,35 @@
 package io.kodama.platform.document;
 
-import static io.kodama.platform.document.DocumentText.MAX_CHARS;
-import static io.kodama.platform.document.DocumentText.MAX_PASSAGES;
-import static io.kodama.platform.document.DocumentText.MAX_PASSAGE_CHARS;
-
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Splits text into passages within the limits of {@link DocumentText}. A run of white space and
- * control characters becomes one space or line feed.
- */
+/** Splits text into passages within the limits of {@link DocumentText}, and collapses its gaps. */
 final class PassageWriter {
 
   /** Ends a line that the layout has wrapped, possibly inside a word. */
   static final String WRAP = "\u2028";
 
+  /** Starts or ends a superscript. Separates a footnote mark from its word, but not 1st or m2. */
+  static final String SUPERSCRIPT = "\uFFF9";
+
   /** Includes white space, of which a small file can expand to any amount. */
-  private static final int MAX_INPUT_CHARS = 16 << 20;
+  private static final int MAX_INPUT_CHARS = 8 << 20;
 
   private static final int MIN_CHARS = 300;
 
   /** Where a passage ends, best first: after a line, a sentence, a word or punctuation. */
   private static final Pattern BREAK =
       Pattern.compile(
-          "(?s).{300,700}(?<!-)(?=\n)"
-              + "|.{299,699}([。！？]|[.!?؟](?=\\s))"
-              + "|.{300,700}(?= )"
+          "(?s).{300,700}(?<!-)(?=\n)|.{299,699}([。！？]|[.!?؟](?=\\s))|.{300,700}(?= )"
               + "|.+(?=\\s|(?<=[。！？、，；,;:/|)\\]}>]))");
-
-  /** Stops a parser when the text limit is reached. */
-  static final class FullException extends RuntimeException {}
 
   /** What separates the next character from the previous one. A later constant takes precedence. */
   private enum Gap {
     NONE,
+    SUPERSCRIPT,
     SPACE,
     WIDE,
     WRAP,
@@ -51,12 +41,15 @@ final class PassageWriter {
   private final StringBuilder annotations = new StringBuilder();
   private final Set<String> pageAnnotations = new HashSet<>();
   private boolean isInAnnotation;
-  private int inputLeft = MAX_INPUT_CHARS;
   private Gap gap = Gap.NONE;
   private int last;
   private int page;
-  private int passagesLeft = MAX_PASSAGES;
-  private int charsLeft = MAX_CHARS;
+  private int inputLeft = MAX_INPUT_CHARS;
+  private int passagesLeft = DocumentText.MAX_PASSAGES;
+  private int charsLeft = DocumentText.MAX_CHARS;
+
+  /** How deeply the current file is embedded in the document. Its pages count only at 0. */
+  int depth;
 
   PassageWriter(BiConsumer<Integer, String> sink) {
     this.sink = sink;
@@ -67,32 +60,34 @@ final class PassageWriter {
     return '\uFFFA' + text + '\uFFFB';
   }
 
-  void appendLine(@Nullable String text) {
-    append(text == null ? "" : "\n" + text + "\n");
+  void appendLine(String text) {
+    append("\n" + text + "\n");
   }
 
-  /** Continues the current word. */
+  /** Continues the current word. Throws at the text limit, which stops the parser. */
   void append(CharSequence text) {
-    text.codePoints().filter(c -> Character.getType(c) != Character.SURROGATE).forEach(this::write);
+    if (isFull()) {
+      throw new IllegalStateException("the text limit is reached");
+    }
+    text.codePoints().takeWhile(_ -> inputLeft-- > 0 && !isFull()).forEach(this::write);
   }
 
   private void write(int c) {
-    if (inputLeft-- < 0 || isFull()) {
-      throw new FullException();
-    }
     if (c == '\n' || c == '\r' || c == '\f' || c == '\u2029') {
       endLine();
     } else if (c == '\uFFFA' || c == '\uFFFB') {
       isInAnnotation = c == '\uFFFA';
     } else if (isInAnnotation) {
       annotations.appendCodePoint(c);
-    } else if (c == '\u2028') {
-      widen(Gap.WRAP);
+    } else if (c == '\u2028' || c == '\uFFF9') {
+      widen(c == '\u2028' ? Gap.WRAP : Gap.SUPERSCRIPT);
     } else if ((c == '\u00A0' || c == '\u202F') && gap == Gap.NONE && Character.isDigit(last)) {
       add('\u00A0'); // may separate thousands
     } else if (Character.isISOControl(c) || Character.isSpaceChar(c) || c == '\uFFFD') {
-      widen(gap == Gap.NONE ? Gap.SPACE : Gap.WIDE);
-    } else if (c != '\u00AD' && c != '\u200B' && c != '\uFEFF') { // these are invisible
+      widen(gap.compareTo(Gap.SPACE) < 0 ? Gap.SPACE : Gap.WIDE);
+    } else if (c == '\u00AD') {
+      last = c; // a soft hyphen, which is visible only at a wrap
+    } else if (c != '\u200B' && c != '\uFEFF' && Character.getType(c) != Character.SURROGATE) {
       add(c);
     }
   }
@@ -106,9 +101,9 @@ final class PassageWriter {
   }
 
   private void writeAnnotations() {
-    List<String> lines = annotations.toString().lines().filter(pageAnnotations::add).toList();
+    String lines = annotations.toString();
     annotations.setLength(0);
-    lines.forEach(this::appendLine);
+    lines.lines().filter(line -> !isFull() && pageAnnotations.add(line)).forEach(this::appendLine);
   }
 
   private void widen(Gap wider) {
@@ -118,23 +113,19 @@ final class PassageWriter {
     gap = wider.compareTo(gap) > 0 ? wider : gap;
   }
 
-  /** Does nothing if there was text before the first page. */
-  void startPage(int number) {
+  /** Only ends the line if there was text before the first page. */
+  void nextPage() {
     endLine();
-    if (number > page && (page > 0 || (buffer.isEmpty() && charsLeft == MAX_CHARS))) {
+    if (depth == 0 && (page > 0 || last == 0)) {
       finish();
       pageAnnotations.clear();
-      page = number;
+      page++;
     }
   }
 
   /** Sends the remaining text. */
   void finish() {
-    try {
-      writeAnnotations();
-    } catch (FullException e) {
-      // The text takes priority.
-    }
+    writeAnnotations();
     while (!buffer.isEmpty() && passagesLeft > 0) {
       sendPassage();
     }
@@ -145,34 +136,39 @@ final class PassageWriter {
   }
 
   private void add(int c) {
-    if (gap != Gap.NONE && !buffer.isEmpty()) {
-      closeGap(c);
-    }
+    buffer.append(buffer.isEmpty() ? "" : separator(c)).appendCodePoint(c);
     gap = Gap.NONE;
     last = c;
-    buffer.appendCodePoint(c);
-    if (buffer.length() > MAX_PASSAGE_CHARS) {
+    if (buffer.length() > DocumentText.MAX_PASSAGE_CHARS) {
       sendPassage();
     }
   }
 
-  private void closeGap(int next) {
-    if (gap == Gap.LINE || (gap == Gap.WRAP && last == '-')) {
-      buffer.append('\n');
-    } else if (gap == Gap.WIDE && last >= 'A' && buffer.lastIndexOf(" ") == buffer.length() - 2) {
-      buffer.append("  "); // ends a word of spaced letters
-    } else if (gap != Gap.WRAP || !isWrittenWithoutSpaces(last) || !isWrittenWithoutSpaces(next)) {
-      buffer.append(' ');
-    }
+  /** Search joins words at a hyphen and a line feed, and single letters up to a double space. */
+  private String separator(int next) {
+    return switch (gap) {
+      case NONE -> "";
+      case SUPERSCRIPT ->
+          endsWith(Character.isLowerCase(next) ? "\\pL{3}" : "\\pL{3}|\\d") ? " " : "";
+      case SPACE -> " ";
+      case WIDE -> endsWith(" \\pL") ? "  " : " ";
+      case WRAP ->
+          last == '-' ? "\n" : last == '\u00AD' ? "-\n" : isCjk(last) && isCjk(next) ? "" : " ";
+      case LINE -> "\n";
+    };
+  }
+
+  private boolean endsWith(String regex) {
+    return buffer.substring(Math.max(0, buffer.length() - 3)).matches("(?s).*(" + regex + ")");
   }
 
   /** Matches Chinese and Japanese characters, including the radicals that some PDFs use instead. */
-  private static boolean isWrittenWithoutSpaces(int c) {
+  private static boolean isCjk(int c) {
     return Character.isIdeographic(c) || (c >= 0x2E80 && c <= 0x30FF);
   }
 
   private void sendPassage() {
-    int limit = Math.min(MAX_PASSAGE_CHARS, charsLeft);
+    int limit = Math.min(DocumentText.MAX_PASSAGE_CHARS, charsLeft);
     boolean isLast = buffer.length() > charsLeft;
     int end = buffer.length();
     if (end > limit) {

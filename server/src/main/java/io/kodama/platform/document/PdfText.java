@@ -1,7 +1,7 @@
 package io.kodama.platform.document;
 
 import java.io.IOException;
-import java.io.Writer;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pdfbox.Loader;
@@ -28,51 +28,43 @@ final class PdfText extends PDFTextStripper {
   private static final int MAX_FIELD_DEPTH = 16;
 
   private final PassageWriter out;
+  private final StringWriter pageText = new StringWriter();
 
   private PdfText(PassageWriter out) {
     this.out = out;
+    setLineSeparator(PassageWriter.WRAP);
     setShouldSeparateByBeads(false);
   }
 
   /** Throws if the file needs a password to be opened. */
   static void extract(Path file, PassageWriter out) throws IOException {
     try (PDDocument pdf = Loader.loadPDF(file.toFile())) {
-      new PdfText(out).writeText(pdf, Writer.nullWriter());
+      PdfText text = new PdfText(out);
+      text.writeText(pdf, text.pageText);
     }
   }
 
   @Override
   protected void processPages(PDPageTree pages) {
-    int number = 0;
     for (PDPage page : pages) {
-      out.startPage(++number);
+      out.nextPage();
       try {
         page.setRotation(0);
         processPage(page);
-      } catch (PassageWriter.FullException e) {
-        throw e;
       } catch (IOException | RuntimeException e) {
         // The other pages may be intact.
       }
+      out.append(pageText.getBuffer());
+      pageText.getBuffer().setLength(0);
       COSArray annotations = page.getCOSObject().getCOSArray(COSName.ANNOTS);
       for (int i = 0; annotations != null && i < annotations.size(); i++) {
-        if (annotations.getObject(i) instanceof COSDictionary annotation) {
-          writeValue(annotation.getDictionaryObject(COSName.CONTENTS));
-          writeValue(findFieldValue(annotation));
+        COSDictionary field = annotations.getObject(i) instanceof COSDictionary each ? each : null;
+        for (int depth = 0; field != null && depth < MAX_FIELD_DEPTH; depth++) {
+          writeValue(field.getDictionaryObject(COSName.V, COSName.CONTENTS));
+          field = field.containsKey(COSName.V) ? null : field.getCOSDictionary(COSName.PARENT);
         }
       }
     }
-  }
-
-  private static @Nullable COSBase findFieldValue(COSDictionary widget) {
-    COSDictionary field = widget;
-    for (int depth = 0; field != null && depth < MAX_FIELD_DEPTH; depth++) {
-      if (field.containsKey(COSName.V)) {
-        return field.getDictionaryObject(COSName.V);
-      }
-      field = field.getCOSDictionary(COSName.PARENT);
-    }
-    return null;
   }
 
   private void writeValue(@Nullable COSBase value) {
@@ -81,9 +73,7 @@ final class PdfText extends PDFTextStripper {
     } else if (value instanceof COSStream stream) {
       out.appendLine(stream.toTextString());
     } else if (value instanceof COSArray choices) {
-      for (COSBase choice : choices) {
-        writeValue(choice instanceof COSString ? choice : null);
-      }
+      choices.forEach(choice -> writeValue(choice instanceof COSString ? choice : null));
     }
   }
 
@@ -98,26 +88,23 @@ final class PdfText extends PDFTextStripper {
     getGraphicsState().setCurrentTransformationMatrix(original);
   }
 
-  /** Separates superscripts, such as footnote marks. The joined form is for m² and 1st. */
+  /** Marks superscripts. The text lacks the glyphs of ligatures, which PDFBox has expanded. */
   @Override
   protected void writeString(String text, List<TextPosition> glyphs) {
     StringBuilder marked = new StringBuilder(text);
-    for (int i = glyphs.size() - 1; i > 0 && glyphs.size() == text.length(); i--) {
-      TextPosition glyph = glyphs.get(i);
-      if (Math.abs(glyph.getY() - glyphs.get(i - 1).getY()) > 0.15 * Math.abs(glyph.getYScale())) {
-        marked.insert(i, ' ');
+    for (int i = 1, at = 0; i < glyphs.size(); i++) {
+      at = Math.max(at, marked.indexOf(glyphs.get(i).getUnicode(), at + 1));
+      if (isSuperscriptEdge(glyphs.get(i - 1), glyphs.get(i))) {
+        marked.insert(at++, PassageWriter.SUPERSCRIPT);
       }
     }
-    out.append(marked.length() == text.length() ? text : marked + PassageWriter.annotation(text));
+    pageText.append(marked);
   }
 
-  @Override
-  protected void writeWordSeparator() {
-    out.append(" ");
-  }
-
-  @Override
-  protected void writeLineSeparator() {
-    out.append(PassageWriter.WRAP);
+  private static boolean isSuperscriptEdge(TextPosition a, TextPosition b) {
+    float size = Math.abs(a.getYScale());
+    float shrinkage = size - Math.abs(b.getYScale());
+    float rise = (a.getY() - b.getY()) * Math.signum(shrinkage);
+    return Math.abs(shrinkage) > 0.1 * size && rise > 0.15 * size;
   }
 }

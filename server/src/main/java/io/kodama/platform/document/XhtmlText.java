@@ -1,12 +1,10 @@
 package io.kodama.platform.document;
 
-import static org.apache.tika.metadata.Message.MESSAGE_CC;
-import static org.apache.tika.metadata.Message.MESSAGE_FROM;
-import static org.apache.tika.metadata.Message.MESSAGE_TO;
 import static org.apache.tika.metadata.TikaCoreProperties.TITLE;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.tika.metadata.Message;
 import org.apache.tika.metadata.Metadata;
 import org.xml.sax.Attributes;
 import org.xml.sax.helpers.DefaultHandler;
@@ -16,36 +14,30 @@ final class XhtmlText extends DefaultHandler {
 
   /** Furigana in DOC and RTF, such as {@code EQ \* jc2 \o\ad(\s\\up 9(やま),山)}. */
   private static final Pattern RUBY_FIELD =
-      Pattern.compile(
-          "\\s?EQ [^()]{0,200}\\([^()]{0,20}\\(([^()]{0,99})\\)[,;]([^()]{0,99})\\)\\s?");
+      Pattern.compile("\\s?EQ [^()]{0,200}\\([^()]*+\\(([^()]*+)\\)[,;]([^()]*+)\\)\\s?");
 
+  final Metadata metadata = new Metadata();
   private final PassageWriter out;
-  private final Metadata metadata;
   private final StringBuilder line = new StringBuilder();
   private boolean isInBody;
-  private String slideClass = "slide-content";
-  private int slide;
 
-  XhtmlText(PassageWriter out, Metadata metadata) {
+  XhtmlText(PassageWriter out) {
     this.out = out;
-    this.metadata = metadata;
   }
 
   @Override
   public void startElement(String uri, String name, String qualified, Attributes attributes) {
-    String kind = String.valueOf(attributes.getValue("class"));
     if (name.equals("p") || name.equals("div") || name.equals("br")) {
-      endDocument();
+      flush("\n");
     }
-    if (kind.equals("slideShow")) {
-      slideClass = "slide"; // PPT
-    } else if (kind.equals(slideClass)) {
-      out.startPage(++slide);
+    if ("slide".equals(attributes.getValue("class"))) {
+      out.nextPage();
     } else if (name.equals("body")) {
       isInBody = true;
-      if (metadata.get(MESSAGE_FROM) != null || metadata.get("Content-Type") == null) {
-        List.of(TITLE, MESSAGE_FROM, MESSAGE_TO, MESSAGE_CC)
-            .forEach(header -> out.append(String.join(", ", metadata.getValues(header)) + "\n"));
+      // Only an email has a sender, or no type.
+      if (metadata.get(Message.MESSAGE_FROM) != null || metadata.get("Content-Type") == null) {
+        List.of(TITLE, Message.MESSAGE_FROM, Message.MESSAGE_TO, Message.MESSAGE_CC)
+            .forEach(header -> out.appendLine(String.join(", ", metadata.getValues(header))));
       }
     }
   }
@@ -53,26 +45,20 @@ final class XhtmlText extends DefaultHandler {
   @Override
   public void characters(char[] text, int start, int length) {
     line.append(text, start, isInBody ? length : 0);
-    if (line.length() > DocumentText.MAX_CHARS
-        || (length > 0 && text[start + length - 1] == '\n')) {
-      flush();
+    if (line.length() > DocumentText.MAX_CHARS || line.indexOf("\n", line.length() - 1) >= 0) {
+      flush("");
     }
   }
 
   @Override
   public void ignorableWhitespace(char[] text, int start, int length) {
-    characters(text, start, length);
+    flush(new String(text, start, length));
   }
 
-  @Override
-  public void endDocument() {
-    flush();
-    out.append("\n");
-  }
-
-  private void flush() {
+  /** Writes the collected text, in which a field may have arrived in pieces, and a separator. */
+  void flush(String separator) {
     String text = RUBY_FIELD.matcher(line).replaceAll("$2" + PassageWriter.annotation("$1"));
     line.setLength(0);
-    out.append(text);
+    out.append(text + separator);
   }
 }

@@ -31,7 +31,7 @@ final class XlsText {
     int row = -1;
     for (var record = records.nextRecord(); record != null; record = records.nextRecord()) {
       if (record instanceof CellValueRecordInterface cell) {
-        out.append(cell.getRow() == row ? "\t\t" : "\n");
+        out.append(cell.getRow() == row ? "\t" : "\n");
         row = cell.getRow();
       }
       switch (record) {

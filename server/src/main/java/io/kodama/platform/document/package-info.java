@@ -1,7 +1,6 @@
 /**
- * Extracts the text of documents for search. {@link io.kodama.platform.document.DocumentFormat}
- * selects a parser, which runs only in the process of {@code platform.fileworker}. The server
- * collects and validates its output in a {@link io.kodama.platform.document.DocumentText}.
+ * Extracts the text of documents for search. {@code DocumentFormat} selects a parser, which runs
+ * only in the file worker. The server validates its output in a {@code DocumentText}.
  */
 @NullMarked
 package io.kodama.platform.document;

@@ -2,11 +2,13 @@ package io.kodama.platform.document;
 
 import static io.kodama.platform.document.TestOfficeFiles.xlsx;
 import static io.kodama.platform.document.TestOfficeFiles.xml;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Base64;
 import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFCellStyle;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
@@ -105,6 +107,9 @@ class CellFormatsTest {
           '#,##0'                       | 1234567           | 1,234,567
           '#,##0"円"'                   | 1234567           | 1,234,567円
           "INV-"000000                  | 4711              | INV-004711
+          "No."0                        | 7                 | No.7
+          '#,##0,"千円"'                | 1234567           | 1,235千円
+          General"kg"                   | 12.5              | 12.5kg
           General                       | 4901234567894     | 4901234567894
           """)
   void shouldWriteANumberAsDisplayed(String format, String value, String displayed)
@@ -137,6 +142,19 @@ class CellFormatsTest {
   }
 
   @Test
+  void shouldNotTakeTheFormatOfAChartForThatOfCells() throws IOException {
+    String axis = xml("c:chart", "<c:numFmt formatCode='yyyy'/>");
+    TestOfficeFiles file =
+        xlsx(
+                "<sheets><sheet name='Plot' sheetId='2' r:id='2.xml'/></sheets>",
+                "<row><c><v>7</v></c></row>")
+            .add(WORKBOOK, "worksheet", "xl/2.xml", "spreadsheetml.worksheet", xml("worksheet", ""))
+            .add("xl/2.xml", "drawing", "xl/d.xml", "drawing", axis);
+
+    assertThat(text(file.build())).isEqualTo("Plot/Budget/7");
+  }
+
+  @Test
   void shouldReadTransitionalAndStrictWorkbooks() throws IOException {
     String expected = "Budget/Total 経費/4200 1.1/in line/Ann: check/Draft/shape/ケイヒ";
 
@@ -164,6 +182,14 @@ class CellFormatsTest {
         "<row><c t='s'><v>0</v></c></row>".repeat(100_000) + "<row><c><v>7</v></c></row>";
     String spaces = "<si><t>" + " ".repeat(1_000_000) + "</t></si>";
 
-    assertThat(text(withStrings(cells, spaces).build())).isEqualTo("Budget");
+    byte[] workbook = withStrings(cells, spaces).build();
+    String attachment =
+        "--b\nContent-Type: application/zip\nContent-Transfer-Encoding: base64\n\n%s\n"
+            .formatted(Base64.getMimeEncoder().encodeToString(workbook));
+    String email = "Content-Type: multipart/mixed; boundary=b\n\n" + attachment.repeat(3);
+
+    assertThat(text(workbook)).isEqualTo("Budget");
+    assertThat(TestDocuments.text(folder, DocumentFormat.EMAIL, email.getBytes(US_ASCII)))
+        .isEqualTo("Budget");
   }
 }

@@ -43,7 +43,7 @@ class DocumentFormatTest {
   private static final String PAGE =
       """
       <title>Title</title><style>p {}</style><script>hidden()</script>
-      <div>one <b>in</b>voice<p>two&amp;<br>three</p>four<table><tr><td>a<td>b</table></div>
+      <div>one <b>in</b>voice<p>two&amp;<br>three</p>four<sup>1</sup><table><tr><td>a<td>b</table></div>
       <template><p>hidden</p></template><p><ruby>見積<rt>みつもり</rt></ruby>
         書</p></body>tail
       """;
@@ -177,13 +177,15 @@ class DocumentFormatTest {
   void shouldSeparateAFootnoteMarkInAPdf() throws IOException {
     Drawing footnote =
         (content, font) -> {
-          content.showText("office");
-          content.setFont(font, 6);
-          content.setTextRise(3.5f);
-          content.showText("1");
+          String[] runs = {"office", "12", " on the 1", "st", " has 9 m", "2", " ", "3", "See"};
+          for (int i = 0; i < runs.length; i++) {
+            content.setFont(font, i % 2 == 0 ? 10 : 6);
+            content.setTextRise(i % 2 == 0 ? 0 : 3.5f);
+            content.showText(runs[i]);
+          }
         };
 
-    assertThat(pdfText(0, footnote)).isEqualTo("office 1/office1");
+    assertThat(pdfText(0, footnote)).isEqualTo("office 12 on the 1st has 9 m2 3 See");
   }
 
   @Test
@@ -205,7 +207,14 @@ class DocumentFormatTest {
   @Test
   void shouldReadHtmlInDocumentOrder() throws IOException {
     assertThat(text(HTML, PAGE.getBytes(UTF_8)))
-        .isEqualTo("Title/one invoice/two&/three/four/a/b/見積書/tail/みつもり");
+        .isEqualTo("Title/one invoice/two&/three/four 1/a/b/見積書/tail/みつもり");
+  }
+
+  @Test
+  void shouldReadPastManyEmptyCellsOfHtml() throws IOException {
+    String table = "<table>" + "<tr><td><td><td>".repeat(60_000) + "last";
+
+    assertThat(text(HTML, table.getBytes(UTF_8))).isEqualTo("last");
   }
 
   @Test

@@ -53,6 +53,7 @@ class PassageWriterTest {
 
     assertThat(split("T O P   S E C R E T, 請　求　書")).containsExactly("T O P  S E C R E T, 請 求 書");
     assertThat(split("1\u202F234\u00A0567 a\u00A0b")).containsExactly("1\u00A0234\u00A0567 a b");
+    assertThat(split("in\u00AD\u2028voice")).containsExactly("in-\nvoice");
     assertThat(split(wrapped).getFirst()).contains("cross-\nborder");
   }
 
@@ -61,12 +62,12 @@ class PassageWriterTest {
     DocumentText text = new DocumentText();
     PassageWriter out = new PassageWriter(text::add);
     for (int page = 1; page <= DocumentText.MAX_PASSAGES; page++) {
-      out.startPage(page);
+      out.nextPage();
       out.append("a");
     }
-    out.startPage(5_000);
+    out.nextPage();
 
-    assertThatThrownBy(() -> out.append("a")).isInstanceOf(PassageWriter.FullException.class);
+    assertThatThrownBy(() -> out.append("a")).hasMessage("the text limit is reached");
     assertThat(text.pages()).hasSize(DocumentText.MAX_PASSAGES);
     assertThatIllegalArgumentException().isThrownBy(() -> text.add(5_000, "a"));
   }

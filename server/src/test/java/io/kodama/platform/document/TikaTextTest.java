@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
@@ -87,6 +88,25 @@ class TikaTextTest {
     assertThat(text(invoice().build()))
         .isEqualTo("header/Invoice R&D/left right/box/footnote/comment/WordArt");
     assertThat(text(new TestOfficeFiles().put("notes.txt", "not a document").build())).isEmpty();
+  }
+
+  @Test
+  void shouldSeparateTextBoxesTabsAndSuperscriptsOfDocx() throws IOException {
+    String run = "<w:r><w:t>%s</w:t></w:r>";
+    String raised = "<w:r><w:rPr><w:vertAlign w:val='superscript'/></w:rPr><w:t>%s</w:t></w:r>";
+    String box = "<w:r><w:txbxContent><w:p>" + run + "</w:p></w:txbxContent></w:r>";
+    String body =
+        ("<w:p>" + run + raised + "<w:r><w:ptab/></w:r>" + run + raised + box + "</w:p>")
+            .formatted("Smith", "2", "1", "st", "box");
+
+    assertThat(text(docx(body).build())).isEqualTo("Smith 2/1st/box");
+  }
+
+  @Test
+  void shouldReadTheFootnotesOfRtf() throws IOException {
+    String rtf = "{\\rtf1\\pard office{\\*\\footnote first} hours{\\footnote second}}";
+
+    assertThat(text(rtf.getBytes(UTF_8))).isEqualTo("office/first hours/second");
   }
 
   @Test
@@ -208,6 +228,20 @@ class TikaTextTest {
         .isEqualTo("Café menu/Tea");
     assertThat(extract(ppt.toByteArray()).passages()).containsExactly("Agenda", "予算");
     assertThat(extract(ppt.toByteArray()).pages()).containsExactly(1, 3);
+  }
+
+  @Test
+  void shouldReadADrawingThatWasPastedAsAMetafile() throws IOException {
+    String header = "010009000003" + "00".repeat(12);
+    String textOut =
+        "08000000"
+            + "2105"
+            + "0400"
+            + HexFormat.of().formatHex("Cost".getBytes(UTF_8))
+            + "00000000";
+    String rtf = "{\\rtf1\\pard{\\pict\\wmetafile8 " + header + textOut + "030000000000}}";
+
+    assertThat(text(rtf.getBytes(UTF_8))).isEqualTo("Cost");
   }
 
   @Test
