@@ -63,11 +63,6 @@ public enum DocumentFormat {
     return Math.min(size, this == HTML || this == TEXT ? MAX_TEXT_BYTES : MAX_FILE_BYTES);
   }
 
-  /** Prepares a process that only extracts text. Its PDF documents can then not be rendered. */
-  public static void configureProcess() throws IOException {
-    BundledFontMapper.install();
-  }
-
   /**
    * Parses a file. A damaged, encrypted or oversized file yields the text up to the problem. A
    * malicious file can exhaust time and memory, so the server must not call this.

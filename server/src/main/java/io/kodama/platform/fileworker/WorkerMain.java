@@ -1,5 +1,6 @@
 package io.kodama.platform.fileworker;
 
+import io.kodama.platform.document.BundledFontMapper;
 import io.kodama.platform.document.DocumentFormat;
 import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailRenderer;
@@ -53,7 +54,7 @@ final class WorkerMain {
     DataOutputStream out = new DataOutputStream(System.out);
     System.setOut(System.err); // keep library output out of the protocol stream
     if (Boolean.getBoolean(TEXT_ONLY)) {
-      DocumentFormat.configureProcess();
+      BundledFontMapper.install();
     } else {
       ThumbnailRenderer.warmUp();
     }
