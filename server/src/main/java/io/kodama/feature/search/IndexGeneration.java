@@ -3,6 +3,7 @@ package io.kodama.feature.search;
 import io.kodama.feature.search.index.SearchIndex;
 import io.kodama.platform.capacity.FairShare;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +19,18 @@ record IndexGeneration(long number, SearchIndex index, SearchIndexer indexer) {
 
   /** Returns whether the index is built in the current format, and is being updated. */
   boolean isComplete() {
-    return !isOutdated() && isWritable() && indexer.hasCaughtUp() && index.hasDiskSpace();
+    return !isOutdated() && !isStopped() && indexer.hasCaughtUp();
+  }
+
+  /** Returns whether a failed write or a low disk prevents updates. */
+  boolean isStopped() {
+    return !isWritable() || !index.hasDiskSpace();
+  }
+
+  Optional<String> pauseReason() {
+    return index.hasDiskSpace()
+        ? Optional.empty()
+        : Optional.of("Indexing is paused, because the disk of search.dir is almost full");
   }
 
   /** Returns the index for one search. It can wait briefly for a throttled indexer. */
@@ -27,7 +39,7 @@ record IndexGeneration(long number, SearchIndex index, SearchIndexer indexer) {
     return new ActiveIndex(this, queries, isComplete() && !indexer.isLagging());
   }
 
-  boolean isWritable() {
+  private boolean isWritable() {
     return index.writeFailure().isEmpty();
   }
 

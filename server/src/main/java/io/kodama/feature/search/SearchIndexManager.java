@@ -63,9 +63,6 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
           "kodama.search.replica", "1 if this server keeps a search index, otherwise 0");
   private static final Logger LOG = LoggerFactory.getLogger(SearchIndexManager.class);
 
-  private static final String LOW_DISK =
-      "Indexing is paused, because the disk of search.dir is almost full. Free up disk space";
-
   private enum Purpose {
     SEARCH
   }
@@ -113,7 +110,7 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     metrics.registerConsumerLag(
         Purpose.SEARCH, this, _ -> measure(each -> each.indexer().backlog()));
     metrics.register(REPLICA, () -> isEnabled ? 1 : 0);
-    metrics.register(MESSAGES, () -> measure(each -> each.index().messageCount()));
+    metrics.register(MESSAGES, this::messageCount);
     metrics.register(BYTES, () -> measure(each -> each.index().sizeInBytes()));
   }
 
@@ -171,24 +168,19 @@ public final class SearchIndexManager implements SearchService.Indexes, AutoClos
     if (current != null && current.isComplete()) {
       return ReplicaState.COMPLETE;
     }
-    boolean hasFailed = current == null ? problem != null : !current.isWritable() || isPaused();
+    boolean hasFailed = current == null ? problem != null : current.isStopped();
     return hasFailed ? ReplicaState.FAILED : ReplicaState.BUILDING;
   }
 
   /** See {@link SearchFeature#problem}. */
   Optional<String> problem() {
-    return Optional.ofNullable(problem == null && isPaused() ? LOW_DISK : problem);
-  }
-
-  private boolean isPaused() {
-    IndexGeneration current = active;
-    return current != null && !current.index().hasDiskSpace();
+    return Optional.ofNullable(problem)
+        .or(() -> Optional.ofNullable(active).flatMap(IndexGeneration::pauseReason));
   }
 
   /** Returns the number of indexed messages, or 0 without an index. */
   long messageCount() {
-    IndexGeneration current = active;
-    return current == null ? 0 : current.index().messageCount();
+    return measure(each -> each.index().messageCount());
   }
 
   @Override

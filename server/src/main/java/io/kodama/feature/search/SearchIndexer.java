@@ -258,7 +258,7 @@ final class SearchIndexer implements AutoCloseable {
       LOG.info("Indexing a backlog of {} messages for search", backlog);
     }
     passSize = backlog;
-    return new IndexBatchReader(store, rooms.ranges());
+    return new IndexBatchReader(store, guard, rooms.ranges());
   }
 
   private void indexBatch(Batch batch) throws IOException {

@@ -8,6 +8,7 @@ import io.kodama.feature.search.index.IndexCheckpoints.Checkpoint;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.jobs.TestJobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,8 @@ class IndexBatchReaderIT {
             .toList());
     var pending = new IndexBatchReader.PendingRange(new Checkpoint(0, 0), new RoomHead(COUNT, 0));
     var reader =
-        new IndexBatchReader(new PostgresSearchStore(store.database), Map.of(room, pending));
+        new IndexBatchReader(
+            new PostgresSearchStore(store.database), TestJobs.unguarded(), Map.of(room, pending));
     List<Long> seqs = new ArrayList<>();
 
     while (reader.hasNext()) {

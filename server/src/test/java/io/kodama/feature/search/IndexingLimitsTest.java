@@ -191,6 +191,21 @@ class IndexingLimitsTest {
   }
 
   @Test
+  void shouldSkipAMessageThatCannotBeRead() throws IOException {
+    store.append(ROOM, MemorySearchStore.UNREADABLE);
+    for (int i = 0; i < 150; i++) {
+      store.append(ROOM, "plum");
+    }
+    assertThatThrownBy(indexes::index).isInstanceOf(IllegalStateException.class);
+
+    skipped.add("stored message 5/1");
+    update();
+
+    assertThat(index().messageCount()).isEqualTo(150);
+    assertThat(search("plum").isComplete()).isTrue();
+  }
+
+  @Test
   void shouldReportALagUntilTheIndexerHasCaughtUp() throws IOException {
     attach(ROOM, List.of("minutes"), 1);
     store.fileTexts.onRead =

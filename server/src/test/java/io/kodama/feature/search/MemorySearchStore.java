@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class MemorySearchStore implements SearchStore {
   static final UserId ANN = new UserId(7);
 
+  /** The text of a message on which an indexer's read fails. */
+  static final String UNREADABLE = "<unreadable>";
+
   final Map<RoomId, TreeMap<Long, Message>> rooms = new HashMap<>();
 
   /** The rooms that the user is not in. */
@@ -156,6 +159,9 @@ final class MemorySearchStore implements SearchStore {
     List<Message> found = new ArrayList<>();
     for (Range range : ranges) {
       found.addAll(room(range.roomId()).subMap(range.after(), false, range.upTo(), true).values());
+    }
+    if (found.stream().anyMatch(message -> message.content().equals(UNREADABLE))) {
+      throw new IllegalStateException("cannot decode a message");
     }
     indexed += found.size();
     return found;
