@@ -84,6 +84,7 @@ public final class HttpFrontend {
   private final BasePath base;
   private final AtomicInteger port = new AtomicInteger();
   private volatile boolean stopping;
+  private volatile Duration gracePeriod = SHUTDOWN_GRACE_PERIOD;
   private @Nullable String deploymentId;
 
   /**
@@ -197,6 +198,11 @@ public final class HttpFrontend {
           .toCompletableFuture()
           .get(SHUTDOWN_GRACE_PERIOD.plusSeconds(5).toMillis(), TimeUnit.MILLISECONDS);
     }
+  }
+
+  /** Makes {@link #stop} close all connections at once. */
+  public void skipGracePeriod() {
+    gracePeriod = Duration.ZERO;
   }
 
   private HttpServerOptions options() {
@@ -344,7 +350,7 @@ public final class HttpFrontend {
     public Future<?> stop() {
       return server == null
           ? Future.succeededFuture()
-          : server.shutdown(SHUTDOWN_GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+          : server.shutdown(gracePeriod.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 }
