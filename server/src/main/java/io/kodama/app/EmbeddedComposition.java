@@ -294,6 +294,12 @@ final class EmbeddedComposition implements ServerPorts {
   }
 
   @Override
+  public void abort() {
+    log.abort();
+    stores().close();
+  }
+
+  @Override
   public void close() {
     lifecycle.close();
   }

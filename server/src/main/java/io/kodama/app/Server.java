@@ -85,8 +85,10 @@ public final class Server implements AutoCloseable {
   private final Metrics metrics;
   private final JobRunner jobs;
   private final DiskMonitor disk;
+  private final ServerPorts ports;
   private final HttpFrontend http;
   private final @Nullable CertificateReloader certificate;
+  private volatile boolean isAborted;
   private @Nullable DemoSeeder demo;
   private @Nullable SetupCodeStore setupCodes;
 
@@ -117,7 +119,7 @@ public final class Server implements AutoCloseable {
       ConfigFileValidator.requireValid(config, clock);
       certificate = startCertificateRenewal();
       StartupTasks startupTasks = new StartupTasks(config, clock, lifecycle);
-      ServerPorts ports = openPorts(lock);
+      ports = openPorts(lock);
       lifecycle.onStop("the adapters", ports::close);
       if (config.composition() != Composition.EMBEDDED) {
         ports.stores().database().clock().synchronize(clock);
@@ -147,7 +149,7 @@ public final class Server implements AutoCloseable {
         ports.stores().database().commitMonitor().pollSlowly();
         ports.stores().database().pool().keepIdleConnections();
       }
-      MaintenanceMonitor maintenance = startMaintenance(ports);
+      MaintenanceMonitor maintenance = startMaintenance();
       AccessTokens tokens = startupTasks.tokens();
       startupTasks.revocations().start(ports.stores().tokens(), ports.stores().users(), jobs);
       ports.stores().database().startCleanup(jobs, clock);
@@ -205,7 +207,15 @@ public final class Server implements AutoCloseable {
       health.start(ports);
       http = listen(startupTasks, handlers);
       if (gateway != null) {
-        lifecycle.onStop("connections", gateway::drain);
+        lifecycle.onStop(
+            "connections",
+            () -> {
+              if (isAborted) {
+                gateway.close();
+              } else {
+                gateway.drain();
+              }
+            });
         roles.startRebalancing(gateway);
       }
       lifecycle.onStop("readiness", readiness::drain);
@@ -325,6 +335,18 @@ public final class Server implements AutoCloseable {
     lifecycle.close();
   }
 
+  /**
+   * Stops without waiting for clients or work in progress. Only committed messages were
+   * acknowledged.
+   */
+  void abort() {
+    isAborted = true;
+    jobs.abort();
+    ports.abort();
+    http.skipGracePeriod();
+    close();
+  }
+
   private boolean hasRole(ServerRole role) {
     return config.roles().contains(role);
   }
@@ -369,7 +391,7 @@ public final class Server implements AutoCloseable {
         ErasureFollowUp.JOB, new ErasureFollowUp(database, features, erasure, clock)::runBatch);
   }
 
-  private MaintenanceMonitor startMaintenance(ServerPorts ports) {
+  private MaintenanceMonitor startMaintenance() {
     Optional<NightlyBackups> nightly =
         NightlyBackups.of(config, ports.stores().database(), metrics, clock);
     nightly.ifPresent(

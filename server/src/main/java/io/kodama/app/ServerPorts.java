@@ -59,6 +59,9 @@ interface ServerPorts extends Adapters, AutoCloseable {
   /** Closes the producer side of the ingest log, if it is open, while workers are still running. */
   void rejectDrafts();
 
+  /** Fails everything that waits for the database, which this process can never use again. */
+  default void abort() {}
+
   /** Closes everything that was opened. */
   @Override
   void close();

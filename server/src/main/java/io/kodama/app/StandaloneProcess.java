@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A process with {@code composition: standalone}. It waits as a standby until it has the {@link
  * ActiveLock}, and then runs a {@link Server}. If another process takes over, it discards that
- * server with all its caches, and waits again.
+ * server at once, with all its caches, and waits again.
  */
 public final class StandaloneProcess implements AutoCloseable {
 
@@ -102,9 +102,10 @@ public final class StandaloneProcess implements AutoCloseable {
       while (!closed && !lock.hasEnded()) {
         wakeUps.acquire();
       }
-      if (!closed) {
+      if (lock.hasEnded()) {
         LOG.warn(
             "Another process has taken over, or the database was restored. Becoming a standby");
+        server.abort();
       }
     } catch (StartupException | StoreUnavailableException e) {
       if (!lock.hasEnded()) {

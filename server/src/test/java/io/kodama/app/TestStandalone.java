@@ -6,11 +6,18 @@ import io.kodama.testing.TestSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
-/** An active standalone server in this JVM. */
-public record TestStandalone(StandaloneProcess process, Server server) implements AutoCloseable {
+/**
+ * An active standalone server in this JVM.
+ *
+ * @param terms the server of each term so far
+ */
+public record TestStandalone(StandaloneProcess process, List<Server> terms)
+    implements AutoCloseable {
 
   /** Writes a configuration file beside the data directory. */
   public static Path configFile(Path data, DbConfig database, String more) throws IOException {
@@ -27,25 +34,35 @@ public record TestStandalone(StandaloneProcess process, Server server) implement
   }
 
   public static TestStandalone start(Path configFile) {
+    return start(configFile, Map.of());
+  }
+
+  static TestStandalone start(Path configFile, Map<String, String> settings) {
     StandaloneProcess process =
         new StandaloneProcess(
-            SettingsCatalog.sources().flags(TestSettings.with(Map.of())).file(configFile).load());
-    CompletableFuture<Server> active = new CompletableFuture<>();
+            SettingsCatalog.sources().flags(TestSettings.with(settings)).file(configFile).load());
+    List<Server> terms = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> active = new CompletableFuture<>();
     Thread.ofPlatform()
         .daemon()
         .start(
             () -> {
               try {
-                process.run(active::complete);
+                process.run(server -> active.complete(terms.add(server)));
               } catch (Exception | Error e) {
                 active.completeExceptionally(e);
               }
             });
-    return new TestStandalone(process, active.join());
+    active.join();
+    return new TestStandalone(process, terms);
+  }
+
+  public Server server() {
+    return terms.getLast();
   }
 
   public KodamaApi api() {
-    return TestServers.api(server);
+    return TestServers.api(server());
   }
 
   @Override

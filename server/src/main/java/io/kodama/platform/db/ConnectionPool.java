@@ -6,6 +6,8 @@ import io.kodama.platform.config.DbConfig;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,9 +40,13 @@ public final class ConnectionPool {
   private final ReadinessProbe probe;
   private final FailoverMonitor failoverMonitor;
 
+  /** HikariCP lets these threads wait for their timeout even after it has closed. */
+  private final Set<Thread> waiting = ConcurrentHashMap.newKeySet();
+
   /** Set when a connection could not write, until the probe finds one that can. */
   private volatile boolean isReadOnly;
 
+  private volatile boolean isClosing;
   private int probes;
 
   /**
@@ -100,7 +106,15 @@ public final class ConnectionPool {
   }
 
   Connection getConnection() throws SQLException {
-    return pool.getConnection();
+    waiting.add(Thread.currentThread());
+    try {
+      if (isClosing) {
+        throw new SQLException("the connection pool is closed");
+      }
+      return pool.getConnection();
+    } finally {
+      waiting.remove(Thread.currentThread());
+    }
   }
 
   DbConfig config() {
@@ -150,7 +164,10 @@ public final class ConnectionPool {
     }
   }
 
+  /** Interrupts the threads that wait for a connection. Idempotent. */
   void close() {
+    isClosing = true;
+    waiting.forEach(Thread::interrupt);
     failoverMonitor.close();
     probe.close();
     dataSource.stopRetrying();

@@ -99,6 +99,12 @@ final class CrashDetector {
     return isStopping;
   }
 
+  /** Ends without a record, so that the successor counts a crash. */
+  void abort() {
+    database = null;
+    isStopping = true;
+  }
+
   /** Records an ordinary shutdown. It does not wait for a database that is down. Idempotent. */
   void stop() {
     Database used = database;

@@ -252,11 +252,22 @@ public final class JobRunner implements AutoCloseable {
   /** Stops all jobs, and waits briefly for the work in progress. Idempotent. */
   @Override
   public void close() {
+    stop(STOP_TIMEOUT);
+    crashes.stop();
+  }
+
+  /** Stops all jobs without waiting for them, and without using the database. */
+  public void abort() {
+    crashes.abort();
+    stop(Duration.ZERO);
+  }
+
+  private void stop(Duration timeout) {
     synchronized (this) {
       closed = true;
     }
     jobs.forEach(ScheduledJob::close);
-    long deadlineNanos = System.nanoTime() + STOP_TIMEOUT.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     try {
       for (ScheduledJob job : jobs) {
         job.awaitStop(deadlineNanos);
@@ -265,6 +276,5 @@ public final class JobRunner implements AutoCloseable {
       Thread.currentThread().interrupt();
     }
     jobs.clear();
-    crashes.stop();
   }
 }

@@ -100,9 +100,20 @@ public final class MemoryIngestLog implements IngestLog, IngestSource {
    */
   @Override
   public void close() {
+    if (!closed) {
+      stop(receiptTimeoutNanos);
+    }
+  }
+
+  /** Closes the log, and completes the receipts of all unstored drafts as busy at once. */
+  public void abort() {
+    stop(0);
+  }
+
+  private void stop(long timeoutNanos) {
     closed = true;
     partitions.forEach(MemoryPartition::stopAccepting);
-    long deadline = System.nanoTime() + receiptTimeoutNanos;
+    long deadline = System.nanoTime() + timeoutNanos;
     partitions.forEach(partition -> partition.drain(deadline));
     timeouts.shutdown();
   }
