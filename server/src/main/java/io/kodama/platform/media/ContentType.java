@@ -29,10 +29,6 @@ public final class ContentType {
   private static final Set<String> CONTAINERS =
       Set.of("application/x-matroska", "application/ogg", "application/mp4", "video/quicktime");
 
-  /** The types that a signature or name suggests for a file that may have only audio tracks. */
-  private static final Set<String> VIDEO_CONTAINERS =
-      Set.of("video/webm", "video/x-matroska", "video/ogg", "video/mp4", "video/x-m4v");
-
   private static final Set<String> DOCUMENTS = Set.of("application/pdf", "text/plain");
 
   /** Browsers play some formats only under their common type names. */
@@ -52,14 +48,14 @@ public final class ContentType {
 
   /**
    * Like {@link #of(byte[], String)}, but a WebM, Matroska, Ogg or MP4 file without a video track
-   * is audio. Blocking.
+   * is audio, whatever its brand or extension claims. Blocking.
    */
   public static String of(Path file, String name) throws IOException {
     String type;
     try (InputStream in = Files.newInputStream(file)) {
       type = of(in.readNBytes(SNIFF_LENGTH), name);
     }
-    if (!CONTAINERS.contains(type) && !VIDEO_CONTAINERS.contains(type)) {
+    if (!CONTAINERS.contains(type) && !isVideo(type)) {
       return type;
     }
     try (Arena arena = Arena.ofConfined();

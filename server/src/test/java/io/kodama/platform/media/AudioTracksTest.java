@@ -47,6 +47,10 @@ class AudioTracksTest {
         new Sample("video.ogv", "video/ogg", ogg("fishead\0", "\u0080theora", "\1vorbis")),
         new Sample("audio.mp4", "audio/mp4", mp4("isom", "soun")),
         new Sample("chapters.mp4", "audio/mp4", mp4("mp42", "soun", "text")),
+        new Sample("Samsung.m4a", "audio/mp4", mp4("3gp4", "soun")),
+        new Sample("audio.3g2", "audio/mp4", mp4("3g2a", "soun")),
+        new Sample("audio.mov", "audio/mp4", mp4("qt  ", "soun")),
+        new Sample("video.3gp", "video/3gpp", mp4("3gp4", "soun", "vide")),
         new Sample("video.mp4", "video/mp4", mp4("mp42", "soun", "vide")),
         new Sample("no tracks.mp4", "video/mp4", mp4("mp42")));
   }
