@@ -218,30 +218,10 @@ final class RgbImage {
    * @param orientation 1 to 8; any other value leaves it unchanged
    */
   RgbImage applyOrientation(int orientation) {
-    if (orientation < 2 || orientation > 8) {
-      return this;
-    }
-    boolean swapsDimensions = ExifOrientation.swapsDimensions(orientation);
-    int targetWidth = swapsDimensions ? height : width;
-    int targetHeight = swapsDimensions ? width : height;
-    int right = width - 1;
-    int bottom = height - 1;
-    int[] rotated = new int[colours.length];
-    for (int y = 0; y < targetHeight; y++) {
-      for (int x = 0; x < targetWidth; x++) {
-        rotated[y * targetWidth + x] =
-            switch (orientation) {
-              case 2 -> at(right - x, y);
-              case 3 -> at(right - x, bottom - y);
-              case 4 -> at(x, bottom - y);
-              case 5 -> at(y, x);
-              case 6 -> at(y, bottom - x);
-              case 7 -> at(right - y, bottom - x);
-              default -> at(right - y, x);
-            };
-      }
-    }
-    return new RgbImage(rotated, targetWidth, targetHeight);
+    int[] rotated = ExifOrientation.apply(orientation, colours, width, height);
+    return ExifOrientation.swapsDimensions(orientation)
+        ? new RgbImage(rotated, height, width)
+        : new RgbImage(rotated, width, height);
   }
 
   private int at(int x, int y) {
