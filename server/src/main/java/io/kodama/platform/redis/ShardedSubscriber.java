@@ -43,6 +43,9 @@ final class ShardedSubscriber implements RedisShards.Subscriber {
     /** Where the subscription was requested; null if it was not, or has ended. */
     private @Nullable Node node;
 
+    /** The requests that Redis has not answered yet. */
+    private int pendingRequests;
+
     Subscription(String channel) {
       this.channel = channel;
       this.slot = SlotHash.getSlot(channel);
@@ -161,11 +164,13 @@ final class ShardedSubscriber implements RedisShards.Subscriber {
         return;
       }
       subscription.node = this;
+      subscription.pendingRequests++;
       connection
           .async()
           .ssubscribe(subscription.channel)
           .whenCompleteAsync(
               (_, failure) -> {
+                subscription.pendingRequests--;
                 if (failure != null) {
                   log(failure);
                   forget(subscription);
@@ -197,11 +202,14 @@ final class ShardedSubscriber implements RedisShards.Subscriber {
       }
     }
 
-    /** Redis also unsubscribes a channel when its slot migrates. */
+    /**
+     * Redis also unsubscribes a channel when its slot migrates. It replies in order, so a pending
+     * request will subscribe the channel again.
+     */
     @Override
     public void sunsubscribed(String channel, long count) {
       Subscription subscription = subscriptions.get(channel);
-      if (subscription != null) {
+      if (subscription != null && subscription.pendingRequests == 0) {
         forget(subscription);
       }
     }

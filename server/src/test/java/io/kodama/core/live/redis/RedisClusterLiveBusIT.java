@@ -124,6 +124,33 @@ class RedisClusterLiveBusIT extends LiveBusContractTest {
     assertAllDeliver(rooms);
   }
 
+  /** Time stands still, so the periodic repair cannot hide a dropped subscription. */
+  @Test
+  void shouldKeepTheSubscriptionOfARoomThatIsWatchedAgainAtOnce() {
+    List<RoomId> rooms = watchRooms(30);
+
+    cluster
+        .ioThread()
+        .execute(
+            () -> {
+              for (RoomId room : rooms) {
+                for (int i = 0; i < 2; i++) {
+                  bus.unwatch(room);
+                  bus.watch(room, 1);
+                }
+              }
+            });
+
+    Polling.eventually().until(() -> receiver.received().size() >= 2 * rooms.size());
+    other.publish(
+        rooms.stream()
+            .map(room -> event(room, "again", room.toString(), RetainMode.NO, null))
+            .toList());
+    Polling.eventually()
+        .until(
+            () -> rooms.stream().allMatch(room -> receiver.received().contains("again=" + room)));
+  }
+
   @Test
   void shouldRejectARedisWithoutClusterModeAndAWrongPassword() {
     assertThatThrownBy(() -> RedisCluster.connect(server::uri, redis))
