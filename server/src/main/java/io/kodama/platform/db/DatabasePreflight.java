@@ -36,6 +36,7 @@ public final class DatabasePreflight {
       String encoding,
       boolean fsync,
       boolean fullPageWrites,
+      boolean isNeon,
       boolean readOnly,
       boolean skipsTriggers,
       int connectionLimit,
@@ -110,10 +111,11 @@ public final class DatabasePreflight {
           "The database's encoding is %s, so some messages and channels cannot be stored."
               .formatted(server.encoding()));
     }
-    if (!server.fsync()) {
+    // Neon commits to its storage service, and its local disk is only a cache.
+    if (!server.fsync() && !server.isNeon()) {
       fail(Requirement.FSYNC, "fsync is off, so a power failure can lose acknowledged messages.");
     }
-    if (!server.fullPageWrites()) {
+    if (!server.fullPageWrites() && !server.isNeon()) {
       fail(
           Requirement.FULL_PAGE_WRITES,
           "full_page_writes is off, so a power failure can corrupt the database.");

@@ -10,9 +10,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +47,11 @@ final class Standby implements AutoCloseable {
           "kodama.standby.lag.seconds", "Replication lag of the PostgreSQL standby, in seconds");
 
   private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
+  private static final Sql IS_STANDBY = Sql.of("is_standby");
   private static final Sql GET_REPLAYED_POSITION = Sql.of("get_replayed_position");
+
+  /** PostgreSQL's errors for an unsupported, disabled, missing or forbidden function. */
+  private static final Set<String> REJECTIONS = Set.of("0A000", "55000", "42883", "42501");
 
   /** The maximum wait for a connection or a result before falling back to the primary. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -63,6 +69,9 @@ final class Standby implements AutoCloseable {
   private final ReadinessProbe probe;
   private final FailoverMonitor failoverMonitor;
   private volatile boolean available;
+
+  /** False if a server rejects the functions for WAL positions, as Amazon Aurora does. */
+  private volatile boolean hasPositions = true;
 
   /**
    * Creates the standby's pool.
@@ -86,7 +95,7 @@ final class Standby implements AutoCloseable {
     this.primaryPosition = primaryPosition;
     this.metrics = metrics;
     metrics.register(READS);
-    metrics.register(LAG, lag::seconds);
+    metrics.register(LAG, () -> hasPositions ? lag.seconds() : Double.NaN);
     this.probe = new ReadinessProbe(this::check);
     this.failoverMonitor = FailoverMonitor.start(dataSource, pool.getHikariPoolMXBean(), probe);
   }
@@ -104,7 +113,7 @@ final class Standby implements AutoCloseable {
    * position.
    */
   <T> Optional<T> queryCurrent(String operation, Work<T> work) {
-    return isAvailable()
+    return isAvailable() && hasPositions
         ? query(operation, work, any -> true, primaryPosition.getAsLong())
         : unavailable();
   }
@@ -161,27 +170,55 @@ final class Standby implements AutoCloseable {
   }
 
   private boolean check() {
+    Optional<String> rejection = Optional.empty();
     try {
       lag.recordPrimaryPosition(primaryPosition.getAsLong());
     } catch (RuntimeException e) {
       LOG.atDebug().setCause(e).log("Failed to read the WAL position of the primary");
+      rejection = findRejection(e.getCause());
     }
     try (Connection connection = pool.getConnection()) {
-      Optional<Long> replayed = replayedPosition(connection);
-      if (replayed.isEmpty()) {
+      boolean isStandby = IS_STANDBY.on(connection).exists();
+      if (isStandby) {
+        setRejection(rejection.isPresent() ? rejection : recordReplayedPosition(connection));
+      } else {
         // The server was promoted or never was a standby. The next connection may reach another
         // server.
         pool.evictConnection(connection);
-      } else {
-        lag.recordReplayedPosition(replayed.get());
       }
-      available = replayed.isPresent();
-      return available;
+      available = isStandby;
+      return isStandby;
     } catch (SQLException e) {
       LOG.atDebug().setCause(e).log("The standby is not responding");
       available = false;
       return false;
     }
+  }
+
+  /** Returns the error if the standby rejects the function. */
+  private Optional<String> recordReplayedPosition(Connection connection) throws SQLException {
+    try {
+      replayedPosition(connection).ifPresent(lag::recordReplayedPosition);
+      return Optional.empty();
+    } catch (SQLException e) {
+      return Optional.of(findRejection(e).orElseThrow(() -> e));
+    }
+  }
+
+  private static Optional<String> findRejection(@Nullable Throwable failure) {
+    return failure instanceof SQLException e && REJECTIONS.contains(String.valueOf(e.getSQLState()))
+        ? Optional.of(String.valueOf(e.getMessage()))
+        : Optional.empty();
+  }
+
+  private void setRejection(Optional<String> rejection) {
+    if (hasPositions && rejection.isPresent()) {
+      LOG.warn(
+          "db.read-url: the database does not report WAL positions, so the standby serves only"
+              + " message history and its lag is not measured: {}",
+          rejection.get());
+    }
+    hasPositions = rejection.isEmpty();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.kodama.core.store.postgres.TestPostgres;
 import io.kodama.local.PgBouncerServer;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.DatabasePreflight;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.TestSql;
 import io.kodama.platform.preflight.Requirement;
@@ -61,6 +62,16 @@ class PreflightIT {
   }
 
   @Test
+  void shouldAcceptNeonWithoutFsync() throws Exception {
+    DbConfig database = TestPostgres.databaseWithSchema();
+    TestSql.run(
+        database,
+        "ALTER DATABASE " + TestSql.databaseName(database) + " SET neon.timeline_id = '4b4541ad'");
+
+    assertThat(DatabasePreflight.run(database).unmet()).isEmpty();
+  }
+
+  @Test
   void shouldRefuseAnotherApplicationsSchemaEvenIfIgnored() throws Exception {
     DbConfig database = TestPostgres.emptyDatabase();
     TestSql.run(database, "CREATE TABLE invoices (); CREATE TABLE flyway_schema_history ()");
@@ -80,11 +91,11 @@ class PreflightIT {
     TestSql.run(
         existing,
         """
-    CREATE ROLE %1$s LOGIN PASSWORD 'sesame' CONNECTION LIMIT 12;
-    GRANT ALL ON ALL TABLES IN SCHEMA public TO %1$s;
-    GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO %1$s;
-    REVOKE DELETE ON messages FROM %1$s
-    """
+        CREATE ROLE %1$s LOGIN PASSWORD 'sesame' CONNECTION LIMIT 12;
+        GRANT ALL ON ALL TABLES IN SCHEMA public TO %1$s;
+        GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO %1$s;
+        REVOKE DELETE ON messages FROM %1$s
+        """
             .formatted(role));
 
     Path config = config(TestSql.as(role, "sesame", existing), IGNORE_DURABILITY);
@@ -102,10 +113,10 @@ class PreflightIT {
     TestSql.run(
         database,
         """
-    INSERT INTO codes (code_id, kind, hash, uses_left, created_at, expires_at)
-    SELECT id, 'invite', id::text, 1, now(), now() + '1 day' FROM unnest('{7,130000000000000000}'::bigint[]) id;
-    ALTER TABLE email_usage SET UNLOGGED, DISABLE TRIGGER ALL
-    """);
+        INSERT INTO codes (code_id, kind, hash, uses_left, created_at, expires_at)
+        SELECT id, 'invite', id::text, 1, now(), now() + '1 day' FROM unnest('{7,130000000000000000}'::bigint[]) id;
+        ALTER TABLE email_usage SET UNLOGGED, DISABLE TRIGGER ALL
+        """);
     Path config = config(database, "");
 
     try (TestStandalone _ = TestStandalone.start(config)) {
@@ -138,14 +149,14 @@ class PreflightIT {
     TestSql.run(
         database,
         """
-    CREATE PUBLICATION everything FOR ALL TABLES;
-    ALTER DATABASE %1$s SET default_transaction_isolation = serializable;
-    ALTER DATABASE %1$s SET lock_timeout = '1min';
-    ALTER DATABASE %1$s SET transaction_timeout = '1min';
-    ALTER DATABASE %1$s SET idle_session_timeout = '1min';
-    ALTER DATABASE %1$s SET standard_conforming_strings = off;
-    ALTER DATABASE %1$s SET array_nulls = off
-    """
+        CREATE PUBLICATION everything FOR ALL TABLES;
+        ALTER DATABASE %1$s SET default_transaction_isolation = serializable;
+        ALTER DATABASE %1$s SET lock_timeout = '1min';
+        ALTER DATABASE %1$s SET transaction_timeout = '1min';
+        ALTER DATABASE %1$s SET idle_session_timeout = '1min';
+        ALTER DATABASE %1$s SET standard_conforming_strings = off;
+        ALTER DATABASE %1$s SET array_nulls = off
+        """
             .formatted(TestSql.databaseName(database)));
 
     CommandResult.of(config(database, IGNORE_DURABILITY), "migrate").success();

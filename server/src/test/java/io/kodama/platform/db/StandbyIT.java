@@ -11,6 +11,7 @@ import io.kodama.CurrentCluster;
 import io.kodama.core.store.MessagePage;
 import io.kodama.core.store.PageRange;
 import io.kodama.core.store.RoomHead;
+import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.StoreFixture;
 import io.kodama.local.ClusterComponent;
 import io.kodama.local.PostgresServer;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Checks that reads are unaffected when a standby lags, fails or returns. */
@@ -40,15 +43,19 @@ class StandbyIT {
   private static final List<PostgresServer> STANDBYS =
       TestStandbys.servers().members().subList(1, 3);
 
-  private final Metrics metrics = new Metrics();
+  private Metrics metrics = new Metrics();
   private StoreFixture store;
   private UserId ann;
   private RoomId room;
   private List<Message> sent;
 
   @BeforeEach
-  void sendMessages() {
-    store = new StoreFixture(TestStandbys.database(metrics));
+  void open() {
+    sendMessages(TestStandbys.database(metrics));
+  }
+
+  private void sendMessages(ChatDatabase database) {
+    store = new StoreFixture(database);
     ann = store.user();
     room = store.group(List.of(ann));
     sent = IntStream.range(0, 10).mapToObj(i -> store.send(room, ann, "m" + i)).toList();
@@ -129,6 +136,24 @@ class StandbyIT {
 
     TestStandbys.replay("resume");
     await().until(() -> number("kodama_standby_lag_seconds ") == 0);
+  }
+
+  /** Amazon Aurora rejects these functions. */
+  @ParameterizedTest
+  @ValueSource(strings = {"pg_current_wal_flush_lsn", "pg_last_wal_replay_lsn"})
+  void shouldReadOnlyHistoryFromAStandbyWithoutWalPositions(String function) {
+    store.close();
+    metrics = new Metrics();
+    sendMessages(TestStandbys.database(metrics, List.of(function)));
+    TestStandbys.replay("pause");
+    store.group(List.of(ann));
+    double answered = count("answered");
+
+    assertThat(store.roomList.list(ann, "", null, 10).items()).hasSize(2);
+    assertThat(page(0, 5).messages()).isEqualTo(sent.subList(0, 5));
+
+    assertThat(count("answered")).isEqualTo(answered + 1);
+    assertThat(number("kodama_standby_lag_seconds ")).isNaN();
   }
 
   @Test

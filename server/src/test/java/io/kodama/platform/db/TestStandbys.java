@@ -9,7 +9,9 @@ import io.kodama.local.PostgresGroup;
 import io.kodama.platform.config.DbConfig;
 import io.kodama.platform.telemetry.Metrics;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A PostgreSQL with standbys that test classes share. Each caller gets a new database. */
@@ -48,9 +50,30 @@ public final class TestStandbys {
    * caller closes it.
    */
   public static ChatDatabase database(Metrics metrics) {
+    return database(metrics, List.of());
+  }
+
+  /**
+   * Like {@link #database(Metrics)}, on servers that do not support these functions for WAL
+   * positions.
+   */
+  static ChatDatabase database(Metrics metrics, List<String> unsupported) {
     PostgresGroup servers = servers();
     String name = "test_" + DATABASES.incrementAndGet();
     servers.primary().sql("CREATE DATABASE " + name, TIMEOUT);
+    for (String function : unsupported) {
+      try {
+        TestSql.run(
+            config(servers, servers.jdbcUrl(), name),
+            """
+          ALTER FUNCTION pg_catalog.%1$s RENAME TO hidden_%1$s;
+          CREATE FUNCTION pg_catalog.%1$s() RETURNS pg_lsn LANGUAGE plpgsql AS 'BEGIN RAISE feature_not_supported; END'
+          """
+                .formatted(function));
+      } catch (SQLException e) {
+        throw new IllegalStateException(e);
+      }
+    }
     awaitReplay();
     ChatDatabase database = new ChatDatabase(config(servers, servers.jdbcUrl(), name));
     database.useStandby(config(servers, servers.standbyUrl(), name), metrics);
