@@ -253,7 +253,7 @@ public final class PostgresRoomStore implements RoomStore {
     if (deleted.isEmpty()) {
       return List.of();
     }
-    new StoreEvent.RoomDeleted(room, deleted.get().type()).publish(connection);
+    new StoreEvent.RoomDeleted(room, deleted.get().type(), by.userId()).publish(connection);
     new AuditLogWriter(connection, by, now)
         .add(Action.ROOM_DELETED, room.toString(), deleted.get().name());
     DELETE_CURSORS.on(connection).set("room_id", room).update();

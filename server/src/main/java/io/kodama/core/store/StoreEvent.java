@@ -64,7 +64,7 @@ public sealed interface StoreEvent {
   record RoomMadePrivate(RoomId room) implements StoreEvent {}
 
   /** A room was deleted with its webhooks. The rows of its members still exist. */
-  record RoomDeleted(RoomId room, RoomType type) implements StoreEvent {}
+  record RoomDeleted(RoomId room, RoomType type, @Nullable UserId by) implements StoreEvent {}
 
   /** A room's messages up to {@code seq} have expired, and are about to be deleted. */
   record MessagesExpired(RoomId room, long seq) implements StoreEvent {}

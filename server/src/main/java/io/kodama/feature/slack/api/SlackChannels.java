@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.api;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rules.ActingAs;
@@ -30,6 +31,28 @@ public record SlackChannels(
       return name;
     }
     return room.type() == RoomType.DIRECT ? "directmessage" : "mpdm-" + room.roomId();
+  }
+
+  /** Returns the fields of a conversation object that are the same for every bot. */
+  public static ObjectNode toJson(Room room) {
+    boolean direct = room.type() == RoomType.DIRECT;
+    boolean mpim = room.isGroupMessage();
+    return SlackJson.object()
+        .put("id", SlackIds.channel(room))
+        .put("context_team_id", SlackIds.TEAM)
+        .put("created", room.createdAt().getEpochSecond())
+        .put("is_channel", !direct && !mpim)
+        .put("is_group", false)
+        .put("is_im", direct)
+        .put("is_mpim", mpim)
+        .put("is_private", room.type() != RoomType.CHANNEL)
+        .put("is_archived", room.archived())
+        .put("is_frozen", false)
+        .put("is_general", false)
+        .put("is_shared", false)
+        .put("is_ext_shared", false)
+        .put("is_pending_ext_shared", false)
+        .put("is_org_shared", false);
   }
 
   /**

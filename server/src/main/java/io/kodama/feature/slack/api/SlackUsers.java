@@ -28,6 +28,10 @@ import java.util.Optional;
  */
 public record SlackUsers(CoreServices core) {
   private static final List<Integer> IMAGE_SIZES = List.of(24, 32, 48, 72, 192, 512);
+
+  /** Kodama has no colors for users, but Slack's types require one. */
+  private static final String COLOR = "757575";
+
   private static final int MAX_SMALL_IMAGE_SIZE = 72;
   private static final DateTimeFormatter ZONE_LABEL =
       DateTimeFormatter.ofPattern("zzzz", Locale.ENGLISH);
@@ -66,6 +70,7 @@ public record SlackUsers(CoreServices core) {
         profile.put("email", details.email());
       }
       ObjectNode json = userJson(found.user(), found.profile(), details).set("profile", profile);
+      json.put("is_email_confirmed", profile.has("email"));
       result.add(json.put("is_admin", withDetails && found.user().admin()));
     }
     return result;
@@ -81,6 +86,8 @@ public record SlackUsers(CoreServices core) {
         .put("name", user.username())
         .put("real_name", user.displayName())
         .put("deleted", user.isDeleted() || profile.deactivated())
+        .put("color", COLOR)
+        .put("who_can_share_contact_card", "NO_ONE")
         .put("is_owner", false)
         .put("is_primary_owner", false)
         .put("is_restricted", profile.guest())
@@ -99,6 +106,7 @@ public record SlackUsers(CoreServices core) {
         Objects.requireNonNullElse(profile.status(), new Profile.Status(null, null, null));
     String emoji = Objects.requireNonNullElse(status.emoji(), "");
     Instant until = Objects.requireNonNullElse(status.until(), Instant.EPOCH);
+    String[] names = user.displayName().split(" ", 2);
     ObjectNode json =
         SlackJson.object()
             .put("team", SlackIds.TEAM)
@@ -106,6 +114,10 @@ public record SlackUsers(CoreServices core) {
             .put("real_name_normalized", user.displayName())
             .put("display_name", user.displayName())
             .put("display_name_normalized", user.displayName())
+            .put("first_name", names[0])
+            .put("last_name", names.length > 1 ? names[1] : "")
+            .putNull("fields")
+            .put("status_text_canonical", "")
             .put("title", text(profile, ProfileField.JOB_TITLE))
             .put("phone", "")
             .put("skype", "")
@@ -116,6 +128,7 @@ public record SlackUsers(CoreServices core) {
                     ? ""
                     : EmojiNames.findName(emoji).map(name -> ":" + name + ":").orElse(emoji))
             .put("status_expiration", until.getEpochSecond());
+    json.putArray("status_emoji_display_info");
     if (profile.bot()) {
       json.put("bot_id", SlackIds.bot(user.userId()))
           .put("api_app_id", SlackIds.app(user.userId()));

@@ -7,7 +7,6 @@ import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.api.SlackJson;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.model.Room;
-import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,25 +31,8 @@ record Conversation(
   }
 
   ObjectNode toJson() {
-    boolean direct = room.type() == RoomType.DIRECT;
-    boolean mpim = room.isGroupMessage();
     ObjectNode json =
-        SlackJson.object()
-            .put("id", SlackIds.channel(room))
-            .put("context_team_id", SlackIds.TEAM)
-            .put("created", room.createdAt().getEpochSecond())
-            .put("is_channel", !direct && !mpim)
-            .put("is_group", false)
-            .put("is_im", direct)
-            .put("is_mpim", mpim)
-            .put("is_private", room.type() != RoomType.CHANNEL)
-            .put("is_archived", room.archived())
-            .put("is_general", false)
-            .put("is_shared", false)
-            .put("is_ext_shared", false)
-            .put("is_org_shared", false)
-            .put("is_member", joined)
-            .put("num_members", room.membersCount());
+        SlackChannels.toJson(room).put("is_member", joined).put("num_members", room.membersCount());
     if (peer != null) {
       return json.put("user", SlackIds.user(peer));
     }

@@ -69,8 +69,8 @@ public final class BotEventQueue implements StoreListener {
           queueRoomChange(connection, room, null, archived ? "archive" : "unarchive", by);
       case StoreEvent.RoomMadePrivate(RoomId room) ->
           queueRoomChange(connection, room, RoomType.CHANNEL, "private", null);
-      case StoreEvent.RoomDeleted(RoomId room, RoomType type) -> {
-        queueRoomChange(connection, room, type, "deleted", null);
+      case StoreEvent.RoomDeleted(RoomId room, RoomType type, var by) -> {
+        queueRoomChange(connection, room, type, "deleted", by);
         QUEUE_RELEASED_ACCOUNTS.on(connection).run();
       }
       case StoreEvent.MessagesExpired(RoomId room, long seq) ->

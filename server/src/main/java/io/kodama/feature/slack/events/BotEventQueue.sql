@@ -37,8 +37,9 @@ WHERE s.room_id = ANY (:room_ids) AND s.user_id = ANY (:user_ids) AND r.room_typ
 
 -- name: queue_departures
 -- Queues channel_left or group_left. A change of a room is stored as a rename without a room.
-INSERT INTO bot_events (subscription_id, kind, detail)
-SELECT s.subscription_id, 'renamed', r.room_type || '_left ' || r.room_id FROM bot_subscriptions s JOIN bots b USING (user_id), rooms r
+INSERT INTO bot_events (subscription_id, kind, user_id, detail)
+SELECT s.subscription_id, 'renamed', coalesce(:detail::text::bigint, s.user_id), r.room_type || '_left ' || r.room_id
+FROM bot_subscriptions s JOIN bots b USING (user_id), rooms r
 WHERE s.user_id = ANY (:user_ids) AND s.room_id IS NULL AND r.room_id = ANY (:room_ids)
   AND b.features -> 'events' @> to_jsonb(r.room_type || '_left')
 

@@ -34,6 +34,9 @@ record SlackEventJson(
     SlackUsers users,
     BiConsumer<UserId, ObjectNode> completer) {
 
+  /** The actor of a change that no user made, as in Slack. */
+  private static final String SYSTEM_USER = "USLACKBOT";
+
   /** Returns the {@code event_callback}, or empty if the event no longer applies. */
   Optional<String> toPayload(BotEvent event, UserId bot, Optional<Room> room) {
     if (event.kind() == Kind.PREPARED) {
@@ -90,7 +93,11 @@ record SlackEventJson(
     return Optional.ofNullable(event.userId())
         .flatMap(id -> users.find(bot, id, true, messageJson.baseUrl()))
         .filter(user -> !isNew || !user.path("deleted").asBoolean())
-        .map(user -> start(isNew ? "team_join" : "user_change", event).set("user", user));
+        .map(
+            user ->
+                start(isNew ? "team_join" : "user_change", event)
+                    .put("cache_ts", event.happenedAt().getEpochSecond())
+                    .set("user", user));
   }
 
   private static ObjectNode prepared(BotEvent event) {
@@ -141,7 +148,6 @@ record SlackEventJson(
             room -> {
               ObjectNode json = channelEvent("channel_created", event, room);
               json.withObjectProperty("channel")
-                  .put("is_channel", true)
                   .put("creator", event.userId() == null ? "" : SlackIds.user(event.userId()));
               return json;
             });
@@ -153,7 +159,8 @@ record SlackEventJson(
     String type = parts[0];
     RoomId id = new RoomId(Long.parseLong(parts[1]));
     if (!type.endsWith("_rename")) {
-      return Optional.of(start(type, event).put("channel", SlackIds.channel(id, RoomType.CHANNEL)));
+      return Optional.of(
+          lifecycle(type, event).put("channel", SlackIds.channel(id, RoomType.CHANNEL)));
     }
     RoomStore rooms = messageJson.stores().rooms();
     return rooms
@@ -163,14 +170,29 @@ record SlackEventJson(
         .map(room -> channelEvent(type, event, room));
   }
 
+  private static ObjectNode lifecycle(String type, BotEvent event) {
+    ObjectNode json = start(type, event);
+    String actor = actor(event);
+    json.remove("user");
+    return switch (type) {
+      case "channel_deleted" -> json;
+      case "channel_left", "group_left" -> json.put("actor_id", actor);
+      case "group_deleted" ->
+          json.put("actor_id", actor).put("date_deleted", event.happenedAt().getEpochSecond());
+      case "group_archive" -> json.put("user", actor).put("is_moved", 0);
+      case "group_unarchive" -> json.put("user", actor).put("actor_id", actor);
+      default -> json.put("user", actor);
+    };
+  }
+
+  private static String actor(BotEvent event) {
+    return event.userId() == null ? SYSTEM_USER : SlackIds.user(event.userId());
+  }
+
   private static ObjectNode channelEvent(String type, BotEvent event, Room room) {
     ObjectNode json = start(type, event);
     String name = SlackChannels.nameOf(room);
-    json.putObject("channel")
-        .put("id", SlackIds.channel(room))
-        .put("name", name)
-        .put("name_normalized", name)
-        .put("created", room.createdAt().getEpochSecond());
+    json.set("channel", SlackChannels.toJson(room).put("name", name).put("name_normalized", name));
     return json.without("user");
   }
 
@@ -189,13 +211,13 @@ record SlackEventJson(
     return switch (event.kind()) {
       case MESSAGE -> {
         ObjectNode json = posted(message, room).put("channel_type", channelType(room));
+        addThreadRoot(json, message);
         yield event.startsAssistantThread() ? json.put("thread_ts", ts(message)) : json;
       }
       case THREAD_STARTED -> threadStarted(event, message.userId(), room, ts(message));
       case MENTION -> posted(message, room).put("type", "app_mention").without("subtype");
       case EDITED ->
-          change("message_changed", event, message, room)
-              .set("message", messageJson.toJson(message));
+          change("message_changed", event, message, room).set("message", nested(message, room));
       case DELETED ->
           change("message_deleted", event, message, room).put("deleted_ts", ts(message));
       case REACTION_ADDED -> reaction("reaction_added", event, message, room);
@@ -229,6 +251,24 @@ record SlackEventJson(
     return message.placement().threadSeq() == null ? json.without("thread_ts") : json;
   }
 
+  private void addThreadRoot(ObjectNode json, Message message) {
+    Long root = message.placement().threadSeq();
+    if (root != null && message.placement().inRoom()) {
+      json.put("client_msg_id", message.clientId().toString());
+      messages
+          .readRange(message.roomId(), root, root, 1)
+          .forEach(found -> json.set("root", messageJson.toJson(found)));
+    }
+  }
+
+  /** Slack's types describe a message inside an event as an event itself. */
+  private ObjectNode nested(Message message, Room room) {
+    ObjectNode json = messageJson.toJson(message);
+    return json.put("channel", SlackIds.channel(room))
+        .put("channel_type", channelType(room))
+        .set("event_ts", json.get("ts"));
+  }
+
   /** The previous text is not stored, so {@code previous_message} only identifies the message. */
   private ObjectNode change(String subtype, BotEvent event, Message message, Room room) {
     return start("message", event)
@@ -239,9 +279,16 @@ record SlackEventJson(
         .put("ts", ts(event))
         .set(
             "previous_message",
-            messageJson
-                .toJson(message)
-                .retain("type", "user", "bot_id", "ts", "thread_ts")
+            nested(message, room)
+                .retain(
+                    "type",
+                    "user",
+                    "bot_id",
+                    "ts",
+                    "thread_ts",
+                    "channel",
+                    "channel_type",
+                    "event_ts")
                 .put("text", ""));
   }
 
@@ -252,15 +299,29 @@ record SlackEventJson(
         .set("item", item(room).put("ts", ts(message)));
   }
 
+  /** The count is the current one. It is a string in Slack's types. */
   private ObjectNode pin(String type, BotEvent event, Message message, Room room) {
-    return start(type, event)
-        .put("channel_id", SlackIds.channel(room))
-        .put("item_user", SlackIds.user(message.userId()))
-        .set(
-            "item",
-            item(room)
-                .put("created", event.happenedAt().getEpochSecond())
-                .set("message", messageJson.toJson(message)));
+    int count = messageJson.stores().changes().listPinned(room.roomId()).size();
+    long time = event.happenedAt().getEpochSecond();
+    ObjectNode json =
+        start(type, event)
+            .put("user", actor(event))
+            .put("channel_id", SlackIds.channel(room))
+            .put("item_user", SlackIds.user(message.userId()))
+            .put("pin_count", String.valueOf(count))
+            .put("has_pins", count > 0);
+    json.putObject("pinned_info")
+        .put("channel", SlackIds.channel(room))
+        .put("pinned_by", actor(event))
+        .put("pinned_ts", time);
+    return json.set(
+        "item",
+        item(room)
+            .put("created", time)
+            .put("created_by", actor(event))
+            .set(
+                "message",
+                messageJson.toJson(message).put("permalink", messageJson.permalink(message))));
   }
 
   private static ObjectNode item(Room room) {

@@ -40,11 +40,12 @@ class BotEventQueueIT {
       CREATE FUNCTION trace() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         INSERT INTO trace (bot, room, line)
         SELECT user_id, room_id, concat_ws(' ', NEW.kind, user_id, room_id, NEW.after_seq, NEW.seq,
-          CASE WHEN NEW.kind NOT LIKE '%pinned' THEN NEW.user_id END, NEW.detail)
+          CASE WHEN NEW.kind NOT LIKE '%pinned' AND coalesce(NEW.detail, '') !~ '_(left|deleted) ' THEN NEW.user_id END, NEW.detail)
         FROM bot_subscriptions WHERE subscription_id = NEW.subscription_id;
         RETURN NULL;
       END $$;
-      CREATE TRIGGER trace AFTER INSERT ON bot_events FOR EACH ROW EXECUTE FUNCTION trace()""";
+      CREATE TRIGGER trace AFTER INSERT ON bot_events FOR EACH ROW EXECUTE FUNCTION trace()\
+      """;
 
   /** Turns the triggers on, and discards what the server writes itself. */
   private static final String ACT_AS_PREVIOUS_RELEASE =
@@ -56,7 +57,8 @@ class BotEventQueueIT {
       CREATE TRIGGER discard BEFORE INSERT OR DELETE ON bot_subscriptions
         FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard();
       CREATE TRIGGER discard BEFORE DELETE ON agent_threads
-        FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard()""";
+        FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard()\
+      """;
 
   private static final List<String> EVENT_TYPES =
       Stream.concat(
@@ -260,7 +262,8 @@ class BotEventQueueIT {
       execute(
           """
           SET LOCAL session_replication_role = replica;
-          UPDATE users SET username = '%1$s', username_key = '%1$s' WHERE user_id IN (SELECT user_id FROM webhook_writers)"""
+          UPDATE users SET username = '%1$s', username_key = '%1$s' WHERE user_id IN (SELECT user_id FROM webhook_writers)\
+          """
               .formatted(api.newUsername()));
       ok(admin.delete(withRoom ? room : room + "/webhooks/" + webhook.text("webhook_id")));
     }

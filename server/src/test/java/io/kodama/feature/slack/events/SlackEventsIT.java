@@ -135,8 +135,39 @@ class SlackEventsIT {
     assertField("reaction_added", "/item/ts", events.awaitType("message").get("ts").asText());
     assertField("message_changed", "/message/text", "fixed");
     assertField("pin_added", "/user", SlackIds.user(ann.userId()));
+    assertField("pin_added", "/pinned_info/pinned_by", SlackIds.user(ann.userId()));
+    assertField("pin_removed", "/has_pins", "false");
+    assertHasFields(
+        "pin_removed",
+        "",
+        "pin_count item/created_by item/message/permalink pinned_info/channel"
+            + " pinned_info/pinned_ts");
+    assertHasFields("message_changed", "/message", "channel channel_type event_ts");
+    assertHasFields("message_deleted", "/previous_message", "channel channel_type event_ts");
+    assertHasFields("channel_rename", "/channel", "is_channel is_mpim");
     assertField("channel_rename", "/channel/name", "renamed");
     assertThat(events.all().toString()).doesNotContain("secret");
+  }
+
+  @Test
+  void shouldSendTheRootWithAReplyThatIsAlsoSentToTheRoom() {
+    String room = team.createChannel(bot);
+    team.send(room, "question");
+    ok(
+        ann.post(
+            room + "/messages",
+            Map.of(
+                "client_id",
+                UUID.randomUUID(),
+                "content",
+                "answer",
+                "thread_seq",
+                1,
+                "in_room",
+                true)));
+
+    assertField("thread_broadcast", "/root/text", "question");
+    assertField("thread_broadcast", "/root/reply_count", "1");
   }
 
   @Test
@@ -174,6 +205,12 @@ class SlackEventsIT {
 
     ok(ann.post(team.createChannel(bot) + "/commands", Map.of("name", "c++")));
     assertThat(receiver.requests("/commands")).hasSize(1);
+  }
+
+  /** Checks for fields that the npm package of Slack's types requires. */
+  private void assertHasFields(String type, String parent, String names) {
+    JsonNode event = events.awaitType(type);
+    assertThat(names.split(" ")).noneMatch(name -> event.at(parent + "/" + name).isMissingNode());
   }
 
   private void assertField(String type, String pointer, String expected) {
@@ -289,6 +326,18 @@ class SlackEventsIT {
     ok(ann.post("/rooms", Map.of("room_type", "channel", "name", name)));
 
     assertField("team_join", "/user/name", name);
+    assertHasFields(
+        "team_join",
+        "",
+        "cache_ts user/color user/is_email_confirmed user/who_can_share_contact_card");
+    assertHasFields(
+        "team_join",
+        "/user/profile",
+        "first_name last_name fields status_text_canonical status_emoji_display_info");
+    assertHasFields(
+        "channel_created",
+        "/channel",
+        "context_team_id is_frozen is_private is_pending_ext_shared");
     assertField("channel_created", "/channel/name", name);
     assertField("channel_created", "/channel/creator", SlackIds.user(ann.userId()));
   }
@@ -327,6 +376,12 @@ class SlackEventsIT {
             "group_unarchive",
             "group_deleted");
     assertThat(renamed.getName()).isEqualTo("renamed");
+    for (String type : List.of("channel_left", "group_unarchive", "group_deleted")) {
+      assertField(type, "/actor_id", SlackIds.user(ann.userId()));
+    }
+    assertHasFields("group_archive", "", "user is_moved");
+    assertHasFields("group_deleted", "", "date_deleted");
+    assertThat(events.awaitType("channel_deleted").has("user")).isFalse();
     assertThat(parse("channel_archive", ChannelArchiveEvent.class).getUser())
         .isEqualTo(SlackIds.user(ann.userId()));
     assertThat(parse("channel_left", ChannelLeftEvent.class).getChannel())
