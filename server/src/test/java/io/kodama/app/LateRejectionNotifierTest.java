@@ -47,7 +47,7 @@ class LateRejectionNotifierTest {
     assertThat(directives.sent).isEmpty();
   }
 
-  private static Draft draft(Draft.@Nullable Origin origin) {
+  static Draft draft(Draft.@Nullable Origin origin) {
     return new DraftBuilder(new RoomId(1), new UserId(2), "hello", Instant.EPOCH)
         .origin(origin)
         .build();

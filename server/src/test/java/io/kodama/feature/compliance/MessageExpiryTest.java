@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MessageExpiryTest {
@@ -72,6 +73,22 @@ class MessageExpiryTest {
 
     assertThat(store.done).containsExactly(9L, 2L, 1L, 9L, 1L, 9L, 9L);
     assertThat(expiry.lag()).isZero();
+  }
+
+  @Test
+  void shouldFinishTheOtherRoomsAndPauseWhileOneIsSkipped() {
+    store.remainingSteps.put(new RoomId(9), 1);
+    store.remainingSteps.put(new RoomId(2), 2);
+    var job =
+        new RetentionJob(
+            store,
+            () -> 30,
+            TestJobs.skipping("room 9"::equals),
+            InstantSource.fixed(NOW),
+            new Metrics());
+
+    assertThat(Stream.generate(job::runBatch).limit(10)).contains(false);
+    assertThat(store.done).containsExactly(2L, 2L);
   }
 
   @Test

@@ -67,7 +67,8 @@ class RemindersIT {
         .isEqualTo(204);
     String path = save(1, Map.of("remind_at", later));
     save(2, Map.of("remind_at", later));
-    sql("UPDATE saved_messages SET remind_at = now() WHERE room_id = :room_id AND seq = 1")
+    save(3, Map.of("remind_at", later));
+    sql("UPDATE saved_messages SET remind_at = now() - seq * interval '1 ms' WHERE room_id = :room_id AND seq <> 2")
         .update();
 
     List<Duration> delays = new ArrayList<>();
@@ -78,7 +79,7 @@ class RemindersIT {
           new Reminders(
               api.database,
               new RoomChangePublisher(delivery, rules),
-              TestJobs.unguarded(),
+              TestJobs.skipping(key -> key.contains("/3 ")),
               InstantSource.system(),
               delays::add);
       reminders.runOnce();
@@ -95,7 +96,7 @@ class RemindersIT {
         sql("DELETE FROM direct_pushes WHERE room_id = :room_id RETURNING seq")
             .all(row -> row.getLong(1));
     assertThat(pushed).containsExactly(1L);
-    assertThat(delays).hasSize(1);
+    assertThat(delays).as("a skipped reminder is shown without a push").hasSize(2);
     assertThat(firstSaved().has("remind_at")).isFalse();
     assertThat(firstSaved().has("reminded_at")).isTrue();
     ann.put(path, Map.of("remind_at", ""));
