@@ -116,8 +116,7 @@ final class ClusterComposition implements ServerPorts {
     lifecycle.onStop("the database pool", stores::close);
     if (ActiveLock.isTaken(stores.database())) {
       throw new StartupException(
-          "A standalone server is running on the database at db.url. Stop it and its standby before"
-              + " you start a cluster.");
+          "A standalone server is running on the database at db.url. Stop it and its standby before you start a cluster.");
     }
     ownership = ServiceOwnership.of(config, stores.database());
     ownership.acquire(redis);

@@ -126,8 +126,7 @@ public final class NightlyBackups implements AutoCloseable {
       attempt.run(uploads);
       if (!hasBackupSince(due)) {
         LOG.warn(
-            "The new backup in {} is gone or has a wrong modification time, so the next one starts"
-                + " in an hour",
+            "The new backup in {} is gone or has a wrong modification time, so the next one starts in an hour",
             storage);
         notBefore = clock.instant().plus(RETRY_DELAY);
       }

@@ -189,8 +189,7 @@ public final class Doctor {
           e instanceof StartupException
               ? String.valueOf(e.getMessage())
               : StartupException.rootMessage(e),
-          "Check PostgreSQL's log and the free disk space. If the database is damaged, restore a"
-              + " backup (docs/admin/backup.md).");
+          "Check PostgreSQL's log and the free disk space. If the database is damaged, restore a backup (docs/admin/backup.md).");
       return false;
     }
   }
@@ -259,8 +258,7 @@ public final class Doctor {
           Optional.of(
               config.get(BackupSettings.GROUP).at().isPresent()
                   ? "No nightly backup was found yet."
-                  : "Not configured. Set backup.at, or set backup.dir to the directory of your own"
-                        + " backups.");
+                  : "Not configured. Set backup.at, or set backup.dir to the directory of your own backups.");
       case CERTIFICATE ->
           config.http().tls().isEmpty() ? notConfigured : Optional.of("Not checked.");
       case OWNERSHIP, MESSAGE_LOSS ->

@@ -78,8 +78,7 @@ final class FileCleaner {
       hasPostponed = true;
       if (count > 0) {
         LOG.info(
-            "Keeping {} deleted or abandoned uploads for {} more days, in case the database was"
-                + " restored from a backup",
+            "Keeping {} deleted or abandoned uploads for {} more days, in case the database was restored from a backup",
             count,
             GRACE_PERIOD.toDays());
       }

@@ -433,15 +433,13 @@ class DirectorySyncIT {
 
   private List<String> memberships() {
     return query(
-        "SELECT g.name || ' ' || username FROM user_groups g JOIN group_members USING (group_id)"
-            + " JOIN users USING (user_id)");
+        "SELECT g.name || ' ' || username FROM user_groups g JOIN group_members USING (group_id) JOIN users USING (user_id)");
   }
 
   /** Returns the version of every row except the report's. Even a row lock changes a version. */
   private List<String> rowVersions() {
     return query(
-            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() AND tablename <>"
-                + " 'ldap_sync'")
+            "SELECT tablename FROM pg_tables WHERE schemaname = current_schema() AND tablename <> 'ldap_sync'")
         .stream()
         .flatMap(
             table ->

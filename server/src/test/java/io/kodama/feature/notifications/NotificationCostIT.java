@@ -54,8 +54,7 @@ class NotificationCostIT {
   private static final class CountingDatabase extends ChatDatabase {
     private static final Sql COUNT =
         Sql.parse(
-            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace ="
-                + " 'public'::regnamespace");
+            "SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class WHERE relnamespace = 'public'::regnamespace");
 
     final Map<String, Long> rows = new HashMap<>();
     int statements;

@@ -75,8 +75,7 @@ final class ScheduledFixture implements IngestLog {
   /** Lets the time of each message, or of its next attempt, pass. */
   void makeDue() {
     execute(
-        "UPDATE scheduled_messages SET due_at = now() WHERE room_id = :room_id AND due_at IS NOT"
-            + " NULL");
+        "UPDATE scheduled_messages SET due_at = now() WHERE room_id = :room_id AND due_at IS NOT NULL");
   }
 
   void sendAll() {

@@ -128,8 +128,7 @@ class ScimIT {
         connection -> {
           try (var update =
               connection.prepareStatement(
-                  "UPDATE scim_users SET attributes = attributes || ?::jsonb, modified_at = now()"
-                      + " WHERE user_id = ?")) {
+                  "UPDATE scim_users SET attributes = attributes || ?::jsonb, modified_at = now() WHERE user_id = ?")) {
             update.setString(1, attributes);
             update.setLong(2, Long.parseLong(id));
             return update.executeUpdate();

@@ -60,8 +60,7 @@ class StreamsIT {
   private void backdateStream(int minutes) {
     Sql update =
         Sql.parse(
-            "/* unversioned */ UPDATE messages SET accepted_at = now() - :minutes * interval '1"
-                + " min' WHERE room_id = :room");
+            "/* unversioned */ UPDATE messages SET accepted_at = now() - :minutes * interval '1 min' WHERE room_id = :room");
     api.database
         .messages()
         .withLocal(
