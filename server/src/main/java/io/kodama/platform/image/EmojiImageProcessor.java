@@ -105,16 +105,14 @@ public final class EmojiImageProcessor {
     } finally {
       reader.dispose();
     }
+    int orientation = ExifOrientation.of(stream(bytes), format);
     if (format == ImageFormat.JPEG) {
       int maxWidth = Math.max(1, maxSide * image.getWidth() / longerSide(image));
       ByteBuffer encoded =
-          RgbImage.of(image)
-              .scaleToWidth(maxWidth)
-              .applyOrientation(ExifOrientation.of(stream(bytes), format))
-              .toJpeg();
+          RgbImage.of(image).scaleToWidth(maxWidth).applyOrientation(orientation).toJpeg();
       return new Outcome.Processed(encoded, mediaType(ImageFormat.JPEG));
     }
-    return new Outcome.Processed(png(downscale(image)), mediaType(ImageFormat.PNG));
+    return new Outcome.Processed(png(downscale(image, orientation)), mediaType(ImageFormat.PNG));
   }
 
   private static ImageInputStream stream(byte[] bytes) {
@@ -125,14 +123,20 @@ public final class EmojiImageProcessor {
     return Math.max(image.getWidth(), image.getHeight());
   }
 
-  /** Downscales by averaging source pixels, weighting colours by their opacity. */
-  private BufferedImage downscale(BufferedImage image) {
-    int sourceWidth = image.getWidth();
-    int sourceHeight = image.getHeight();
+  /**
+   * Applies the orientation, and downscales by averaging source pixels, weighting colours by their
+   * opacity.
+   */
+  private BufferedImage downscale(BufferedImage image, int orientation) {
+    boolean isSwapped = ExifOrientation.swapsDimensions(orientation);
+    int sourceWidth = isSwapped ? image.getHeight() : image.getWidth();
+    int sourceHeight = isSwapped ? image.getWidth() : image.getHeight();
     int longer = Math.max(maxSide, longerSide(image));
     int width = Math.max(1, sourceWidth * maxSide / longer);
     int height = Math.max(1, sourceHeight * maxSide / longer);
-    int[] colours = RgbImage.toArgb(image);
+    int[] colours =
+        ExifOrientation.apply(
+            orientation, RgbImage.toArgb(image), image.getWidth(), image.getHeight());
     BufferedImage scaled = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
     for (int y = 0; y < height; y++) {
       for (int x = 0; x < width; x++) {
