@@ -5,7 +5,6 @@ import io.kodama.core.intake.MessageAuthor;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.intake.SubmissionOutcome;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
-import io.kodama.core.intake.SubmissionQueue;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.core.rest.ApiRateLimits;
@@ -164,7 +163,6 @@ public final class MessageSubmitter {
     private final UserId userId;
     private final ActingAs actor;
     private final boolean outsider;
-    private final SubmissionQueue line = new SubmissionQueue(Runnable::run);
     private long newestSeq;
     private boolean archived;
     private boolean managed;
@@ -221,11 +219,6 @@ public final class MessageSubmitter {
     @Override
     public long newestSeq(RoomId room) {
       return newestSeq;
-    }
-
-    @Override
-    public SubmissionQueue submissionQueue() {
-      return line;
     }
 
     @Override

@@ -1,15 +1,15 @@
 package io.kodama.core.intake;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.intake.SubmissionOutcome.Accepted;
 import io.kodama.core.intake.SubmissionOutcome.Busy;
-import io.kodama.core.intake.SubmissionOutcome.CheckUnavailable;
 import io.kodama.core.intake.SubmissionOutcome.RateLimited;
 import io.kodama.core.intake.SubmissionOutcome.Reason;
 import io.kodama.core.intake.SubmissionOutcome.Rejected;
 import io.kodama.core.intake.SubmissionValidator.Proceed;
-import io.kodama.core.intake.SubmissionValidator.Resolution;
 import io.kodama.core.intake.SubmissionValidator.Respond;
 import io.kodama.core.intake.SubmissionValidator.Unapproved;
 import io.kodama.core.rules.MessageCheck;
@@ -28,6 +28,8 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.telemetry.MessageTracer;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +51,9 @@ public final class Intake {
   private static final Logger LOG = LoggerFactory.getLogger(Intake.class);
 
   /** The retry delay after an unexpected failure of the log. */
-  private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+  static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+
+  private record Sender(RoomId room, UserId user) {}
 
   private final IngestLog ingest;
   private final AdmissionControl admissionControl;
@@ -57,6 +61,10 @@ public final class Intake {
   private final MessageTracer traces;
   private final SubmissionValidator validator;
   private final SendingRules rules;
+
+  /** Orders concurrent HTTP requests to checked rooms. A queue's pending work keeps it alive. */
+  private final Cache<Sender, SubmissionQueue> requestQueues =
+      Caffeine.newBuilder().weakValues().build();
 
   public Intake(
       IngestLog ingest,
@@ -149,6 +157,11 @@ public final class Intake {
     };
   }
 
+  /** Returns whether the application's backend may check the messages of a room. */
+  public boolean isChecked(RoomId room) {
+    return rules.checkFor(room) != null;
+  }
+
   /** Returns whether a {@link Busy} outcome is due to a full disk. */
   public boolean isDiskFull() {
     return ingest.isDiskFull();
@@ -169,52 +182,41 @@ public final class Intake {
     boolean needsCheck = validator.needsCheck(submission, newest);
     MessageCheck check = author.isApproved() ? null : rules.checkFor(message.roomId());
     if (check == null
-        && queue.isIdle(message.roomId())
+        && (queue == null || queue.isIdle(message.roomId()))
         && !needsCheck
         && submission.options().forward() == null) {
       return appendUnlessTooSoon(
           message, submission, submission.options().toExtras(), author, slowMode);
     }
-    CompletableFuture<SubmissionOutcome> outcome = new CompletableFuture<>();
-    // The check starts now, so that its time limit does not add to those of the messages ahead.
-    CompletionStage<Resolution> checked =
-        check == null ? null : validator.resolveAndCheck(message, submission, newest, check);
-    queue.add(
-        message.roomId(),
-        isStalled -> {
-          if (isStalled) { // so that it does not overtake the message that is sent again
-            rejectUnapproved(message, new CheckUnavailable()).thenAccept(outcome::complete);
-            return CompletableFuture.completedStage(false);
-          }
-          return (checked == null ? validator.resolve(message, submission, newest) : checked)
-              .thenApplyAsync(
-                  resolution -> {
-                    CompletionStage<SubmissionOutcome> next =
-                        switch (resolution) {
-                          // The worker would drop the message of a member who left during the
-                          // check.
-                          case Proceed _
-                              when checked != null && !author.isMemberOf(message.roomId()) ->
-                              rejectUnapproved(message, new Rejected(Reason.NOT_MEMBER));
-                          case Proceed(MessageExtras extras) ->
-                              appendUnlessTooSoon(message, submission, extras, author, slowMode);
-                          case Respond(SubmissionOutcome response) ->
-                              CompletableFuture.completedStage(response);
-                          case Unapproved(SubmissionOutcome response) ->
-                              rejectUnapproved(message, response);
-                        };
-                    next.thenAccept(outcome::complete);
-                    return resolution instanceof Unapproved(CheckUnavailable _);
-                  },
-                  queue.executor())
-              .exceptionally(
-                  failure -> {
-                    LOG.atWarn().log("Cannot append a message: {}", failure.toString());
-                    outcome.complete(new Busy(RETRY_AFTER));
-                    return true;
-                  });
-        });
-    return outcome;
+    QueuedMessage queued =
+        new QueuedMessage(
+            message,
+            submission.weight(),
+            check,
+            validator.resolver(message, submission, newest, check),
+            resolution ->
+                switch (resolution) {
+                  // The worker would drop the message of a member who left during the check.
+                  case Proceed _ when check != null && !author.isMemberOf(message.roomId()) ->
+                      rejectUnapproved(message, new Rejected(Reason.NOT_MEMBER));
+                  case Proceed(MessageExtras extras) ->
+                      appendUnlessTooSoon(message, submission, extras, author, slowMode);
+                  case Respond(SubmissionOutcome response) ->
+                      CompletableFuture.completedStage(response);
+                  case Unapproved(SubmissionOutcome response) ->
+                      rejectUnapproved(message, response);
+                });
+    if (queue != null) {
+      queue.add(queued);
+    } else if (check == null) {
+      new SubmissionQueue().add(queued);
+    } else {
+      Cancellation.current().onCancel(queued::cancel);
+      requestQueues
+          .get(new Sender(message.roomId(), message.userId()), _ -> new SubmissionQueue())
+          .add(queued);
+    }
+    return queued.outcome;
   }
 
   /** Returns the reason to reject a message that was once acceptable, or null. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The sender of a message, as known to the entry point (WebSocket or HTTP). Methods are called on
  * the thread that calls {@link Intake#submit} and may block only if that thread may. After a check
  * by the backend, {@link #isMemberOf} is called again by the executor of the {@link
- * #submissionQueue}.
+ * #submissionQueue}, or else on a virtual thread.
  */
 public interface MessageAuthor {
 
@@ -60,8 +60,10 @@ public interface MessageAuthor {
    */
   long newestSeq(RoomId room);
 
-  /** Returns the queue that orders the author's in-flight messages. */
-  SubmissionQueue submissionQueue();
+  /** Returns the queue of the author's connection, or null for a single request. */
+  default @Nullable SubmissionQueue submissionQueue() {
+    return null;
+  }
 
   /**
    * Called on any thread when a message has passed all checks. From then on, it may be stored even

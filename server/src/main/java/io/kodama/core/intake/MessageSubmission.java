@@ -8,6 +8,7 @@ import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
+import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
@@ -91,6 +92,13 @@ public record MessageSubmission(
         files,
         buttons,
         new SendOptions(options.poll(), options.confirm(), options.forward(), preset));
+  }
+
+  /** Returns the approximate memory of this message until it is acknowledged, in KiB. */
+  public int weight() {
+    Poll poll = options.poll();
+    int pollChars = poll == null ? 0 : poll.options().size() * Poll.MAX_OPTION_CODE_POINTS;
+    return 1 + (content.length() + pollChars) / 512;
   }
 
   boolean hasTooManyFiles() {

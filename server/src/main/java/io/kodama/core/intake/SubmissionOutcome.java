@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface SubmissionOutcome {
 
+  /** Returns true if clients send the message again by themselves. */
+  default boolean isTemporary() {
+    return this instanceof Busy || this instanceof RateLimited || this instanceof CheckUnavailable;
+  }
+
   /**
    * The message is durable.
    *

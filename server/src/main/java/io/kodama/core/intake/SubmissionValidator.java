@@ -17,8 +17,12 @@ import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.model.SendOptions;
+import io.kodama.model.UserId;
+import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.db.StoreUnavailableException;
+import io.kodama.platform.outbound.FairShareLimiter;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Validates the few messages that require a store query. Each query runs on a virtual thread.
- * Concurrency is limited, and the outcome is busy if too many queries are waiting. Thread-safe.
+ * Concurrency is limited, and the outcome is busy if the user has too many queries waiting.
+ * Thread-safe.
  *
  * <p>A message is rejected for a reason that needs the store, or that may have arisen after it was
  * first sent, only if it is not a retry: a client that missed the ack retries and is guaranteed to
@@ -46,6 +52,7 @@ final class SubmissionValidator {
   private static final Logger LOG = LoggerFactory.getLogger(SubmissionValidator.class);
   private static final int MAX_CONCURRENT_QUERIES = 8;
   private static final int MAX_WAITING = 1_000;
+  private static final int MAX_WAITING_PER_USER = 256;
 
   /** The store is considered unavailable after this time. */
   private static final Duration STORE_TIMEOUT = Duration.ofSeconds(1);
@@ -58,7 +65,8 @@ final class SubmissionValidator {
   private final MessageStore messages;
   private final SendingRules rules;
   private final InstantSource clock;
-  private final Semaphore queuePermits = new Semaphore(MAX_WAITING);
+  private final FairShareLimiter<UserId> waiting =
+      new FairShareLimiter<>(MAX_WAITING, MAX_WAITING_PER_USER);
   private final Semaphore queryPermits = new Semaphore(MAX_CONCURRENT_QUERIES, true);
 
   SubmissionValidator(MessageStore messages, SendingRules rules, InstantSource clock) {
@@ -70,7 +78,8 @@ final class SubmissionValidator {
   /** Rejects a message that is no longer acceptable, unless it is a retry of a stored message. */
   CompletionStage<SubmissionOutcome> rejectUnlessRetry(
       MessageKey message, SubmissionOutcome rejection) {
-    return queryAsync(() -> rejectUnlessStored(message, rejection), new Busy(RETRY_AFTER));
+    return queryAsync(
+        message.userId(), () -> rejectUnlessStored(message, rejection), new Busy(RETRY_AFTER));
   }
 
   /** The result of {@link #resolve}. */
@@ -83,15 +92,41 @@ final class SubmissionValidator {
   /** The backend has not approved the message. The outcome applies unless it is a retry. */
   record Unapproved(SubmissionOutcome outcome) implements Resolution {}
 
-  /** Like {@link #resolve}, and then runs the backend's check. */
-  CompletionStage<Resolution> resolveAndCheck(
-      MessageKey message, MessageSubmission submission, long newestSeq, MessageCheck check) {
+  /**
+   * Returns a function that starts the message's store queries, and then the backend's check. A
+   * message waits for the start of its check for at most the check's timeout.
+   */
+  Function<Cancellation, CompletionStage<Resolution>> resolver(
+      MessageKey message,
+      MessageSubmission submission,
+      long newestSeq,
+      @Nullable MessageCheck check) {
+    if (check == null) {
+      return _ -> resolve(message, submission, newestSeq);
+    }
+    // A late check is not shortened instead: with check-failure=allow, its timeout would pass it.
+    Instant latestStart = clock.instant().plus(check.timeout());
+    return cancellation ->
+        clock.instant().isAfter(latestStart)
+            ? CompletableFuture.completedStage(
+                new Unapproved(new SubmissionOutcome.CheckUnavailable()))
+            : resolveAndCheck(message, submission, newestSeq, check, cancellation);
+  }
+
+  private CompletionStage<Resolution> resolveAndCheck(
+      MessageKey message,
+      MessageSubmission submission,
+      long newestSeq,
+      MessageCheck check,
+      Cancellation cancellation) {
     return resolve(message, submission, newestSeq)
         .thenCompose(
             resolution ->
                 resolution instanceof Proceed proceed
                     ? check
-                        .check(submission.toCheckedContent(message.userId(), proceed.extras()))
+                        .check(
+                            submission.toCheckedContent(message.userId(), proceed.extras()),
+                            cancellation)
                         .thenApply(verdict -> toResolution(verdict, proceed))
                     : CompletableFuture.completedStage(resolution));
   }
@@ -106,7 +141,7 @@ final class SubmissionValidator {
   }
 
   /** Runs {@link #check} if it is needed, and reads the source of a forward. */
-  CompletionStage<Resolution> resolve(
+  private CompletionStage<Resolution> resolve(
       MessageKey message, MessageSubmission submission, long newestSeq) {
     if (!needsCheck(submission, newestSeq)) {
       return resolveExtras(message, submission.options());
@@ -129,7 +164,8 @@ final class SubmissionValidator {
     if (earlier == RecentMessages.State.ACCEPTED) {
       return CompletableFuture.completedStage(new Respond(accepted()));
     }
-    return queryAsync(() -> readForward(message, source, options.toExtras()), busy)
+    return queryAsync(
+            message.userId(), () -> readForward(message, source, options.toExtras()), busy)
         .completeOnTimeout(busy, FORWARD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         // The earlier attempt may still be accepted, so this one must not be rejected.
         .thenApply(
@@ -177,7 +213,8 @@ final class SubmissionValidator {
         () ->
             Optional.ofNullable(findRejectionReason(message, submission, newestSeq))
                 .map(reason -> rejectUnlessStored(message, new Rejected(reason)));
-    return queryAsync(query, Optional.<SubmissionOutcome>of(new Busy(RETRY_AFTER)))
+    return queryAsync(
+            message.userId(), query, Optional.<SubmissionOutcome>of(new Busy(RETRY_AFTER)))
         .completeOnTimeout(Optional.empty(), STORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
@@ -233,16 +270,16 @@ final class SubmissionValidator {
     return new Accepted(clock.instant().truncatedTo(ChronoUnit.MILLIS));
   }
 
-  private <T> CompletableFuture<T> queryAsync(Supplier<T> query, T busy) {
-    if (!queuePermits.tryAcquire()) {
+  private <T> CompletableFuture<T> queryAsync(UserId user, Supplier<T> query, T busy) {
+    if (!waiting.tryAcquire(user)) {
       return CompletableFuture.completedFuture(busy);
     }
     CompletableFuture<T> result = new CompletableFuture<>();
-    Thread.ofVirtual().name("inquiry").start(() -> result.complete(runQuery(query, busy)));
+    Thread.ofVirtual().name("inquiry").start(() -> result.complete(runQuery(user, query, busy)));
     return result;
   }
 
-  private <T> T runQuery(Supplier<T> query, T busy) {
+  private <T> T runQuery(UserId user, Supplier<T> query, T busy) {
     queryPermits.acquireUninterruptibly();
     try {
       return query.get();
@@ -251,7 +288,7 @@ final class SubmissionValidator {
       return busy;
     } finally {
       queryPermits.release();
-      queuePermits.release();
+      waiting.release(user);
     }
   }
 }

@@ -11,6 +11,9 @@ import io.kodama.core.user.ExternalIdStore;
 import io.kodama.model.FileId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.HeapShare;
+import io.kodama.platform.capacity.SharedByteBudget;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
@@ -23,9 +26,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,12 +48,12 @@ import org.slf4j.LoggerFactory;
 public final class MessageCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MessageCheck.class);
 
-  /** Half of the API's default request limit. */
-  private static final int MAX_CALLS = 128;
+  /** The concurrent calls for one user in one room. */
+  public static final int MAX_CALLS_PER_SENDER = 8;
 
-  private static final int MAX_CALLS_PER_ROOM = 32;
   private static final int MAX_CONCURRENT_QUERIES = 8;
   private static final int MAX_RUNNING = 2_000;
+  private static final int MAX_RUNNING_PER_USER = 256;
   private static final int MAX_CACHED = 100_000;
   private static final int MAX_REASON_LENGTH = 300;
 
@@ -71,15 +76,38 @@ public final class MessageCheck implements AutoCloseable {
 
   private record Author(RoomId room, UserId user) {}
 
+  /** Interrupts a check only in its HTTP call: in a query, that would close a pooled connection. */
+  private static final class Call {
+    private @Nullable Thread caller;
+    private boolean isAborted;
+
+    /** Returns false if the check has already ended. */
+    synchronized boolean begin() {
+      caller = Thread.currentThread();
+      return !isAborted;
+    }
+
+    /** Returns whether the backend had been called. */
+    synchronized boolean abort() {
+      isAborted = true;
+      if (caller != null) {
+        caller.interrupt();
+      }
+      return caller != null;
+    }
+  }
+
   private final SendingRuleStore store;
   private final Receiver receiver;
   private final Duration timeout;
   private final Verdict onFailure;
   private final WebhookClient client;
-  private final Semaphore running = new Semaphore(MAX_RUNNING);
+  private final FairShareLimiter<UserId> running =
+      new FairShareLimiter<>(MAX_RUNNING, MAX_RUNNING_PER_USER);
   private final Semaphore queries = new Semaphore(MAX_CONCURRENT_QUERIES, true);
-  private final FairShareLimiter<RoomId> calls =
-      new FairShareLimiter<>(MAX_CALLS, MAX_CALLS_PER_ROOM);
+  private final CheckCallLimiter calls = new CheckCallLimiter();
+  private final SharedByteBudget waitingMessages =
+      new SharedByteBudget(HeapShare.PENDING_SENDS.bytes(), HeapShare.PENDING_SENDS.bytes() / 4);
   private final AtomicBoolean isFailing = new AtomicBoolean();
   private final Cache<RoomId, Boolean> managed =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).build();
@@ -112,38 +140,56 @@ public final class MessageCheck implements AutoCloseable {
     managed.put(room, isManaged);
   }
 
-  /** Returns a future that completes normally within the timeout, on a thread that may block. */
+  /** Returns the budget of the messages that wait for their check or their turn, by user. */
+  public SharedByteBudget waitingMessages() {
+    return waitingMessages;
+  }
+
+  /** Returns how long one check may take. */
+  public Duration timeout() {
+    return timeout;
+  }
+
+  /** Runs a check that ends early if the client of the current request leaves. */
   public CompletableFuture<Verdict> check(CheckRequest content) {
-    if (!running.tryAcquire()) {
+    return check(content, Cancellation.current());
+  }
+
+  /** Returns a future that completes normally within the timeout, on a thread that may block. */
+  public CompletableFuture<Verdict> check(CheckRequest content, Cancellation cancellation) {
+    if (cancellation.isCancelled() || !running.tryAcquire(content.userId())) {
       return CompletableFuture.completedFuture(new Unavailable());
     }
     CompletableFuture<Verdict> result = new CompletableFuture<>();
-    AtomicBoolean isCalling = new AtomicBoolean();
+    Call call = new Call();
     Thread.ofVirtual()
         .name("message-check")
         .start(
             () -> {
               try {
-                result.complete(decide(content, result, isCalling));
+                result.complete(decide(content, call));
               } catch (StoreUnavailableException | InterruptedException e) {
                 result.complete(new Unavailable());
               } catch (RuntimeException e) {
                 LOG.error("Failed to check a message", e);
                 result.complete(new Unavailable());
               } finally {
-                running.release();
+                running.release(content.userId());
               }
             });
+    cancellation.onCancel(() -> result.completeExceptionally(new CancellationException()));
     // Only a failure of the backend itself may allow the message.
     return result
         .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
         .exceptionallyAsync(
-            _ -> isCalling.get() ? onFailure : new Unavailable(), Thread::startVirtualThread);
+            cause ->
+                call.abort() && cause instanceof TimeoutException
+                    ? fail("no response within " + timeout.toMillis() + " ms")
+                    : new Unavailable(),
+            Thread::startVirtualThread);
   }
 
-  private Verdict decide(
-      CheckRequest content, CompletableFuture<Verdict> result, AtomicBoolean isCalling)
-      throws InterruptedException {
+  private Verdict decide(CheckRequest content, Call call) throws InterruptedException {
     ExternalIdStore.Sender sender =
         findManagedSender(new Author(content.roomId(), content.userId()));
     if (sender == null) {
@@ -154,11 +200,13 @@ public final class MessageCheck implements AutoCloseable {
           "An application checks the messages of this room, so it allows no streamed answers or scheduled forwards.");
     }
     byte[] body = toBody(content, sender);
-    if (result.isDone() || !calls.tryAcquire(content.roomId())) {
+    if (!calls.tryAcquire(content.roomId(), content.userId())) {
       return new Unavailable();
     }
     try {
-      isCalling.set(true);
+      if (!call.begin()) {
+        return new Unavailable();
+      }
       return switch (client.post(
           receiver.url(), receiver.secret(), UUID.randomUUID().toString(), body)) {
         case Result.Accepted accepted -> parse(accepted.body());
@@ -167,7 +215,7 @@ public final class MessageCheck implements AutoCloseable {
         case Result.Failed(String reason) -> fail(reason);
       };
     } finally {
-      calls.release(content.roomId());
+      calls.release(content.roomId(), content.userId());
     }
   }
 

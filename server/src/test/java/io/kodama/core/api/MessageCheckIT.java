@@ -2,6 +2,7 @@ package io.kodama.core.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
@@ -9,6 +10,7 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.Marketplace;
 import io.kodama.app.api.TestResponse;
 import io.kodama.app.api.ValidatingApiClient;
+import io.kodama.core.rules.MessageCheck;
 import io.kodama.feature.slack.SlackBot;
 import io.kodama.feature.slack.api.SlackIds;
 import io.kodama.feature.slack.events.TestSocketBot;
@@ -19,7 +21,12 @@ import io.kodama.platform.outbound.TestWebhookReceiver;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -207,6 +214,42 @@ class MessageCheckIT {
     assertThat(reply.status()).isEqualTo(503);
     assertThat(reply.text("reason")).isEqualTo("check_unavailable");
     assertThat(buyer.get(messages).json().path("messages")).isEmpty();
+  }
+
+  @Test
+  void shouldOrderTheRequestsOfOneSenderAndNotLetThemBlockOthers() {
+    ApiUser seller = shop.createUser().withClient(SERVER);
+    String busyRoom = "/rooms/" + shop.createRoom(api.newUsername(), buyer, seller) + "/messages";
+    List<CompletableFuture<Void>> held = new CopyOnWriteArrayList<>();
+    BACKEND.handle(
+        PATH,
+        call -> {
+          CompletableFuture<Void> release = new CompletableFuture<>();
+          held.add(release);
+          release.join();
+          call.sendResponseHeaders(200, 0);
+          call.getResponseBody().write("{\"allow\":true}".getBytes(UTF_8));
+        });
+    List<String> contents =
+        IntStream.range(0, MessageCheck.MAX_CALLS_PER_SENDER).mapToObj(i -> "m" + i).toList();
+
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        for (String content : contents) {
+          int before = held.size();
+          threads.execute(() -> buyer.post(busyRoom, ApiFixture.newMessage(content)));
+          await().until(() -> held.size() > before);
+        }
+        allow();
+        assertThat(seller.post(busyRoom, ApiFixture.newMessage("other")).status()).isEqualTo(202);
+        assertThat(buyer.post(messages, message(Map.of())).status()).isEqualTo(202);
+      } finally {
+        held.reversed().forEach(release -> release.complete(null));
+      }
+    }
+    await().until(() -> buyer.get(busyRoom).json().path("messages").size() > contents.size());
+    assertThat(buyer.get(busyRoom).json().path("messages").findValuesAsText("content"))
+        .containsSequence(contents);
   }
 
   @Test
