@@ -1,10 +1,22 @@
 package io.kodama.core.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.client.frame.ServerFrame;
+import io.kodama.client.raw.RawConnection;
+import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -80,6 +92,71 @@ class LongPollingIT {
     assertThat(put("wait 0 " + "0".repeat(32) + id.substring(32)).body()).startsWith("closed 1006");
     put("send 1 " + id + "\n" + "x".repeat(70_000));
     assertThat(put("wait 0 " + id).body()).startsWith("closed 1009");
+  }
+
+  /** Starts a request whose last byte is missing. */
+  private Socket startRequest(String body) throws IOException {
+    Socket socket = RawConnection.openSocket(fixture.url);
+    socket.setSoTimeout((int) GatewayFixture.TIMEOUT.toMillis());
+    String head = "PUT /ws?polling=session HTTP/1.1\r\nHost: a\r\nConnection: close\r\n";
+    socket
+        .getOutputStream()
+        .write(
+            (head + "Content-Length: " + (body.length() + 1) + "\r\n\r\n" + body).getBytes(UTF_8));
+    return socket;
+  }
+
+  @Test
+  void shouldServeSessionsWhileAnonymousBodiesStall() throws IOException {
+    String id = connect(fixture.token(fixture.user()));
+    String stalledBody = "x".repeat(50_000);
+    List<Socket> stalled = new ArrayList<>();
+    try (Socket slow =
+        startRequest("send 2 " + id + "\n{\"type\":\"ping\"}" + " ".repeat(60_000))) {
+      while (stalled.size() < HeapShare.POLLING_BODIES.count(stalledBody.length()) * 3 / 2) {
+        stalled.add(startRequest(stalledBody));
+      }
+      assertThat(isDisconnected(stalled.getFirst())).isTrue();
+
+      assertThat(put("read 1 " + id).body()).isEqualTo("frames 1");
+      slow.getOutputStream().write(' ');
+      assertThat(new String(slow.getInputStream().readAllBytes(), UTF_8)).endsWith("sent 2");
+    } finally {
+      for (Socket socket : stalled) {
+        socket.close();
+      }
+    }
+  }
+
+  private static boolean isDisconnected(Socket socket) throws IOException {
+    try {
+      return socket.getInputStream().read() < 0;
+    } catch (SocketException reset) {
+      return true;
+    }
+  }
+
+  @Test
+  void shouldDeliverMoreThanAWindowOfLongMessagesInOrder() throws IOException {
+    List<UserId> users = fixture.users(2);
+    RoomId room = fixture.group(users);
+    String id = connect(fixture.token(users.getFirst()));
+    List<String> sent = IntStream.range(0, 24).mapToObj(i -> i + "木".repeat(3_900)).toList();
+    try (RawConnection sender = fixture.connect(users.getLast())) {
+      for (String content : sent) {
+        sender.send(GatewayFixture.send(room, content));
+        sender.await(ServerFrame.Live.class, GatewayFixture.TIMEOUT);
+      }
+    }
+
+    List<String> received = new ArrayList<>();
+    while (received.size() < sent.size()) {
+      List<String> lines = put("wait " + (1 + received.size()) + " " + id).body().lines().toList();
+      assertThat(lines.getFirst()).isEqualTo("frames " + (received.size() + lines.size()));
+      received.addAll(lines.subList(1, lines.size()));
+    }
+    assertThat(received)
+        .zipSatisfy(sent, (frame, content) -> assertThat(frame).contains('"' + content + '"'));
   }
 
   @Test

@@ -4,6 +4,8 @@ import io.kodama.core.gateway.ports.ConnectionIndex;
 import io.kodama.core.protocol.CloseCode;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.ByteBudget;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.Channel;
@@ -34,6 +36,7 @@ public final class ConnectionRegistry implements ConnectionIndex<GatewayConnecti
   private final Duration tick;
   private final InstantSource clock;
   private final Metrics metrics;
+  private final ByteBudget buffers = HeapShare.CONNECTION_BUFFERS.newBudget();
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicLong nextId = new AtomicLong();
   private final Map<EventLoop, LoopConnections> loops = new ConcurrentHashMap<>();
@@ -73,12 +76,14 @@ public final class ConnectionRegistry implements ConnectionIndex<GatewayConnecti
     GatewayConnection connection =
         new GatewayConnection(nextId.incrementAndGet(), channel, loop, handlers);
     loop.add(connection);
+    loop.growth().add(ConnectionState.ANONYMOUS_BYTES);
     byId.put(connection.id(), connection);
     return connection;
   }
 
   private LoopConnections loop(EventLoop loop) {
-    return loops.computeIfAbsent(loop, _ -> new LoopConnections(loop, tick, clock, metrics, job));
+    return loops.computeIfAbsent(
+        loop, _ -> new LoopConnections(loop, tick, clock, metrics, job, buffers, loops::size));
   }
 
   /** Call on the connection's event loop. */

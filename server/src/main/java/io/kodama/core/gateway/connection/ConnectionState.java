@@ -19,6 +19,9 @@ import java.util.Objects;
  */
 sealed interface ConnectionState {
 
+  /** The approximate memory of a connection, which counts as a buffer until its hello. */
+  int ANONYMOUS_BYTES = 4 * 1024;
+
   /** The socket is open and accepts only {@code hello}. */
   record AwaitingHello(long deadlineNanos) implements ConnectionState {}
 
@@ -54,7 +57,7 @@ sealed interface ConnectionState {
    * A close frame was written, or writing it failed. Further input is read and discarded, so that a
    * TCP reset does not destroy the frame.
    */
-  record Closing(long deadlineNanos) implements ConnectionState {
+  record Closing(long deadlineNanos, boolean wasOpen) implements ConnectionState {
 
     /** How long a client may take to read the close frame and close its side. */
     static final Duration TIMEOUT = Duration.ofSeconds(5);

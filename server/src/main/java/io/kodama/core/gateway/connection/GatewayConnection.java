@@ -10,8 +10,10 @@ import io.kodama.core.gateway.live.LiveSession;
 import io.kodama.core.gateway.rooms.HistoryQueue;
 import io.kodama.core.gateway.rooms.RoomConnection;
 import io.kodama.core.gateway.rooms.RoomSubscriptions;
+import io.kodama.core.gateway.socket.BufferMeter;
 import io.kodama.core.gateway.socket.ConnectionRateLimits;
 import io.kodama.core.gateway.socket.ProtocolConnection;
+import io.kodama.core.gateway.socket.SocketWriter;
 import io.kodama.core.gateway.userstate.PresenceSubscription;
 import io.kodama.core.gateway.userstate.ProfileSubscription;
 import io.kodama.core.gateway.userstate.UserConnection;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * its {@link #shard}.
  */
 public final class GatewayConnection extends RoomConnection
-    implements LiveConnection, UserConnection {
+    implements LiveConnection, UserConnection, BufferLimiter.Holder {
 
   private static final Logger LOG = LoggerFactory.getLogger(GatewayConnection.class);
 
@@ -62,7 +64,13 @@ public final class GatewayConnection extends RoomConnection
   private @Nullable LiveSession live;
 
   GatewayConnection(long id, Channel channel, LoopConnections loop, FrameHandlers handlers) {
-    super(id, channel, handlers.config(), loop.tickPeriod(), handlers.metrics(), loop.shard());
+    super(
+        id,
+        new SocketWriter(channel, loop.growth()),
+        handlers.config(),
+        loop.tickPeriod(),
+        handlers.metrics(),
+        loop.shard());
     this.loop = loop;
     this.handlers = handlers;
     this.rateLimits = new ConnectionRateLimits(handlers.config());
@@ -328,6 +336,17 @@ public final class GatewayConnection extends RoomConnection
     return sendQueue;
   }
 
+  /** Messages that wait for a check do not pause reading, which would delay other rooms. */
+  @Override
+  protected int unacknowledged() {
+    return super.unacknowledged() - sendQueue.checkedWeight();
+  }
+
+  @Override
+  protected void onReceipt(long number) {
+    sendQueue.onReceipt(number);
+  }
+
   @Override
   protected RoomSubscriptions subscriptions() {
     return subscriptions;
@@ -358,6 +377,35 @@ public final class GatewayConnection extends RoomConnection
     }
   }
 
+  // --- memory
+
+  @Override
+  protected void measureState(BufferMeter meter) {
+    meter.addOwn(state instanceof Joining ? earlyBytes() : 0);
+    meter.addOwn(isAnonymous() ? ConnectionState.ANONYMOUS_BYTES : 0);
+    meter.addOwn(history == null ? 0 : history.bytes());
+    if (live != null) {
+      live.measure(meter);
+    }
+  }
+
+  @Override
+  public boolean isAnonymous() {
+    return isAwaitingHello() || (state instanceof Closing closing && !closing.wasOpen());
+  }
+
+  @Override
+  public void evict() {
+    if (live != null && live.dropTransientEvents()) {
+      return;
+    }
+    boolean mustDisconnect = isClosing() || isAnonymous();
+    close(isOpen() ? CloseCode.TOO_SLOW : CloseCode.TRY_AGAIN_LATER);
+    if (mustDisconnect) {
+      channel().close();
+    }
+  }
+
   // --- timers
 
   /** Called by {@link LoopConnections#tick()}. */
@@ -380,7 +428,7 @@ public final class GatewayConnection extends RoomConnection
           checkIdle();
         }
       }
-      case Closing(long deadline) -> {
+      case Closing(long deadline, _) -> {
         if (now - deadline > 0) {
           channel().close();
         }
@@ -412,8 +460,9 @@ public final class GatewayConnection extends RoomConnection
   /** Releases everything that the connection holds. The socket may stay open a little longer. */
   private void release(Duration closeTimeout) {
     ConnectionState previous = state;
-    state = new Closing(System.nanoTime() + closeTimeout.toNanos());
+    state = new Closing(System.nanoTime() + closeTimeout.toNanos(), previous instanceof Open);
     channel().config().setAutoRead(true);
+    sendQueue.cancelChecks();
     subscriptions.unsubscribeAll();
     if (watch != null) {
       handlers.watches().cancel(watch);

@@ -1,19 +1,25 @@
 package io.kodama.core.gateway.connection;
 
 import io.kodama.core.gateway.connection.WebSocketUpgrade.HandshakeError;
+import io.kodama.core.gateway.polling.PollingResponse;
 import io.kodama.core.gateway.polling.PollingSessions;
+import io.kodama.platform.capacity.EvictingBudget;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.AllowedOrigins;
 import io.kodama.platform.http.GatewayRequestType;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -24,8 +30,10 @@ public final class LongPollingEndpoint {
   /** Space for the first line and for a batch of small frames, whatever the frame limit is. */
   private static final int EXTRA_BODY_BYTES = 64 * 1024;
 
-  /** Requests get 503 while incomplete bodies take this much memory. */
-  private static final int MAX_BUFFERED_BYTES = 32 << 20;
+  /** The approximate cost of holding one more part of a body. */
+  private static final int PART_OVERHEAD_BYTES = 96;
+
+  private static final int PIECE_BYTES = 8 * 1024;
 
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(30);
 
@@ -34,7 +42,7 @@ public final class LongPollingEndpoint {
   private final int maxBodyBytes;
   private final BooleanSupplier reserveSlot;
   private final Function<Channel, ChannelHandler> connection;
-  private final Semaphore bufferedBytes = new Semaphore(MAX_BUFFERED_BYTES);
+  private final EvictingBudget bodies = new EvictingBudget(HeapShare.POLLING_BODIES.bytes());
 
   /**
    * @param reserveSlot returns false if the gateway accepts no new connection
@@ -71,7 +79,7 @@ public final class LongPollingEndpoint {
           .putHeader("Access-Control-Max-Age", "7200")
           .end();
     } else if (type == GatewayRequestType.POLLING_SESSION) {
-      readBody(request);
+      new Body(request).read();
     } else if (reserveSlot.getAsBoolean()) {
       respond(request, sessions.open(loopOf(request), connection));
     } else {
@@ -79,46 +87,78 @@ public final class LongPollingEndpoint {
     }
   }
 
-  private void readBody(HttpServerRequest request) {
-    Buffer body = Buffer.buffer();
-    Runnable abort = () -> request.connection().close();
-    Future<?> timeout =
-        loopOf(request).schedule(abort, BODY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    Runnable release =
-        () -> {
-          request.handler(null).exceptionHandler(null).endHandler(null);
-          timeout.cancel(false);
-          bufferedBytes.release(body.length());
-        };
-    request.exceptionHandler(_ -> release.run());
-    request.handler(
-        part -> {
-          if (body.length() + part.length() > maxBodyBytes) {
-            release.run();
-            reject(request, 413, "The request is too large. Send fewer or smaller frames.");
-          } else if (bufferedBytes.tryAcquire(part.length())) {
-            body.appendBuffer(part);
-          } else {
-            release.run();
-            reject(request, 503, "This server is receiving too much data. Try again later.");
-          }
-        });
-    request.endHandler(
-        _ -> {
-          release.run();
-          sessions
-              .handle(body.getBytes())
-              .ifPresentOrElse(
-                  response -> respondLater(request, response),
-                  () ->
-                      reject(
-                          request,
-                          400,
-                          "The body must be COMMAND NUMBER SESSION and at most 100 lines of frames."));
-        });
+  /**
+   * The body of a request while it arrives. All bodies without a signed-in session have one owner,
+   * so they displace each other.
+   */
+  private final class Body extends EvictingBudget.Holder {
+    private final HttpServerRequest request;
+    private final ScheduledFuture<?> timeout;
+    private final List<Buffer> parts = new ArrayList<>(1);
+    private volatile Object owner = bodies;
+    private int length;
+
+    Body(HttpServerRequest request) {
+      super(bodies);
+      this.request = request;
+      this.timeout =
+          loopOf(request)
+              .schedule(() -> disconnect(request), BODY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void read() {
+      request.exceptionHandler(_ -> release()).handler(this::add).endHandler(_ -> submit());
+    }
+
+    private void add(Buffer part) {
+      if (length + part.length() > maxBodyBytes) {
+        release();
+        reject(request, 413, "The request is too large. Send fewer or smaller frames.");
+        return;
+      }
+      if (parts.isEmpty()) {
+        owner = sessions.findSignedIn(part.getBytes()).orElse(owner);
+      }
+      parts.add(part);
+      length += part.length();
+      hold(length + (long) parts.size() * PART_OVERHEAD_BYTES);
+    }
+
+    @Override
+    protected Object owner() {
+      return owner;
+    }
+
+    @Override
+    protected void evict() {
+      disconnect(request);
+    }
+
+    private void submit() {
+      Buffer body = Buffer.buffer(length);
+      parts.forEach(body::appendBuffer);
+      release();
+      sessions
+          .handle(body.getBytes())
+          .ifPresentOrElse(
+              response -> respondLater(request, response),
+              () ->
+                  reject(
+                      request,
+                      400,
+                      "The body must be COMMAND NUMBER SESSION and at most 100 lines of frames."));
+    }
+
+    private void release() {
+      request.handler(null).exceptionHandler(null).endHandler(null);
+      timeout.cancel(false);
+      parts.clear();
+      close();
+    }
   }
 
-  private static void respondLater(HttpServerRequest request, CompletionStage<byte[]> response) {
+  private static void respondLater(
+      HttpServerRequest request, CompletionStage<PollingResponse> response) {
     response.whenCompleteAsync(
         (body, failure) -> {
           if (failure == null) {
@@ -130,12 +170,36 @@ public final class LongPollingEndpoint {
         loopOf(request));
   }
 
-  private static void respond(HttpServerRequest request, byte[] body) {
+  private static void respond(HttpServerRequest request, PollingResponse body) {
     request
         .response()
         .putHeader("Content-Type", "text/plain; charset=utf-8")
         .putHeader("Cache-Control", "no-store")
-        .end(Buffer.buffer(body));
+        .putHeader("Content-Length", Integer.toString(body.length()));
+    write(request, body);
+  }
+
+  /** Copies each piece only after the socket has accepted the one before. */
+  private static void write(HttpServerRequest request, PollingResponse body) {
+    Future<Void> written;
+    do {
+      byte[] piece = body.next(PIECE_BYTES);
+      if (piece == null) {
+        disconnect(request);
+        return;
+      }
+      if (!body.hasRemaining()) {
+        request.response().end(Buffer.buffer(piece));
+        return;
+      }
+      written = request.response().write(Buffer.buffer(piece));
+    } while (written.succeeded());
+    written.onSuccess(_ -> write(request, body));
+  }
+
+  /** Unlike Vert.x, does not wait until the client has read the pending output. Thread-safe. */
+  private static void disconnect(HttpServerRequest request) {
+    contextOf(request).close();
   }
 
   private static void reject(HttpServerRequest request, int status, String text) {
@@ -143,6 +207,10 @@ public final class LongPollingEndpoint {
   }
 
   private static EventLoop loopOf(HttpServerRequest request) {
-    return ((ConnectionBase) request.connection()).channelHandlerContext().channel().eventLoop();
+    return contextOf(request).channel().eventLoop();
+  }
+
+  private static ChannelHandlerContext contextOf(HttpServerRequest request) {
+    return ((ConnectionBase) request.connection()).channelHandlerContext();
   }
 }

@@ -1,6 +1,8 @@
 package io.kodama.core.gateway.connection;
 
 import io.kodama.core.gateway.rooms.LoopShard;
+import io.kodama.core.gateway.socket.BufferGrowth;
+import io.kodama.platform.capacity.ByteBudget;
 import io.kodama.platform.runtime.BackgroundJob;
 import io.kodama.platform.telemetry.Metrics;
 import io.netty.channel.EventLoop;
@@ -13,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 /**
  * The connections of one event loop, and their timers. Confined to that loop unless stated
@@ -21,6 +24,7 @@ import java.util.function.Consumer;
 final class LoopConnections {
 
   private final LoopShard shard;
+  private final BufferLimiter limiter;
   private final Duration tick;
   private final InstantSource clock;
   private final ScheduledFuture<?> tickTask;
@@ -28,8 +32,15 @@ final class LoopConnections {
   private volatile long outboxBytes;
 
   LoopConnections(
-      EventLoop loop, Duration tick, InstantSource clock, Metrics metrics, BackgroundJob job) {
+      EventLoop loop,
+      Duration tick,
+      InstantSource clock,
+      Metrics metrics,
+      BackgroundJob job,
+      ByteBudget buffers,
+      IntSupplier loopCount) {
     this.shard = new LoopShard(loop, clock, metrics);
+    this.limiter = new BufferLimiter(buffers, loopCount, connections, shard::execute);
     this.tick = tick;
     this.clock = clock;
     this.tickTask =
@@ -40,6 +51,10 @@ final class LoopConnections {
   /** Thread-safe. */
   LoopShard shard() {
     return shard;
+  }
+
+  BufferGrowth growth() {
+    return limiter.growth();
   }
 
   /** Returns the interval between ticks. A stalled loop does not make up for missed ticks. */
@@ -93,6 +108,7 @@ final class LoopConnections {
       bytes += connection.outboxBytes();
     }
     outboxBytes = bytes;
+    limiter.tick();
   }
 
   /** Stops the timers. Thread-safe. */

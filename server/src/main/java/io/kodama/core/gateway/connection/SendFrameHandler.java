@@ -92,10 +92,18 @@ public final class SendFrameHandler {
     CompletableFuture<SubmissionOutcome> outcome =
         intake.submit(submission, author).toCompletableFuture();
     if (outcome.isDone()) {
+      RoomId room = submission.roomId();
+      if (outcome.join().isTemporary()
+          && room != null
+          && intake.isChecked(room)
+          && connection.isMember(room)) {
+        connection.sendQueue().holdBack(room, send.clientId());
+      }
       respond(connection, send, outcome.join());
       return;
     }
-    connection.onSubmitted();
+    int weight = submission.weight();
+    connection.onSubmitted(weight);
     outcome.thenAccept(
         result ->
             connection
@@ -103,12 +111,17 @@ public final class SendFrameHandler {
                 .execute(
                     () -> {
                       respond(connection, send, result);
-                      connection.onAcknowledged();
+                      connection.onAcknowledged(weight);
                     }));
   }
 
   private void respond(
       GatewayConnection connection, ClientFrame.Send send, SubmissionOutcome outcome) {
+    if (outcome.isTemporary()) {
+      connection
+          .sendQueue()
+          .onReport(send.roomId().orElseThrow(), send.clientId(), connection::requestReceipt);
+    }
     switch (outcome) {
       case SubmissionOutcome.Accepted(Instant timestamp) ->
           connection.send(ServerFrames.ack(send.clientText(), timestamp));

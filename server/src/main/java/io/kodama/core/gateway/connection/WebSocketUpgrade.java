@@ -1,13 +1,12 @@
 package io.kodama.core.gateway.connection;
 
 import io.kodama.core.gateway.socket.FastUtf8Validator;
+import io.kodama.core.gateway.socket.MeteredFrameDecoder;
 import io.kodama.platform.config.AllowedOrigins;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
-import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.http.HttpMethod;
@@ -127,14 +126,7 @@ public final class WebSocketUpgrade {
     channel.config().setWriteBufferWaterMark(WATER_MARK);
     channel.config().setAutoRead(true);
     pipeline.addLast(
-        new WebSocket13FrameDecoder(
-            WebSocketDecoderConfig.newBuilder()
-                .maxFramePayloadLength(maxFrameBytes)
-                .expectMaskedFrames(true)
-                .allowExtensions(false)
-                .closeOnProtocolViolation(false)
-                .withUTF8Validator(false)
-                .build()),
+        new MeteredFrameDecoder(maxFrameBytes),
         new FastUtf8Validator(),
         new WebSocketFrameAggregator(maxFrameBytes),
         connection.apply(channel));

@@ -1,5 +1,6 @@
 package io.kodama.core.gateway.live;
 
+import io.kodama.core.gateway.socket.BufferMeter;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.LiveEventFrames;
@@ -17,6 +18,9 @@ import java.util.Map;
  * how many were missed. Not thread-safe.
  */
 public final class LiveEventBacklog {
+
+  /** The approximate memory of an entry, without its event. */
+  static final int ENTRY_BYTES = 64;
 
   private final int maxTransientBytes;
   private final Map<Object, LiveEvent> pending = new LinkedHashMap<>();
@@ -47,7 +51,18 @@ public final class LiveEventBacklog {
     pending.put(key, event);
     transientKeys.add(key);
     transientBytes += event.frame().length;
-    while (transientBytes > maxTransientBytes) {
+    dropOldest(maxTransientBytes);
+  }
+
+  /** Drops all transient events, which count as missed. Returns false if there were none. */
+  boolean dropTransient() {
+    boolean hadAny = transientBytes > 0;
+    dropOldest(0);
+    return hadAny;
+  }
+
+  private void dropOldest(int keptBytes) {
+    while (transientBytes > keptBytes) {
       LiveEvent oldest = pending.remove(transientKeys.remove());
       if (oldest != null) {
         transientBytes -= oldest.frame().length;
@@ -74,6 +89,22 @@ public final class LiveEventBacklog {
     Long dropped =
         missed.isEmpty() || event.keep() != RetainMode.NO ? null : missed.remove(event.roomId());
     return dropped == null ? event : LiveEventFrames.addMissed(event, dropped);
+  }
+
+  void measure(BufferMeter meter) {
+    if (!pending.isEmpty()) {
+      long retainedBytes = 0;
+      if (pending.size() > transientKeys.size()) {
+        for (LiveEvent event : pending.values()) {
+          retainedBytes += event.keep() == RetainMode.NO ? 0 : event.frame().length;
+        }
+      }
+      meter.addOwn((long) pending.size() * ENTRY_BYTES);
+      meter.addShared(
+          () -> pending.values().stream().map(LiveEvent::frame).iterator(),
+          pending.size(),
+          transientBytes + retainedBytes);
+    }
   }
 
   /** Drops all pending events. */

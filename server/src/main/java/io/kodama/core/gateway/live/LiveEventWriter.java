@@ -42,7 +42,7 @@ final class LiveEventWriter {
    * @param frames the encoded events; shared, and still owned by the caller
    */
   void send(ByteBuf frames, List<LiveEvent> events) {
-    if (backlog.isClear() && writer.isWritable() && connection.isIdle()) {
+    if (backlog.isClear() && !writer.takesText() && writer.isWritable() && connection.isIdle()) {
       writer.write(frames.retain());
       flushSoon();
     } else {
@@ -55,25 +55,41 @@ final class LiveEventWriter {
    * socket is busy.
    */
   void send(List<LiveEvent> events) {
-    events.forEach(backlog::add);
+    int bytes = 0;
+    for (LiveEvent event : events) {
+      backlog.add(event);
+      bytes += event.frame().length;
+    }
+    writer.growth().addShared(events, bytes);
     drainBacklog();
-    if (!backlog.isEmpty() && writer.isWritable()) {
-      connection.flushSoon(); // the events wait for its write queue
+    if (!backlog.isEmpty()) {
+      writer.growth().add((long) events.size() * LiveEventBacklog.ENTRY_BYTES);
+      if (writer.isWritable()) {
+        connection.flushSoon(); // the events wait for its write queue
+      }
     }
   }
 
   /** Writes the backlog while the socket is writable. */
   void drainBacklog() {
     while (!backlog.isEmpty() && writer.isWritable() && connection.isIdle()) {
-      ByteBuf frames = allocator().ioBuffer(WRITE_BYTES / 4);
-      while (!backlog.isEmpty() && frames.readableBytes() < WRITE_BYTES) {
-        byte[] text = backlog.next().frame();
-        WebSocketFrames.writeTextHeader(frames, text.length);
-        frames.writeBytes(text);
+      if (writer.takesText()) {
+        writer.writeText(backlog.next().frame());
+      } else {
+        writer.write(encodeNext());
       }
-      writer.write(frames);
       flushSoon();
     }
+  }
+
+  private ByteBuf encodeNext() {
+    ByteBuf frames = allocator().ioBuffer(WRITE_BYTES / 4);
+    while (!backlog.isEmpty() && frames.readableBytes() < WRITE_BYTES) {
+      byte[] text = backlog.next().frame();
+      WebSocketFrames.writeTextHeader(frames, text.length);
+      frames.writeBytes(text);
+    }
+    return frames;
   }
 
   private void flushSoon() {
@@ -94,6 +110,10 @@ final class LiveEventWriter {
   void flush() {
     unflushed = false;
     writer.flush();
+  }
+
+  LiveEventBacklog backlog() {
+    return backlog;
   }
 
   void removeRoom(RoomId room) {

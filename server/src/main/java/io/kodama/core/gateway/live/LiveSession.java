@@ -2,6 +2,7 @@ package io.kodama.core.gateway.live;
 
 import io.kodama.core.gateway.live.LivePermissions.Access;
 import io.kodama.core.gateway.live.LivePermissions.PermissionResult;
+import io.kodama.core.gateway.socket.BufferMeter;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.protocol.ClientFrame;
@@ -329,6 +330,17 @@ public final class LiveSession {
    */
   public void proceed() {
     writer.drainBacklog();
+  }
+
+  /** Reports the events that wait for the client or for a permission check. */
+  public void measure(BufferMeter meter) {
+    writer.backlog().measure(meter);
+    pending.forEach(event -> meter.addOwn(event.data().bytes().length));
+  }
+
+  /** Drops the waiting transient events. Returns false if there were none. */
+  public boolean dropTransientEvents() {
+    return writer.backlog().dropTransient();
   }
 
   /** Ends the session and removes the values that rooms retained for this connection. */

@@ -55,6 +55,12 @@ record PollingRequest(
             command, Long.parseLong(line.group(2)), line.group(3), line.group(4), frames));
   }
 
+  /** Returns the session's secret, if the start of a body contains it. */
+  static Optional<String> findSecret(byte[] start) {
+    Matcher line = FIRST_LINE.matcher(new String(start, 0, lineEnd(start, 0), UTF_8));
+    return line.matches() ? Optional.of(line.group(3)) : Optional.empty();
+  }
+
   private static int lineEnd(byte[] body, int start) {
     int end = start;
     while (end < body.length && body[end] != '\n') {

@@ -2,6 +2,7 @@ package io.kodama.core.gateway.polling;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kodama.core.gateway.socket.WebSocketConnection;
 import io.kodama.core.relay.GatewayRelay;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -11,6 +12,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,8 +24,11 @@ import org.jspecify.annotations.Nullable;
 /** Routes each request to its session, on this gateway or through the relay. Thread-safe. */
 public final class PollingSessions {
 
-  /** How long a client can fetch the last frames and the close code of a closed session. */
+  /** How long a client can fetch the close code of a closed session. */
   private static final Duration LINGER = Duration.ofSeconds(10);
+
+  /** Beyond this many, a closed session is forgotten at once. */
+  private static final int MAX_CLOSED = 20_000;
 
   private static final int SECRET_BYTES = 16;
 
@@ -31,9 +36,10 @@ public final class PollingSessions {
   private final int maxFrameBytes;
   private final SecureRandom random = new SecureRandom();
 
-  /** Bounded by the gateway's limits on open and new connections. */
+  /** Bounded by the gateway's limits on connections. */
   private final Map<String, PollingSession> bySecret = new ConcurrentHashMap<>();
 
+  private final Map<String, String> closeResponses = new ConcurrentHashMap<>();
   private volatile @Nullable GatewayRelay relay;
 
   public PollingSessions(String gatewayId, int maxFrameBytes) {
@@ -45,7 +51,15 @@ public final class PollingSessions {
   public void startRelay(GatewayRelay others) {
     relay = others;
     others.listen(
-        body -> PollingRequest.parse(body).map(this::handleHere).orElseGet(PollingSessions::gone));
+        body ->
+            PollingRequest.parse(body)
+                .map(this::handleHere)
+                .orElseGet(() -> respond(PollingSession.GONE))
+                .thenApply(
+                    response ->
+                        Objects.requireNonNullElse(
+                            response.next(response.length()),
+                            PollingSession.GONE.getBytes(UTF_8))));
   }
 
   /**
@@ -63,7 +77,7 @@ public final class PollingSessions {
    *
    * @param connection creates the last handler of the pipeline
    */
-  public byte[] open(EventLoop loop, Function<Channel, ChannelHandler> connection) {
+  public PollingResponse open(EventLoop loop, Function<Channel, ChannelHandler> connection) {
     byte[] bytes = new byte[SECRET_BYTES];
     random.nextBytes(bytes);
     String secret = HexFormat.of().formatHex(bytes);
@@ -71,38 +85,54 @@ public final class PollingSessions {
     loop.register(session);
     session.pipeline().addLast(new Utf8FrameValidator(false), connection.apply(session));
     bySecret.put(secret, session);
-    Runnable forget = () -> bySecret.remove(secret);
-    session
-        .closeFuture()
-        .addListener(_ -> loop.schedule(forget, LINGER.toMillis(), TimeUnit.MILLISECONDS));
-    return ("open " + secret + "." + gatewayId).getBytes(UTF_8);
+    session.closeFuture().addListener(_ -> onClosed(secret, session));
+    return PollingResponse.of("open " + secret + "." + gatewayId);
+  }
+
+  private void onClosed(String secret, PollingSession session) {
+    if (!session.closeResponse().equals(PollingSession.GONE)
+        && closeResponses.size() < MAX_CLOSED) {
+      closeResponses.put(secret, session.closeResponse());
+      session
+          .eventLoop()
+          .schedule(() -> closeResponses.remove(secret), LINGER.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    bySecret.remove(secret);
+  }
+
+  /** Returns the connection that the start of a body names, if it is signed in on this gateway. */
+  public Optional<Object> findSignedIn(byte[] bodyStart) {
+    return PollingRequest.findSecret(bodyStart)
+        .map(bySecret::get)
+        .<Object>map(session -> session.pipeline().last())
+        .filter(last -> last instanceof WebSocketConnection connection && connection.isOpen());
   }
 
   /**
    * Returns the response, or empty if the request is malformed. The response fails if the session's
    * gateway cannot be reached.
    */
-  public Optional<CompletionStage<byte[]>> handle(byte[] body) {
+  public Optional<CompletionStage<PollingResponse>> handle(byte[] body) {
     GatewayRelay others = relay;
     return PollingRequest.parse(body)
         .map(
             request ->
                 others == null || request.gatewayId().equals(gatewayId)
                     ? handleHere(request)
-                    : others.request(request.gatewayId(), body));
+                    : others.request(request.gatewayId(), body).thenApply(PollingResponse::of));
   }
 
-  private CompletionStage<byte[]> handleHere(PollingRequest request) {
+  private CompletionStage<PollingResponse> handleHere(PollingRequest request) {
     PollingSession session = bySecret.get(request.secret());
     if (session == null) {
-      return gone();
+      return respond(closeResponses.getOrDefault(request.secret(), PollingSession.GONE));
     }
-    CompletableFuture<byte[]> response = new CompletableFuture<>();
+    CompletableFuture<PollingResponse> response = new CompletableFuture<>();
     session.eventLoop().execute(() -> session.handle(request, response));
     return response;
   }
 
-  private static CompletionStage<byte[]> gone() {
-    return CompletableFuture.completedFuture(PollingSession.GONE.getBytes(UTF_8));
+  private static CompletionStage<PollingResponse> respond(String status) {
+    return CompletableFuture.completedFuture(PollingResponse.of(status));
   }
 }

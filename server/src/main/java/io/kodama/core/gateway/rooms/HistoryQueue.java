@@ -21,6 +21,9 @@ public final class HistoryQueue {
    */
   private static final int MAX_QUEUED = 5_000;
 
+  /** The approximate memory of a queued request. */
+  private static final int REQUEST_BYTES = 128;
+
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final RoomConnection connection;
@@ -43,7 +46,13 @@ public final class HistoryQueue {
       return;
     }
     queue.add(request);
+    connection.writer().growth().add(REQUEST_BYTES);
     proceed();
+  }
+
+  /** Returns the approximate memory of the queued requests. */
+  public long bytes() {
+    return (long) queue.size() * REQUEST_BYTES;
   }
 
   /** Starts the next read if possible. */

@@ -3,12 +3,12 @@ package io.kodama.core.gateway.rooms;
 import io.kodama.core.gateway.call.CallConnection;
 import io.kodama.core.gateway.live.LiveSession;
 import io.kodama.core.gateway.socket.ProtocolConnection;
+import io.kodama.core.gateway.socket.SocketWriter;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.telemetry.Metrics;
-import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +20,12 @@ public abstract class RoomConnection extends ProtocolConnection implements CallC
 
   protected RoomConnection(
       long id,
-      Channel channel,
+      SocketWriter writer,
       GatewayConfig config,
       Duration tickPeriod,
       Metrics metrics,
       LoopShard shard) {
-    super(id, channel, config, tickPeriod, metrics);
+    super(id, writer, config, tickPeriod, metrics);
     this.shard = shard;
   }
 
@@ -38,9 +38,6 @@ public abstract class RoomConnection extends ProtocolConnection implements CallC
   protected final void scheduleFlush() {
     shard.flushSoon(this);
   }
-
-  @Override
-  protected abstract boolean isOpen();
 
   /** Returns the user of a connection that must be open. */
   protected abstract UserId userId();

@@ -9,7 +9,9 @@ import io.netty.channel.Channel;
  */
 final class Backpressure {
 
-  /** Enough for any client that occasionally waits for acks. */
+  /**
+   * In KiB. A short message counts as one, so this is enough for a client that awaits some acks.
+   */
   private static final int MAX_UNACKNOWLEDGED = 256;
 
   private static final int MAX_UNREAD_BYTES = 256 * 1024;
@@ -29,7 +31,7 @@ final class Backpressure {
   /**
    * Pauses reading at the limits, and resumes it at half of them.
    *
-   * @param unacknowledged the number of unacknowledged messages
+   * @param unacknowledged the memory of the unacknowledged messages, in KiB
    * @param unreadBytes the output that the client's socket has not accepted yet
    */
   void update(int unacknowledged, int unreadBytes) {

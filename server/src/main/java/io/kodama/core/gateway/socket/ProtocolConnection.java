@@ -10,7 +10,6 @@ import io.kodama.core.protocol.ServerFrames.ErrorSubject;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.telemetry.Metrics;
-import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -34,6 +33,9 @@ public abstract class ProtocolConnection extends WebSocketConnection {
     FINISHING
   }
 
+  /** A parsed frame takes more memory than its text, above all as a list of IDs. */
+  private static final int PARSED_BYTES_PER_BYTE = 4;
+
   private final GatewayConfig config;
   private final Metrics metrics;
   private boolean wantsChanges;
@@ -46,14 +48,16 @@ public abstract class ProtocolConnection extends WebSocketConnection {
   private DrainState drainState = DrainState.NO;
   private volatile boolean askedToMove;
 
-  /** The number of received messages that are not acknowledged yet. */
+  /** The memory of the received messages that are not acknowledged yet, in KiB. */
   private int unacknowledged;
 
+  private long earlyBytes;
+
   protected ProtocolConnection(
-      long id, Channel channel, GatewayConfig config, Duration tickPeriod, Metrics metrics) {
+      long id, SocketWriter writer, GatewayConfig config, Duration tickPeriod, Metrics metrics) {
     super(
         id,
-        channel,
+        writer,
         new WriteQueue(config.outboxBytes()),
         new IdleTimer(config.heartbeat(), tickPeriod, id));
     this.config = config;
@@ -65,7 +69,17 @@ public abstract class ProtocolConnection extends WebSocketConnection {
 
   @Override
   protected final void onText(byte[] text) {
+    if (!isOpen()) {
+      int bytes = text.length * PARSED_BYTES_PER_BYTE;
+      earlyBytes += bytes;
+      writer().growth().add(bytes);
+    }
     handle(ClientFrameParser.parse(text));
+  }
+
+  /** Returns the approximate memory of the frames that arrived before the welcome. */
+  protected final long earlyBytes() {
+    return earlyBytes;
   }
 
   // --- options
@@ -175,14 +189,14 @@ public abstract class ProtocolConnection extends WebSocketConnection {
   }
 
   /** Records that a message from the client was submitted to the ingest log. */
-  public final void onSubmitted() {
-    unacknowledged++;
+  public final void onSubmitted(int kibibytes) {
+    unacknowledged += kibibytes;
     updateBackpressure();
   }
 
   /** Records that a submitted message was acknowledged or rejected. */
-  public final void onAcknowledged() {
-    unacknowledged--;
+  public final void onAcknowledged(int kibibytes) {
+    unacknowledged -= kibibytes;
     updateBackpressure();
     if (isFinishing()) {
       closeWhenAcknowledged();

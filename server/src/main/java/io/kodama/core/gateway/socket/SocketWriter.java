@@ -8,6 +8,7 @@ import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,19 +30,52 @@ public final class SocketWriter {
   /** Null if all writes must go through the pipeline. */
   private final @Nullable Socket socket;
 
+  private final @Nullable TextChannel texts;
+  private final BufferGrowth growth;
+
   /** Whether Netty is known to have no pending data that a direct write could overtake. */
   private boolean isDirect;
 
   private @Nullable ByteBuf held;
 
-  public SocketWriter(Channel channel) {
+  public SocketWriter(Channel channel, BufferGrowth growth) {
     this.channel = channel;
+    this.growth = growth;
+    this.texts = channel instanceof TextChannel text ? text : null;
     this.socket =
         channel.pipeline().get(SslHandler.class) == null
                 && channel instanceof UnixChannel unix
                 && unix.fd() instanceof Socket nativeSocket
             ? nativeSocket
             : null;
+  }
+
+  Channel channel() {
+    return channel;
+  }
+
+  /** Returns the account for all data that waits for this client. */
+  public BufferGrowth growth() {
+    return growth;
+  }
+
+  /** Returns true if text frames must be written with {@link #writeText}. */
+  public boolean takesText() {
+    return texts != null;
+  }
+
+  /** Buffers the text of a frame for the next {@link #flush}. */
+  public void writeText(byte[] text) {
+    Objects.requireNonNull(texts).writeText(text);
+  }
+
+  /** Reports the output that the client has not accepted, and the input of a text channel. */
+  void measure(BufferMeter meter) {
+    if (texts != null) {
+      texts.measure(meter);
+    } else if (!isDirect) {
+      meter.addOwn(pendingBytes() / BufferMeter.OFF_HEAP_DIVISOR);
+    }
   }
 
   /** Returns true if the client has read enough for more data to be written. */
@@ -92,7 +126,13 @@ public final class SocketWriter {
     }
     if (!isDirect) {
       channel.flush();
-      isDirect = socket != null && isDrained();
+      long unsent = pendingBytes();
+      isDirect = socket != null && unsent == 0 && channel.unsafe().outboundBuffer() != null;
+      if (texts != null) {
+        texts.flushText();
+      } else if (unsent > 0) {
+        growth.add(unsent / BufferMeter.OFF_HEAP_DIVISOR);
+      }
     }
   }
 
@@ -117,8 +157,8 @@ public final class SocketWriter {
     }
   }
 
-  private boolean isDrained() {
+  private long pendingBytes() {
     ChannelOutboundBuffer outbound = channel.unsafe().outboundBuffer();
-    return outbound != null && outbound.totalPendingWriteBytes() == 0;
+    return outbound == null ? 0 : outbound.totalPendingWriteBytes();
   }
 }

@@ -14,9 +14,11 @@ import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,15 +41,22 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
   private final IdleTimer idleTimer;
   private final Backpressure backpressure;
   private boolean unflushed;
+  private @Nullable MeteredFrameDecoder decoder;
 
   /** Whether the socket has unflushed data that bypassed the queue. */
   private boolean wroteDirectly;
 
+  /** The number in the latest ping. */
+  private int receipt;
+
+  /** Whether the next number is sent as soon as the write queue is empty. */
+  private boolean needsReceipt;
+
   protected WebSocketConnection(
-      long id, Channel channel, WriteQueue writeQueue, IdleTimer idleTimer) {
+      long id, SocketWriter writer, WriteQueue writeQueue, IdleTimer idleTimer) {
     this.id = id;
-    this.channel = channel;
-    this.writer = new SocketWriter(channel);
+    this.channel = writer.channel();
+    this.writer = writer;
     this.writeQueue = writeQueue;
     this.idleTimer = idleTimer;
     this.backpressure = new Backpressure(channel);
@@ -56,12 +65,12 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
   /**
    * Returns whether the client has been welcomed and the connection is not closing. Thread-safe.
    */
-  protected abstract boolean isOpen();
+  public abstract boolean isOpen();
 
   /** Returns whether the connection is closing, in which case input and output are discarded. */
   protected abstract boolean isClosing();
 
-  /** Returns the number of received messages that are not acknowledged yet. */
+  /** Returns the memory of the unacknowledged messages that pause reading, in KiB. */
   protected abstract int unacknowledged();
 
   /** Handles the UTF-8 payload of a text frame. */
@@ -72,6 +81,12 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
 
   /** Called after each flush, when there may be space for more output. */
   protected abstract void onFlushed();
+
+  /** Called when the client has confirmed all receipts up to this number. */
+  protected abstract void onReceipt(long number);
+
+  /** Reports what the subclass holds for the client. */
+  protected abstract void measureState(BufferMeter meter);
 
   /** Called before the close frame is written. {@link #isClosing} must be true afterwards. */
   protected abstract void onClose(CloseCode code);
@@ -104,6 +119,11 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    decoder = context.pipeline().get(MeteredFrameDecoder.class);
+  }
+
+  @Override
   protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
     idleTimer.reset();
     if (isClosing()) {
@@ -114,8 +134,48 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
       case BinaryWebSocketFrame _ -> close(CloseCode.NOT_TEXT);
       case PingWebSocketFrame ping -> pong(ping.content());
       case CloseWebSocketFrame _ -> close(CloseCode.NORMAL);
-      default -> {} // a pong, which only resets the idle timer
+      case PongWebSocketFrame pong when pong.content().readableBytes() == Long.BYTES ->
+          onReceipt(pong.content().readLong());
+      default -> {} // any other pong only resets the idle timer
     }
+  }
+
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof InputBuffered(long bytes)) {
+      writer.growth().add(bytes);
+    } else {
+      context.fireUserEventTriggered(event);
+    }
+  }
+
+  /** Reports the input and output that the connection holds. */
+  public final void measure(BufferMeter meter) {
+    if (!channel.isOpen()) {
+      return;
+    }
+    measureState(meter);
+    writeQueue.measure(meter);
+    writer.measure(meter);
+    if (decoder != null) {
+      meter.addOwn(decoder.bufferedBytes());
+    }
+  }
+
+  /**
+   * Asks the client to confirm, with a pong, that it has read up to the next frame that is sent.
+   * The ping precedes that frame if it can, so that the pong precedes the client's reaction.
+   *
+   * @return the number for {@link #onReceipt}
+   */
+  public final long requestReceipt() {
+    long number = receipt + 1;
+    if (!isClosing()) {
+      needsReceipt = true;
+      wroteDirectly |= writeQueued();
+      flushSoon();
+    }
+    return number;
   }
 
   /** A pong may be skipped while an earlier one is still pending (RFC 6455, 5.5.3). */
@@ -155,6 +215,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
       close(CloseCode.TOO_SLOW);
       return false;
     }
+    writer.growth().addShared(text, text.length);
     updateBackpressure();
     return true;
   }
@@ -166,7 +227,11 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
    * @return false if other data must be written first, in which case the frame must be queued
    */
   public final boolean writeShared(ByteBuf frame) {
-    if (unflushed || !writeQueue.isEmpty() || !isOpen() || !writer.isWritable()) {
+    if (unflushed
+        || !writeQueue.isEmpty()
+        || !isOpen()
+        || writer.takesText()
+        || !writer.isWritable()) {
       return false;
     }
     writer.write(frame.retain());
@@ -207,7 +272,16 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
   private boolean writeQueued() {
     boolean written = false;
     while (!writeQueue.isEmpty() && writer.isWritable()) {
-      writer.write(writeQueue.next(channel.alloc()));
+      if (writer.takesText()) {
+        writer.writeText(writeQueue.nextText());
+      } else {
+        writer.write(writeQueue.next(channel.alloc()));
+      }
+      written = true;
+    }
+    if (needsReceipt && writeQueue.isEmpty() && !isClosing()) {
+      needsReceipt = false;
+      writer.write(WebSocketFrames.ping(channel.alloc(), ++receipt));
       written = true;
     }
     return written;
@@ -228,7 +302,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
       case PING -> {
         flushIfQueued();
         if (writer.isWritable()) {
-          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc()));
+          writer.writeAndFlush(WebSocketFrames.ping(channel.alloc(), receipt));
         }
       }
       case CLOSE -> close(CloseCode.NO_HEARTBEAT);

@@ -8,7 +8,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 
 /**
@@ -49,10 +48,13 @@ public final class WebSocketFrames {
     return frame;
   }
 
-  public static ByteBuf ping(ByteBufAllocator allocator) {
-    ByteBuf frame = allocator.buffer(2);
-    writeHeader(frame, PING, 0);
-    return frame;
+  /**
+   * @param receipt the number that the client's pong confirms, or 0 for an empty payload
+   */
+  public static ByteBuf ping(ByteBufAllocator allocator, long receipt) {
+    ByteBuf frame = allocator.buffer(2 + Long.BYTES);
+    writeHeader(frame, PING, receipt == 0 ? 0 : Long.BYTES);
+    return receipt == 0 ? frame : frame.writeLong(receipt);
   }
 
   /**
@@ -65,19 +67,11 @@ public final class WebSocketFrames {
     return frame;
   }
 
-  /** Reads one complete frame that this class has encoded. The result is a view of the buffer. */
-  public static WebSocketFrame read(ByteBuf frames) {
+  /** Reads one control frame that this class has encoded. The result is a view of the buffer. */
+  public static WebSocketFrame readControl(ByteBuf frames) {
     int opcode = frames.readUnsignedByte() & ~FINAL;
-    int length = frames.readUnsignedByte();
-    ByteBuf payload =
-        frames.readSlice(
-            switch (length) {
-              case 126 -> frames.readUnsignedShort();
-              case 127 -> Math.toIntExact(frames.readLong());
-              default -> length;
-            });
+    ByteBuf payload = frames.readSlice(frames.readUnsignedByte());
     return switch (opcode) {
-      case TEXT -> new TextWebSocketFrame(payload);
       case CLOSE -> new CloseWebSocketFrame(true, 0, payload);
       case PING -> new PingWebSocketFrame(payload);
       case PONG -> new PongWebSocketFrame(payload);

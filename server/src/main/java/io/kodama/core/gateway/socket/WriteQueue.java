@@ -73,6 +73,18 @@ public final class WriteQueue {
     return merging ? merged(allocator, count, textBytes) : single(allocator, count, textBytes);
   }
 
+  /** Removes the text of the next frame. The queue must not be empty. */
+  byte[] nextText() {
+    hadBurst |= pending.size() > BURST_FRAMES;
+    byte[] text = pending.remove();
+    bytes -= text.length;
+    return text;
+  }
+
+  void measure(BufferMeter meter) {
+    meter.addShared(pending, pending.size(), bytes);
+  }
+
   /** Frees the capacity that a burst has left, such as the initial presence of all contacts. */
   void trim() {
     if (hadBurst && pending.isEmpty()) {
@@ -82,7 +94,7 @@ public final class WriteQueue {
   }
 
   public void clear() {
-    pending.clear();
+    pending = new ArrayDeque<>(2);
     bytes = 0;
   }
 

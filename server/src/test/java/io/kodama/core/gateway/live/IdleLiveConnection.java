@@ -1,5 +1,6 @@
 package io.kodama.core.gateway.live;
 
+import io.kodama.core.gateway.socket.BufferGrowth;
 import io.kodama.core.gateway.socket.SocketWriter;
 import io.kodama.core.protocol.ClientFrame;
 import io.kodama.core.protocol.ErrorCode;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 record IdleLiveConnection(EmbeddedChannel channel, SocketWriter writer) implements LiveConnection {
 
   IdleLiveConnection(EmbeddedChannel channel) {
-    this(channel, new SocketWriter(channel));
+    this(channel, new SocketWriter(channel, new BufferGrowth(Long.MAX_VALUE, () -> {})));
   }
 
   /** Returns a time long ago, as the last time that the event loop wrote a message. */

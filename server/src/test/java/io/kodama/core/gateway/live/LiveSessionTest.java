@@ -2,6 +2,7 @@ package io.kodama.core.gateway.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kodama.core.gateway.socket.BufferGrowth;
 import io.kodama.core.gateway.socket.SocketWriter;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.memory.MemoryLiveEventBus;
@@ -55,7 +56,13 @@ class LiveSessionTest {
 
   private final LiveSession session =
       service.openSession(
-          new NonMember(channel, new SocketWriter(channel), new UserId(1), "here:1", true, errors),
+          new NonMember(
+              channel,
+              new SocketWriter(channel, new BufferGrowth(Long.MAX_VALUE, () -> {})),
+              new UserId(1),
+              "here:1",
+              true,
+              errors),
           IdleLiveConnection::lastWriteNanos);
 
   @Test

@@ -4,15 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.Fuzz;
+import io.kodama.core.gateway.socket.TextChannel;
 import io.kodama.core.gateway.socket.WebSocketFrames;
 import io.kodama.core.protocol.CloseCode;
-import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,37 +29,49 @@ class PollingSessionsTest {
 
   private final PollingSessions sessions = new PollingSessions("gateway.1", 1024);
   private final List<String> received = new ArrayList<>();
-  private Channel channel;
+  private TextChannel channel;
   private String id;
 
   @BeforeEach
   void open() {
     loop.freezeTime();
-    byte[] response =
+    PollingResponse response =
         sessions.open(
             loop.eventLoop(),
             opened -> {
-              channel = opened;
-              return new SimpleChannelInboundHandler<TextWebSocketFrame>() {
+              channel = (TextChannel) opened;
+              return new SimpleChannelInboundHandler<WebSocketFrame>() {
                 @Override
-                protected void channelRead0(
-                    ChannelHandlerContext context, TextWebSocketFrame frame) {
-                  received.add(frame.text());
+                protected void channelRead0(ChannelHandlerContext context, WebSocketFrame frame) {
+                  if (frame instanceof TextWebSocketFrame text) {
+                    received.add(text.text());
+                  } else if (frame.content().isReadable()) {
+                    received.add("receipt " + frame.content().readLong());
+                  }
                 }
               };
             });
-    id = new String(response, UTF_8).substring("open ".length());
+    id = text(response).substring("open ".length());
+  }
+
+  private static String text(PollingResponse response) {
+    return new String(Objects.requireNonNull(response.next(response.length())), UTF_8);
   }
 
   private CompletableFuture<String> request(String command, String... frames) {
+    return submit(command, frames).thenApply(PollingSessionsTest::text);
+  }
+
+  private CompletableFuture<PollingResponse> submit(String command, String... frames) {
     String body = command + " " + id + "\n" + String.join("\n", frames);
     var response = sessions.handle(body.getBytes(UTF_8)).orElseThrow();
     loop.runPendingTasks();
-    return response.thenApply(bytes -> new String(bytes, UTF_8)).toCompletableFuture();
+    return response.toCompletableFuture();
   }
 
   private void write(String text) {
-    channel.writeAndFlush(WebSocketFrames.text(text.getBytes(UTF_8)));
+    channel.writeText(text.getBytes(UTF_8));
+    channel.flushText();
   }
 
   private void elapse(int seconds) {
@@ -102,7 +118,7 @@ class PollingSessionsTest {
     List<Runnable> causes =
         List.of(
             () -> elapse(20),
-            () -> channel.writeAndFlush(WebSocketFrames.ping(channel.alloc())),
+            () -> channel.writeAndFlush(WebSocketFrames.ping(channel.alloc(), 0)),
             () -> request("read 0"));
     for (Runnable cause : causes) {
       var waiting = request("wait 0");
@@ -116,22 +132,82 @@ class PollingSessionsTest {
   void shouldBeUnwritableUntilTheClientCatchesUp() {
     String large = "x".repeat(PollingSession.WINDOW_BYTES);
     write(large);
-    write(large);
     assertThat(channel.isWritable()).isFalse();
     assertThat(request("wait 0")).isCompletedWithValue("frames 1\n" + large);
-    assertThat(request("wait 1")).isCompletedWithValue("frames 2\n" + large);
+    assertThat(channel.isWritable()).isFalse();
+    request("wait 1");
     assertThat(channel.isWritable()).isTrue();
   }
 
   @Test
   void shouldDeliverTheLastFramesAndTheCloseCodeAndThenForgetTheSession() {
     write("a");
-    channel.writeAndFlush(WebSocketFrames.close(channel.alloc(), CloseCode.RESTARTING));
-    channel.close();
+    channel
+        .writeAndFlush(WebSocketFrames.close(channel.alloc(), CloseCode.RESTARTING))
+        .addListener(ChannelFutureListener.CLOSE);
     assertThat(request("wait 0")).isCompletedWithValue("frames 1\na");
+    assertThat(request("wait 1").join()).startsWith("closed 1012 ");
     assertThat(request("wait 1").join()).startsWith("closed 1012 ");
     elapse(10);
     assertThat(request("wait 1")).isCompletedWithValue(PollingSession.GONE);
+  }
+
+  @Test
+  void shouldKeepTheCloseCodeOfAnEvictedSession() {
+    write("a");
+    channel.writeAndFlush(WebSocketFrames.close(channel.alloc(), CloseCode.TOO_SLOW));
+    channel.close();
+    assertThat(request("wait 0").join()).startsWith("closed 4429 ");
+  }
+
+  @Test
+  void shouldCopyAFrameOnlyWhenItsPieceIsWritten() {
+    byte[] shared = "a".getBytes(UTF_8);
+    channel.writeText(shared);
+    PollingResponse response = submit("read 0").join();
+    shared[0] = 'b';
+    assertThat(text(response)).isEqualTo("frames 1\nb");
+  }
+
+  @Test
+  void shouldKeepNoConfirmedFrameForAnUnreadResponse() {
+    write("a");
+    PollingResponse repeated = submit("read 0").join();
+    PollingResponse unread = submit("read 0").join();
+    write("b");
+    request("read 0");
+    assertThat(text(repeated)).isEqualTo("frames 1\na");
+    request("read 1");
+    assertThat(unread.next(1)).isNull();
+  }
+
+  @Test
+  void shouldSplitAResponseAtAnyByte() {
+    List.of("ab", "木", "c").forEach(this::write);
+    for (int size = 1; size < 20; size++) {
+      PollingResponse response = submit("read 0").join();
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      while (response.hasRemaining()) {
+        byte[] piece = Objects.requireNonNull(response.next(size));
+        assertThat(piece).hasSizeBetween(1, size);
+        body.writeBytes(piece);
+      }
+      assertThat(body.toString(UTF_8)).isEqualTo("frames 3\nab\n木\nc");
+    }
+  }
+
+  @Test
+  void shouldReturnAReceiptAfterTheConfirmationAndAfterHeldInput() {
+    channel.write(WebSocketFrames.ping(channel.alloc(), 7));
+    write("error");
+    channel.flush();
+    request("read 0");
+    channel.config().setAutoRead(false);
+    request("send 1", "in transit");
+    request("read 1");
+    channel.config().setAutoRead(true);
+    request("read 1");
+    assertThat(received).containsExactly("in transit", "receipt 7");
   }
 
   @Test

@@ -61,7 +61,7 @@ class SocketWriterIT {
       client = port.accept();
       client.setSoTimeout(60_000);
     }
-    writer = new SocketWriter(channel);
+    writer = new SocketWriter(channel, new BufferGrowth(Long.MAX_VALUE, () -> {}));
     onLoop(writer::flush);
   }
 

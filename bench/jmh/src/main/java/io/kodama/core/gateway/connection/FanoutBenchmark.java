@@ -8,6 +8,7 @@ import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.runtime.BackgroundJob;
@@ -125,7 +126,9 @@ public class FanoutBenchmark {
             Duration.ofSeconds(1),
             InstantSource.system(),
             metrics,
-            new BackgroundJob("timers"));
+            new BackgroundJob("timers"),
+            HeapShare.CONNECTION_BUFFERS.newBudget(),
+            () -> 1);
     RoomFeed feed = feeds.retain(List.of(ROOM)).getFirst();
     feeds.initialize(Map.of(feed, RoomHead.START));
     for (int i = 0; i < members; i++) {
