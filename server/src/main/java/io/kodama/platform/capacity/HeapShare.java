@@ -7,14 +7,17 @@ package io.kodama.platform.capacity;
 public enum HeapShare {
   /** Write queues, frames for long polling, and partly received frames. */
   CONNECTION_BUFFERS(50),
-  POLLING_RESPONSES(20),
+  /** Polling requests and responses that wait for Redis, on their way to another gateway. */
+  POLLING_RELAY(20),
   POLLING_BODIES(10),
   /** Messages that are accepted but not in the ingest log yet. */
   PENDING_SENDS(10),
   /** Messages in the ingest log that wait for their acknowledgment. */
   INGEST_WINDOW(40),
   /** Retained values of live events. */
-  LIVE_VALUES(10),
+  LIVE_VALUES(30),
+  /** Frames that wait for a guest's visibility check. */
+  GUEST_CHECKS(10),
   /** Streamed answers of bots. */
   STREAM_BUFFERS(20),
 
