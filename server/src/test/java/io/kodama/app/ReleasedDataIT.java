@@ -1,6 +1,7 @@
 package io.kodama.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kodama.app.cli.Main;
@@ -127,9 +128,21 @@ class ReleasedDataIT {
           if (recorded.release().equals(Release.latest())) {
             ReleasedClientPrograms.run(
                 recorded.release(), programs, server.url(), archive.apiKey(), stateDir.toString());
+            await().until(() -> hasReadFilesAgain(database));
           }
         }
       }
+    }
+  }
+
+  private static boolean hasReadFilesAgain(Connection database) throws SQLException {
+    try (Statement sql = database.createStatement();
+        ResultSet done =
+            sql.executeQuery(
+                """
+                SELECT FROM document_texts WHERE passages = '{Contents,Prune the wisteria}'
+                  AND NOT EXISTS (SELECT FROM file_texts WHERE text_id IS NULL)""")) {
+      return done.next();
     }
   }
 

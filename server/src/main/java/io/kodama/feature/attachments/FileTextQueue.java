@@ -50,7 +50,10 @@ final class FileTextQueue implements WorkQueue<Claim> {
           Duration.ofHours(1),
           Duration.ofHours(12));
 
-  /** From this attempt on, a crash of the worker process is final. */
+  /**
+   * From this attempt on, the death of a worker is final. An earlier file may have caused the
+   * first.
+   */
   static final int LAST_ATTEMPT_AFTER_CRASH = 3;
 
   /** The number of users whose files are in progress. Each may have a temporary copy on disk. */
@@ -160,7 +163,8 @@ final class FileTextQueue implements WorkQueue<Claim> {
 
   private void save(Claim claim, DocumentFormat format, Extraction result) {
     End end = result.end();
-    if (end == End.BUSY || (end == End.CRASHED && claim.attempt() < LAST_ATTEMPT_AFTER_CRASH)) {
+    boolean isFatal = end == End.CRASHED || end == End.OUT_OF_MEMORY;
+    if (end == End.BUSY || (isFatal && claim.attempt() < LAST_ATTEMPT_AFTER_CRASH)) {
       finish(claim, result.text(), nextAttempt(claim));
       return;
     }
@@ -179,7 +183,7 @@ final class FileTextQueue implements WorkQueue<Claim> {
                 return isCurrent;
               });
     }
-    if (end == End.CRASHED || end == End.OUT_OF_MEMORY) {
+    if (isFatal) {
       reportSkipped.accept(key(claim));
     }
   }

@@ -125,7 +125,8 @@ class FileTextQueueIT extends FileTextFixture {
     FileId bomb = attach("bomb.pdf", TestDocuments.pdf("replaced below"));
     api.blobStore.delete(bomb);
     api.blobStore.put(bomb, Files.write(api.blobStore.createTempFile(), pdfBomb()));
-    run(NEW_FILES);
+    execute("UPDATE files SET text_attempts = 2, text_retry_at = now() WHERE file_id = " + bomb);
+    retryLater();
     attach("Next");
     run(NEW_FILES);
 
