@@ -11,7 +11,7 @@ import java.lang.management.ManagementFactory;
  * sizes the heap so that at least one fits.
  *
  * @param heapBytes the maximum heap of the server
- * @param hasDatabase whether the server runs the embedded PostgreSQL
+ * @param hasDatabase whether the server may run the embedded PostgreSQL
  */
 public record MemoryPlan(long totalBytes, long heapBytes, boolean hasDatabase) {
 
@@ -31,16 +31,10 @@ public record MemoryPlan(long totalBytes, long heapBytes, boolean hasDatabase) {
   private static final long MAX_WORKER_HEAP = 256 * MIB;
   private static final int MAX_WORKERS = 4;
 
-  private static volatile boolean isRunningDatabase;
-
-  /** Returns the plan of this process. */
+  /** Returns the plan of this process. The launcher's property keeps their sums the same. */
   public static MemoryPlan current() {
-    return new MemoryPlan(availableBytes(), Runtime.getRuntime().maxMemory(), isRunningDatabase);
-  }
-
-  /** Adds the embedded PostgreSQL to the plan of this process. */
-  public static void addDatabase() {
-    isRunningDatabase = true;
+    boolean hasDatabase = !Boolean.getBoolean("kodama.no-embedded-database");
+    return new MemoryPlan(availableBytes(), Runtime.getRuntime().maxMemory(), hasDatabase);
   }
 
   /** Returns the memory of the machine, unless a cgroup or {@code -XX:MaxRAM} limits it. */

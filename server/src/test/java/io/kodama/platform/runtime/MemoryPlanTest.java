@@ -51,17 +51,23 @@ class MemoryPlanTest {
     return Integer.parseInt(match.group(1));
   }
 
-  private int heapPercent(String command) throws IOException {
+  private String launch(String command) throws IOException {
     var builder = new ProcessBuilder("sh", "-c", command).directory(root.toFile());
     try (var output = builder.redirectErrorStream(true).start().getInputStream()) {
-      return findNumber("MaxRAMPercentage=(\\d+)", new String(output.readAllBytes(), UTF_8));
+      return new String(output.readAllBytes(), UTF_8);
     }
   }
 
-  private MemoryPlan plan(int limitMib, String command, boolean hasDatabase) throws IOException {
+  private static int heapPercent(String options) {
+    return findNumber("MaxRAMPercentage=(\\d+)", options);
+  }
+
+  private MemoryPlan plan(int limitMib, String command) throws IOException {
     long limit = limitMib * MIB;
     write("sys/fs/cgroup/system.slice/memory.max", limit + "\n");
-    return new MemoryPlan(limit, limit * heapPercent(command) / 100, hasDatabase);
+    String options = launch(command);
+    boolean hasDatabase = !options.contains("-Dkodama.no-embedded-database=true");
+    return new MemoryPlan(limit, limit * heapPercent(options) / 100, hasDatabase);
   }
 
   private static void assertWorkersFit(MemoryPlan plan) {
@@ -78,7 +84,7 @@ class MemoryPlanTest {
   void shouldFitAnApiServer(String file, String limit, String command) throws IOException {
     int limitMib = findNumber(limit, Files.readString(DEPLOY.resolve(file)));
 
-    MemoryPlan plan = plan(limitMib, "KODAMA_COMPOSITION=cluster " + command, false);
+    MemoryPlan plan = plan(limitMib, "KODAMA_COMPOSITION=cluster " + command);
 
     assertWorkersFit(plan);
     assertThat(plan.heapBytes()).isGreaterThan(plan.totalBytes() / 2);
@@ -88,8 +94,9 @@ class MemoryPlanTest {
   @ParameterizedTest
   @ValueSource(ints = {512, 640, 768, 1024, 1536, 1900, 2048, 4096, 65536})
   void shouldFitThePackageWithItsDatabase(int limitMib) throws IOException {
-    MemoryPlan plan = plan(limitMib, "./kodama run", true);
+    MemoryPlan plan = plan(limitMib, "./kodama run");
 
+    assertThat(plan.hasDatabase()).isTrue();
     assertWorkersFit(plan);
     assertThat(plan.heapBytes()).isGreaterThanOrEqualTo(128 * MIB);
     assertThat(plan.databaseBufferBytes()).isBetween(32 * MIB, 192 * MIB);
@@ -100,10 +107,10 @@ class MemoryPlanTest {
     write("proc/self/cgroup", "5:cpu:/pod\n4:memory:/pod\n");
     write("sys/fs/cgroup/memory/memory.limit_in_bytes", 512 * MIB + "\n");
 
-    assertThat(heapPercent("./kodama run")).isEqualTo(26);
-    assertThat(heapPercent("./kodama import x")).isEqualTo(26);
-    assertThat(heapPercent("./kodama run --roles=gateway")).isEqualTo(60);
-    assertThat(heapPercent("KODAMA_ROLES=worker,push ./kodama run")).isEqualTo(60);
-    assertThat(heapPercent("KODAMA_JAVA_OPTS=-XX:MaxRAM=2g ./kodama run")).isEqualTo(60);
+    assertThat(heapPercent(launch("./kodama run"))).isEqualTo(26);
+    assertThat(heapPercent(launch("./kodama import x"))).isEqualTo(26);
+    assertThat(heapPercent(launch("./kodama run --roles=gateway"))).isEqualTo(60);
+    assertThat(heapPercent(launch("KODAMA_ROLES=worker,push ./kodama run"))).isEqualTo(60);
+    assertThat(heapPercent(launch("KODAMA_JAVA_OPTS=-XX:MaxRAM=2g ./kodama run"))).isEqualTo(60);
   }
 }

@@ -84,7 +84,6 @@ final class PostgresProcess {
     // again.
     builder.environment().putIfAbsent("MALLOC_TRIM_THRESHOLD_", "2097152");
     builder.environment().putIfAbsent("MALLOC_MMAP_THRESHOLD_", "2097152");
-    MemoryPlan.addDatabase();
     PostgresProcess started = new PostgresProcess(builder.start());
     started.awaitReady(data.resolve("postmaster.pid"), port, log);
     return started;
