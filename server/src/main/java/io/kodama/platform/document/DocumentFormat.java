@@ -13,26 +13,27 @@ import java.util.regex.Pattern;
 
 /** The formats whose text can be extracted. */
 public enum DocumentFormat {
-  PDF,
-  OFFICE,
-  EMAIL,
-  HTML,
-  TEXT;
+  PDF(256),
+  OFFICE(256),
+  EMAIL(256),
+  HTML(16),
+  TEXT(4);
 
   /** The number of leading bytes that {@link #detect} needs. */
   public static final int HEAD_BYTES = 1024;
-
-  /** A larger file is skipped if its parser needs all of it. */
-  private static final long MAX_FILE_BYTES = 256L << 20;
-
-  /** The rest of an HTML or text file is ignored. */
-  private static final int MAX_TEXT_BYTES = 16 << 20;
 
   /** The signatures of ZIP, OLE, RTF, and Excel 2 to 4. */
   private static final Pattern OFFICE_SIGNATURE =
       Pattern.compile("PK\\x03\\x04|\\xD0\\xCF\\x11\\xE0|\\{\\\\rtf|\\x09.[\\x04\\x06]\\x00");
 
   private static final Pattern ANSI_ESCAPE = Pattern.compile("\\e(?:\\[[0-?]*+|\\()[@-~]");
+
+  /** A larger PDF or Office file is skipped. Of any other file, only the start is read. */
+  private final int maxBytes;
+
+  DocumentFormat(int maxMebibytes) {
+    maxBytes = maxMebibytes << 20;
+  }
 
   /**
    * Selects the parser of a file. Only compares signatures, so the server may call it.
@@ -43,7 +44,7 @@ public enum DocumentFormat {
     String start = new String(head, ISO_8859_1);
     boolean isOffice = OFFICE_SIGNATURE.matcher(start).lookingAt();
     if (isOffice || start.startsWith("%PDF-") || type.equals("application/pdf")) {
-      return size > MAX_FILE_BYTES ? Optional.empty() : Optional.of(isOffice ? OFFICE : PDF);
+      return Optional.of(isOffice ? OFFICE : PDF).filter(format -> size <= format.maxBytes);
     }
     String byName = ContentType.ofExtension(name);
     // Notes that start with "From:" or "Date:" also have the type of an email.
@@ -60,7 +61,7 @@ public enum DocumentFormat {
 
   /** Returns how many leading bytes of a file the parser may read. */
   public long bytesToRead(long size) {
-    return Math.min(size, this == HTML || this == TEXT ? MAX_TEXT_BYTES : MAX_FILE_BYTES);
+    return Math.min(size, maxBytes);
   }
 
   /**
@@ -96,7 +97,7 @@ public enum DocumentFormat {
   private String decode(Path file, String charset) throws IOException {
     String text;
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
+      byte[] bytes = in.readNBytes(maxBytes);
       boolean isPlain = this == TEXT && charset.isEmpty();
       String type = "text/html; charset=" + charset;
       text = isPlain ? DetectedText.ofPlainText(bytes) : DetectedText.ofHtml(bytes, type);

@@ -86,7 +86,7 @@ final class PassageWriter {
     } else if (Character.isISOControl(c) || Character.isSpaceChar(c) || c == '\uFFFD') {
       widen(gap.compareTo(Gap.SPACE) < 0 ? Gap.SPACE : Gap.WIDE);
     } else if (c == '\u00AD') {
-      last = c; // a soft hyphen, which is visible only at a wrap
+      last = c; // a soft hyphen joins the parts of a wrapped word
     } else if (c != '\u200B' && c != '\uFEFF' && Character.getType(c) != Character.SURROGATE) {
       add(c);
     }
@@ -152,8 +152,7 @@ final class PassageWriter {
           endsWith(Character.isLowerCase(next) ? "\\pL{3}" : "\\pL{3}|\\d") ? " " : "";
       case SPACE -> " ";
       case WIDE -> endsWith(" \\pL") ? "  " : " ";
-      case WRAP ->
-          last == '-' ? "\n" : last == '\u00AD' ? "-\n" : isCjk(last) && isCjk(next) ? "" : " ";
+      case WRAP -> last == '\u00AD' || (isCjk(last) && isCjk(next)) ? "" : last == '-' ? "\n" : " ";
       case LINE -> "\n";
     };
   }

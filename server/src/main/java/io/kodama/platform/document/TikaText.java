@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.xml.parsers.SAXParser;
+import org.apache.poi.openxml4j.opc.OPCComplianceFlags;
 import org.apache.poi.openxml4j.opc.OPCPackage;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
 import org.apache.poi.poifs.filesystem.FileMagic;
@@ -78,7 +79,8 @@ record TikaText(PassageWriter out, CellFormats formats, AtomicLong bytesLeft)
       formats.isDate1904 = archive.head("xl/workbook.xml").matches("(?s).*date1904=.(1|true).*");
       if (archive.getEntry("[Content_Types].xml") != null) {
         Parser parser = new OOXMLParser(); // raises POI's limit on the number of entries
-        in.setOpenContainer(new OPCPackageWrapper(OPCPackage.open(archive)));
+        OPCPackage parts = OPCPackage.open(archive, OPCComplianceFlags.disableAll());
+        in.setOpenContainer(new OPCPackageWrapper(parts));
         run(parser, in);
       } else {
         for (var part : archive.openDocumentParts()) {

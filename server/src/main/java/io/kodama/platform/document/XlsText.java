@@ -39,12 +39,7 @@ final class XlsText {
         case FormatRecord format -> formats.define(format.getIndexCode(), format.getFormatString());
         case ExtendedFormatRecord style -> formats.styles.add((int) style.getFormatIndex());
         case SSTRecord table -> strings = table;
-        case LabelSSTRecord cell -> {
-          var string = strings.getString(cell.getSSTIndex());
-          var reading = string.getExtendedRst();
-          out.append(string.getString());
-          out.append(PassageWriter.annotation(reading == null ? "" : reading.getPhoneticText()));
-        }
+        case LabelSSTRecord cell -> out.append(strings.getString(cell.getSSTIndex()).getString());
         case LabelRecord cell -> out.append(cell.getValue());
         case NumberRecord cell ->
             out.append(formats.format("" + cell.getValue(), cell.getXFIndex()));

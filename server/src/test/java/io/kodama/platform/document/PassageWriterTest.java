@@ -53,7 +53,7 @@ class PassageWriterTest {
 
     assertThat(split("T O P   S E C R E T, 請　求　書")).containsExactly("T O P  S E C R E T, 請 求 書");
     assertThat(split("1\u202F234\u00A0567 a\u00A0b")).containsExactly("1\u00A0234\u00A0567 a b");
-    assertThat(split("in\u00AD\u2028voice")).containsExactly("in-\nvoice");
+    assertThat(split("in\u00AD\u2028voice")).containsExactly("invoice");
     assertThat(split(wrapped).getFirst()).contains("cross-\nborder");
   }
 

@@ -110,6 +110,17 @@ class TikaTextTest {
   }
 
   @Test
+  void shouldReadADocumentWithInvalidProperties() throws IOException {
+    String core =
+        "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties";
+    String type = "application/vnd.openxmlformats-package.core-properties+xml";
+    String title = "<a><title xmlns='http://purl.org/dc/elements/1.1/' xml:lang='en'>t</title></a>";
+    TestOfficeFiles file = docx(paragraph("body")).add("", core, "docProps/core.xml", type, title);
+
+    assertThat(text(file.build())).isEqualTo("body");
+  }
+
+  @Test
   void shouldReadAnHtmlChunkOfDocx() throws IOException {
     TestOfficeFiles file =
         docx("<w:altChunk r:id='a.html'/>")
