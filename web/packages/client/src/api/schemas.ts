@@ -1214,8 +1214,8 @@ export interface Health {
 export interface HealthProblem {
   /**
    * `disk`, `backup`, `certificate`, `config`, `requirements`, `ownership`, `message_loss`,
-   * `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`, `search`,
-   * `scanner` or `backend_webhook`. Later releases may add checks.
+   * `queue_policy`, `clock`, `jobs`, `skipped_items`, `email`, `directory`, `sso_logout`,
+   * `search`, `scanner` or `backend_webhook`. Later releases may add checks.
    */
   readonly check: string;
   /** Identifies the problem, such as `disk_low`. */

@@ -44,7 +44,7 @@ record LinkPreviewUpdater(
 
   @Override
   public Limits limits() {
-    return new Limits(16, Duration.ofMinutes(2));
+    return new Limits(LinkPreviewStore.SLOTS, Duration.ofMinutes(2));
   }
 
   @Override

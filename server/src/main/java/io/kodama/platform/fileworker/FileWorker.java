@@ -145,7 +145,7 @@ public final class FileWorker implements AutoCloseable {
     }
   }
 
-  private <T> T call(WorkerRun.Call<T> call) throws IOException {
+  <T> T call(WorkerRun.Call<T> call) throws IOException {
     return this.<T>run(run -> run.call(call))
         .orElseThrow(
             () ->

@@ -37,6 +37,9 @@ final class WorkerMain {
    */
   static final int TEXT = 2;
 
+  /** Starts a request of {@link IconConverter}. */
+  static final int ICON = 3;
+
   static final int END_OF_TEXT = -1;
 
   /** The system property of a process that receives only {@link #TEXT} requests. */
@@ -63,6 +66,8 @@ final class WorkerMain {
         int request = in.readByte();
         if (request == TEXT) {
           extractText(DocumentFormat.valueOf(in.readUTF()), Path.of(in.readUTF()), out);
+        } else if (request == ICON) {
+          IconConverter.respond(in, out);
         } else if (request == REENCODE) {
           out.writeBoolean(renderer.reencode(Path.of(in.readUTF()), Path.of(in.readUTF())));
           out.flush();
