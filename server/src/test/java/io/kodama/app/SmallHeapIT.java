@@ -182,7 +182,7 @@ class SmallHeapIT {
             .toList();
     List<Integer> statuses = responses.stream().map(CompletableFuture::join).toList();
 
-    assertThat(statuses).as(path).contains(status).isSubsetOf(status, 503);
+    assertThat(statuses).as(path).contains(status).isSubsetOf(status, 429, 503);
   }
 
   /** Returns the status. */

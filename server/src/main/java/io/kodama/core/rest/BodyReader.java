@@ -16,30 +16,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class BodyReader {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private final Promise<Buffer> result = Promise.promise();
+  private final Promise<Void> result = Promise.promise();
   private final int maxBytes;
-  private final BodyBudget.Reservation memory;
-  private Buffer collected = Buffer.buffer();
+  private final BodyBudget.Body body;
+  private int length;
 
-  private BodyReader(int maxBytes, BodyBudget.Reservation memory) {
-    this.memory = memory;
+  private BodyReader(int maxBytes, BodyBudget.Body body) {
+    this.body = body;
     this.maxBytes = maxBytes;
   }
 
   /**
-   * Reads the body. The future completes on the event loop and fails with the {@link ApiException}
+   * Fills the body. The future completes on the event loop and fails with the {@link ApiException}
    * to send.
    */
-  static Future<Buffer> read(
-      HttpServerRequest request, int maxBytes, BodyBudget.Reservation memory, Context context) {
-    BodyReader reader = new BodyReader(maxBytes, memory);
-    if (parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > maxBytes) {
+  static Future<Void> read(
+      HttpServerRequest request, int maxBytes, BodyBudget.Body body, Context context) {
+    BodyReader reader = new BodyReader(maxBytes, body);
+    long declared = parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH));
+    if (declared > maxBytes) {
       return Future.failedFuture(tooLarge(maxBytes));
     }
     if (request.isEnded()) {
-      return Future.succeededFuture(Buffer.buffer());
+      return Future.succeededFuture();
     }
     long timer =
         context.owner().setTimer(TIMEOUT.toMillis(), fired -> reader.result.tryFail(incomplete()));
@@ -49,14 +50,15 @@ final class BodyReader {
         .onComplete(
             done -> {
               context.owner().cancelTimer(timer);
-              // The connection can refer to the reader for longer than the memory is reserved.
-              reader.collected = Buffer.buffer(0);
               if (done.failed()) {
-                memory.close();
+                body.close();
               }
             });
+    body.begin(
+        (int) declared,
+        () -> context.runOnContext(_ -> reader.result.tryFail(BodyBudget.exhausted())));
     request.handler(reader::append);
-    request.endHandler(end -> reader.result.tryComplete(reader.collected));
+    request.endHandler(end -> reader.result.tryComplete());
     request.exceptionHandler(failure -> reader.result.tryFail(incomplete()));
     if (request.getHeader(HttpHeaders.EXPECT) != null) {
       request.response().writeContinue();
@@ -71,25 +73,24 @@ final class BodyReader {
         || request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
   }
 
-  /** Returns whether the headers announce a body within the default limit. */
-  static boolean isSmall(HttpServerRequest request) {
-    return parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH))
-            <= Endpoint.DEFAULT_MAX_BODY_BYTES
-        && !request.headers().contains(HttpHeaders.TRANSFER_ENCODING);
+  /** Returns the greatest length that the body can have, or 0 if it will be rejected unread. */
+  static long maxLength(HttpServerRequest request, int maxBytes) {
+    long declared = parseContentLength(request.getHeader(HttpHeaders.CONTENT_LENGTH));
+    if (declared > maxBytes) {
+      return 0;
+    }
+    return request.headers().contains(HttpHeaders.TRANSFER_ENCODING) ? maxBytes : declared;
   }
 
   private void append(Buffer chunk) {
     if (result.future().isComplete()) {
       return;
     }
-    if (collected.length() + chunk.length() > maxBytes) {
+    length += chunk.length();
+    if (length > maxBytes) {
       result.tryFail(tooLarge(maxBytes));
-      return;
-    }
-    if (memory.tryGrowTo(collected.length() + chunk.length())) {
-      collected.appendBuffer(chunk);
     } else {
-      result.tryFail(BodyBudget.exhausted());
+      body.append(chunk);
     }
   }
 

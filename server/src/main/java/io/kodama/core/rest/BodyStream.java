@@ -11,7 +11,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.streams.ReadStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -23,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Streams a request body: either the raw file or the file part of a multipart form. A single
  * request thread reads it, and backpressure slows the sender, so a file of any size needs only a
- * few buffers. There is an idle timeout but no limit on the total duration.
+ * few buffers. The sender must keep up an {@link UploadPace}.
  */
 public final class BodyStream extends InputStream {
-
-  private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
 
   /** Allowance for the multipart framing around the file. */
   private static final long FORM_OVERHEAD_BYTES = 8 * 1024;
@@ -35,6 +32,7 @@ public final class BodyStream extends InputStream {
   private final HttpServerRequest request;
   private final Context context;
   private final BodyPipe pipe = new BodyPipe();
+  private final UploadPace pace = new UploadPace();
 
   private final CompletableFuture<@Nullable String> name = new CompletableFuture<>();
 
@@ -223,7 +221,7 @@ public final class BodyStream extends InputStream {
       return null;
     }
     try {
-      String found = name.get(IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      String found = name.get(UploadPace.IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       if (found == null) {
         throw ApiException.invalid("The multipart form has no file part.");
       }
@@ -256,6 +254,7 @@ public final class BodyStream extends InputStream {
       return -1;
     }
     int count = pipe.read(bytes, offset, length);
+    pace.received(count);
     readSinceRefill += count;
     if (readSinceRefill >= BodyPipe.CAPACITY / 2) {
       readSinceRefill = 0;
@@ -296,7 +295,9 @@ public final class BodyStream extends InputStream {
 
   private State await() {
     try {
-      State state = pipe.await(IDLE_TIMEOUT);
+      long start = System.nanoTime();
+      State state = pipe.await(pace.timeout());
+      pace.waited(System.nanoTime() - start);
       if (state == null) {
         throw idleTimeout();
       }
@@ -309,6 +310,7 @@ public final class BodyStream extends InputStream {
 
   private static ApiException idleTimeout() {
     return ApiException.of(
-        Code.REQUEST_TIMEOUT, "The upload timed out: no data arrived for 30 seconds.");
+        Code.REQUEST_TIMEOUT,
+        "The upload timed out: no data arrived for 30 seconds, or less than 1 KB per second.");
   }
 }

@@ -212,9 +212,13 @@ public record Endpoint(
                 workload));
   }
 
-  /** Returns whether the handler streams the body, with no limit on the total duration. */
+  /** Returns whether the handler streams the body. */
   boolean isStreamed() {
     return maxBody == STREAMED;
+  }
+
+  boolean isImageUpload() {
+    return workload == Workload.Pooled.IMAGE_UPLOAD;
   }
 
   boolean isAdministrative() {
@@ -249,10 +253,11 @@ public record Endpoint(
     return new Endpoint(method, path, permission, maxBodyBytes, handler);
   }
 
-  /** An endpoint that accepts a small file. The caller is authenticated before it is read. */
+  /** An endpoint that accepts an image. The caller is authenticated before a large one is read. */
   public static Endpoint upload(
       String method, String path, Permission permission, int maxBodyBytes, Handler handler) {
-    return new Endpoint(method, path, permission, maxBodyBytes, handler);
+    return new Endpoint(method, path, permission, maxBodyBytes, handler)
+        .with(Workload.Pooled.IMAGE_UPLOAD);
   }
 
   /** An endpoint whose handler reads a body of any size from {@link ApiRequest#stream}. */

@@ -50,10 +50,6 @@ final class RequestDispatcher {
   private final RequestPools pools;
   private final BodyBudget bodyBudget = new BodyBudget();
 
-  /** Limits the large bodies that users send concurrently. */
-  private final FairShare bufferedUploads =
-      new FairShare("image uploads", new Limits(4, 1, 64, 32, Duration.ofSeconds(30)));
-
   /** An API key is looked up in the database, and any client can invent one. */
   private final FairShare keyChecks =
       new FairShare("requests", new Limits(32, 8, 1_024, 512, Duration.ofSeconds(10)));
@@ -92,27 +88,28 @@ final class RequestDispatcher {
           format.apply(ApiException.invalid("The query string is malformed.").toResponse()));
       return;
     }
+    String address = addresses.of(request);
     RequestExchange exchange =
         new RequestExchange(
             context,
             request,
             path,
             query,
-            addresses.of(request),
+            address,
             addresses.serverOrigin(request),
             endpoint,
-            bodyBudget.open(endpoint),
+            bodyBudget.open(endpoint, address),
             endpoint.isStreamed() ? RequestBodyGate.of(request) : null,
             linger,
             format);
     if (endpoint.acceptsLargeBody()) {
       request.pause();
-      start(exchange, null);
+      start(exchange);
     } else if (!BodyReader.hasBody(request)) {
-      start(exchange, Buffer.buffer(0));
+      start(exchange);
     } else {
-      BodyReader.read(request, endpoint.maxBody(), exchange.memory(), context)
-          .onSuccess(body -> start(exchange, body))
+      BodyReader.read(request, endpoint.maxBody(), exchange.body(), context)
+          .onSuccess(_ -> start(exchange))
           .onFailure(
               failure ->
                   EncodedResponse.of(
@@ -123,28 +120,25 @@ final class RequestDispatcher {
     }
   }
 
-  private void start(RequestExchange exchange, @Nullable Buffer body) {
+  private void start(RequestExchange exchange) {
     try {
-      executor.execute(
-          () -> {
-            try (var _ = exchange.memory()) {
-              respond(exchange, body);
-            }
-          });
+      executor.execute(() -> respond(exchange));
     } catch (RejectedExecutionException e) {
       rejectBusy(exchange);
     }
   }
 
   /** Runs on a request thread. The slot is released before a slow client reads the response. */
-  private void respond(RequestExchange exchange, @Nullable Buffer body) {
+  private void respond(RequestExchange exchange) {
     Caller caller = Caller.ANONYMOUS;
     ApiResponse response;
     try {
       caller = authenticate(exchange);
-      response = run(exchange, caller, body);
+      response = run(exchange, caller);
     } catch (RuntimeException | Error e) {
       response = toErrorResponse(e, exchange.endpoint());
+    } finally {
+      exchange.body().close();
     }
     try {
       send(exchange, response, caller);
@@ -183,7 +177,7 @@ final class RequestDispatcher {
   }
 
   private void rejectBusy(RequestExchange exchange) {
-    exchange.memory().close();
+    exchange.body().close();
     send(
         exchange,
         ApiException.busy("The server is handling too many requests. Try again later.", RETRY_AFTER)
@@ -191,15 +185,17 @@ final class RequestDispatcher {
         Caller.ANONYMOUS);
   }
 
-  private ApiResponse run(RequestExchange exchange, Caller caller, @Nullable Buffer body) {
+  private ApiResponse run(RequestExchange exchange, Caller caller) {
     Endpoint endpoint = exchange.endpoint();
     try (RequestScope scope = new RequestScope(exchange, caller)) {
-      Buffer complete = body != null ? body : readLargeBody(exchange, scope);
-      exchange.memory().reserveParsing(complete);
+      if (endpoint.acceptsLargeBody() && !endpoint.isStreamed()) {
+        readBody(exchange, scope);
+      }
       FairShare pool = pools.select(endpoint);
       if (pool != null) {
         scope.enter(pool);
       }
+      Buffer complete = exchange.body().take(scope);
       return pools.isForReads(pool)
           ? handle(exchange, caller, complete)
           : scope.call(() -> handle(exchange, caller, complete));
@@ -238,15 +234,12 @@ final class RequestDispatcher {
         : first;
   }
 
-  /** Returns an empty buffer for a body that the handler streams. */
-  private Buffer readLargeBody(RequestExchange exchange, RequestScope scope) {
-    if (exchange.endpoint().isStreamed()) {
-      return Buffer.buffer(0);
+  private static void readBody(RequestExchange exchange, RequestScope scope) {
+    long length = BodyReader.maxLength(exchange.request(), exchange.endpoint().maxBody());
+    if (length > Endpoint.DEFAULT_MAX_BODY_BYTES) {
+      exchange.body().reserveLarge(scope, length);
     }
-    if (!exchange.endpoint().isAdministrative() && !BodyReader.isSmall(exchange.request())) {
-      scope.enter(bufferedUploads);
-    }
-    return exchange.readBody();
+    exchange.readBody();
   }
 
   private ApiResponse toErrorResponse(Throwable failure, Endpoint endpoint) {

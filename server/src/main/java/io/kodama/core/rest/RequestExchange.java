@@ -4,7 +4,6 @@ import io.kodama.core.rest.ApiException.Code;
 import io.kodama.platform.capacity.Cancellation;
 import io.kodama.platform.http.RequestBodyGate;
 import io.vertx.core.Context;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
@@ -28,7 +27,7 @@ record RequestExchange(
     String address,
     String serverOrigin,
     Endpoint endpoint,
-    BodyBudget.Reservation memory,
+    BodyBudget.Body body,
     @Nullable RequestBodyGate gate,
     Duration linger,
     UnaryOperator<ApiResponse> format) {
@@ -55,21 +54,21 @@ record RequestExchange(
   }
 
   /** Blocks until the event loop has read the body. Call on a request thread. */
-  Buffer readBody() {
-    CompletableFuture<Buffer> body = new CompletableFuture<>();
+  void readBody() {
+    CompletableFuture<Void> done = new CompletableFuture<>();
     context.runOnContext(
         run -> {
           try {
-            BodyReader.read(request, endpoint.maxBody(), memory, context)
-                .onSuccess(body::complete)
-                .onFailure(body::completeExceptionally);
+            BodyReader.read(request, endpoint.maxBody(), body, context)
+                .onSuccess(done::complete)
+                .onFailure(done::completeExceptionally);
           } catch (RuntimeException e) {
             // The request ended while the caller was being authenticated.
-            body.completeExceptionally(e);
+            done.completeExceptionally(e);
           }
         });
     try {
-      return body.join();
+      done.join();
     } catch (CompletionException e) {
       throw e.getCause() instanceof ApiException problem
           ? problem

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestPools {
 
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
-  private static final Duration MAX_TRANSFER_WAIT = Duration.ofSeconds(30);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   /** More concurrent requests of one user would only queue for a database connection. */
   private static final int RUNNING_PER_OWNER = 16;
@@ -28,16 +27,12 @@ public final class RequestPools {
   private static final int BYTES_PER_TRANSFER = 256 << 10;
 
   private static final int MAX_TRANSFERS =
-      Math.clamp(HeapShare.TRANSFERS.count(BYTES_PER_TRANSFER), 32, 200);
+      Math.clamp(
+          HeapShare.TRANSFERS.count(BYTES_PER_TRANSFER), 4 * Attachment.MAX_PER_MESSAGE, 200);
 
   /** Applies to uploads, and to downloads from remote storage. */
   static final Limits TRANSFER_LIMITS =
-      new Limits(
-          MAX_TRANSFERS,
-          Math.max(Attachment.MAX_PER_MESSAGE, MAX_TRANSFERS / 12),
-          256,
-          128,
-          MAX_TRANSFER_WAIT);
+      new Limits(MAX_TRANSFERS, MAX_TRANSFERS / 4, 256, 128, MAX_WAIT);
 
   private final FairShare sends;
   private final FairShare reads;
@@ -45,6 +40,8 @@ public final class RequestPools {
   private final FairShare administration;
   private final FairShare anonymous;
   private final FairShare uploads = new FairShare("file uploads", TRANSFER_LIMITS);
+  private final FairShare images =
+      new FairShare("image uploads", new Limits(4, 1, 64, 32, MAX_WAIT));
 
   RequestPools(int maxRequests) {
     int maxReads =
@@ -90,6 +87,9 @@ public final class RequestPools {
     }
     if (endpoint.isStreamed()) {
       return uploads;
+    }
+    if (endpoint.isImageUpload()) {
+      return images;
     }
     if (endpoint.workload() == Workload.Pooled.SENDING) {
       return sends;

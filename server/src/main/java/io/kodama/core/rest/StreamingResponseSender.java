@@ -3,10 +3,11 @@ package io.kodama.core.rest;
 import io.kodama.core.rest.ApiResponse.FileRange;
 import io.kodama.platform.capacity.FairShare;
 import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.db.ReadBudget;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
-import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,12 +20,19 @@ import org.slf4j.LoggerFactory;
 final class StreamingResponseSender {
 
   private static final Logger LOG = LoggerFactory.getLogger(StreamingResponseSender.class);
-  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
-  private final FairShare userArchives = new FairShare("exports", Limits.withoutQueue(8, 2));
+  /** Each response holds one batch of rows while its client reads. */
+  private static final int MAX_LISTS =
+      Math.clamp(HeapShare.LARGE_LISTS.count(ReadBudget.PAGE_BYTES), 24, 128);
+
+  private static final int MAX_EXPORTS =
+      Math.clamp(HeapShare.EXPORTS.count(2L * ReadBudget.PAGE_BYTES), 4, 8);
+
+  private final FairShare userArchives =
+      new FairShare("exports", Limits.withoutQueue(MAX_EXPORTS, 2));
   private final FairShare adminArchives = new FairShare("exports", Limits.withoutQueue(4, 4));
   private final FairShare lists =
-      new FairShare("requests for large lists", new Limits(32, 3, 128, 32, MAX_WAIT));
+      new FairShare("requests for large lists", Limits.withoutQueue(MAX_LISTS, MAX_LISTS * 3 / 4));
   private final FairShare downloads = new FairShare("downloads", RequestPools.TRANSFER_LIMITS);
 
   /** An archive that no user requests is administrative, and has a separate pool. */
@@ -44,8 +52,7 @@ final class StreamingResponseSender {
       ApiResponse response,
       ApiResponse.StreamedJson json,
       Caller caller) {
-    try (RequestScope scope = new RequestScope(exchange, caller)) {
-      scope.enter(lists);
+    try (var _ = lists.tryAcquire(owner(exchange, caller))) {
       write(
           exchange,
           response,

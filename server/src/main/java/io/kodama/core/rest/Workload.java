@@ -11,7 +11,9 @@ public sealed interface Workload {
     /** The pool follows from the endpoint's method and permission. */
     ORDINARY,
     /** Sends a message. */
-    SENDING
+    SENDING,
+    /** Converts an image in the body. */
+    IMAGE_UPLOAD
   }
 
   /**

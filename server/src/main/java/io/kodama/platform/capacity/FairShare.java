@@ -18,11 +18,13 @@ import org.jspecify.annotations.Nullable;
  * turns. If the queue is full, the owner with the most waiters loses its newest one to an owner
  * with fewer. An owner's excess therefore delays others by at most one turn, and never causes their
  * rejection.
+ *
+ * <p>A permit has the weight 1 unless the caller gives another, such as a number of kilobytes.
  */
 public final class FairShare {
 
   /**
-   * @param running the number of permits
+   * @param running the total weight of the permits
    * @param waiting the length of the queue
    * @param maxWait how long a caller stays in the queue
    */
@@ -42,17 +44,19 @@ public final class FairShare {
 
   /** The right to run one piece of work. Closing it again has no effect. */
   public final class Permit implements AutoCloseable {
+    private final int weight;
     private @Nullable Owner owner;
 
-    private Permit(Owner owner) {
+    private Permit(Owner owner, int weight) {
       this.owner = owner;
+      this.weight = weight;
     }
 
     @Override
     public void close() {
       synchronized (FairShare.this) {
         if (owner != null) {
-          release(owner);
+          release(owner, weight);
           owner = null;
         }
       }
@@ -71,12 +75,14 @@ public final class FairShare {
 
   private static final class Waiter {
     final Owner owner;
+    final int weight;
     final CountDownLatch wakeUp = new CountDownLatch(1);
     @Nullable Permit permit;
     boolean isDisplaced;
 
-    Waiter(Owner owner) {
+    Waiter(Owner owner, int weight) {
       this.owner = owner;
+      this.weight = weight;
     }
   }
 
@@ -100,11 +106,15 @@ public final class FairShare {
 
   /** Returns a permit if one is free for the owner, and otherwise null. Never waits. */
   public synchronized @Nullable Permit poll(Object key) {
-    if (running >= limits.running()) {
+    return poll(key, 1);
+  }
+
+  private @Nullable Permit poll(Object key, int weight) {
+    if (running + weight > limits.running()) {
       return null;
     }
     Owner owner = owners.computeIfAbsent(key, Owner::new);
-    return hasAllItsPermits(owner) ? null : grant(owner);
+    return exceedsShare(owner, weight) ? null : grant(owner, weight);
   }
 
   /**
@@ -116,7 +126,7 @@ public final class FairShare {
     Permit permit = poll(key);
     if (permit == null) {
       Owner owner = owners.get(key);
-      throw rejection(owner != null && hasAllItsPermits(owner));
+      throw rejection(owner != null && exceedsShare(owner, 1));
     }
     return permit;
   }
@@ -128,13 +138,20 @@ public final class FairShare {
    *     Cancellation#current current work} is cancelled
    */
   public Permit acquire(Object key) {
+    return acquire(key, 1);
+  }
+
+  /** Like {@link #acquire(Object)}. A weight above an owner's share takes that whole share. */
+  public Permit acquire(Object key, long requestedWeight) {
+    int weight =
+        Math.clamp(requestedWeight, 1, Math.min(limits.running(), limits.runningPerOwner()));
     Waiter waiter;
     synchronized (this) {
-      Permit permit = poll(key);
+      Permit permit = poll(key, weight);
       if (permit != null) {
         return permit;
       }
-      waiter = enqueue(owners.computeIfAbsent(key, Owner::new));
+      waiter = enqueue(owners.computeIfAbsent(key, Owner::new), weight);
     }
     Cancellation cancellation = Cancellation.current();
     boolean isInterrupted = !await(waiter, cancellation);
@@ -146,11 +163,12 @@ public final class FairShare {
         throw rejection(true);
       }
       dequeue(waiter);
+      grantToWaiters(); // lighter ones may fit
       if (isInterrupted) {
         throw Cancellation.cancelledException();
       }
       cancellation.throwIfCancelled();
-      throw rejection(hasAllItsPermits(waiter.owner));
+      throw rejection(exceedsShare(waiter.owner, weight));
     }
   }
 
@@ -180,14 +198,14 @@ public final class FairShare {
     }
   }
 
-  private Waiter enqueue(Owner owner) {
+  private Waiter enqueue(Owner owner, int weight) {
     int own = queueLength(owner);
     boolean isOverShare = own >= limits.waitingPerOwner();
     if (isOverShare || (waiting >= limits.waiting() && !displaceLongerThan(own + 1))) {
       forgetIfUnused(owner);
-      throw rejection(hasAllItsPermits(owner) || (isOverShare && own > 0));
+      throw rejection(exceedsShare(owner, weight) || (isOverShare && own > 0));
     }
-    Waiter waiter = new Waiter(owner);
+    Waiter waiter = new Waiter(owner, weight);
     queues.computeIfAbsent(owner, _ -> new ArrayDeque<>()).add(waiter);
     waiting++;
     return waiter;
@@ -221,36 +239,43 @@ public final class FairShare {
     }
   }
 
-  private Permit grant(Owner owner) {
-    owner.running++;
-    running++;
-    return new Permit(owner);
+  private Permit grant(Owner owner, int weight) {
+    owner.running += weight;
+    running += weight;
+    return new Permit(owner, weight);
   }
 
-  private void release(Owner owner) {
-    owner.running--;
-    running--;
+  private void release(Owner owner, int weight) {
+    owner.running -= weight;
+    running -= weight;
     forgetIfUnused(owner);
-    if (waiting > 0) {
-      grantToNext();
-    }
+    grantToWaiters();
   }
 
-  private void grantToNext() {
-    Owner next = null;
-    for (Owner owner : queues.keySet()) {
-      if (!hasAllItsPermits(owner) && (next == null || owner.running < next.running)) {
-        next = owner;
+  private void grantToWaiters() {
+    while (waiting > 0) {
+      Deque<Waiter> queue = nextQueue();
+      if (queue == null || running + queue.getFirst().weight > limits.running()) {
+        return;
       }
-    }
-    Deque<Waiter> queue = next == null ? null : queues.get(next);
-    if (queue != null) {
       Waiter waiter = queue.getFirst();
-      waiter.permit = grant(waiter.owner);
+      waiter.permit = grant(waiter.owner, waiter.weight);
       queues.putLast(waiter.owner, queue);
       dequeue(waiter);
       waiter.wakeUp.countDown();
     }
+  }
+
+  private @Nullable Deque<Waiter> nextQueue() {
+    Deque<Waiter> next = null;
+    for (Deque<Waiter> queue : queues.values()) {
+      Waiter first = queue.getFirst();
+      if (!exceedsShare(first.owner, first.weight)
+          && (next == null || first.owner.running < next.getFirst().owner.running)) {
+        next = queue;
+      }
+    }
+    return next;
   }
 
   private void forgetIfUnused(Owner owner) {
@@ -264,8 +289,8 @@ public final class FairShare {
     return queue == null ? 0 : queue.size();
   }
 
-  private boolean hasAllItsPermits(Owner owner) {
-    return owner.running >= limits.runningPerOwner();
+  private boolean exceedsShare(Owner owner, int weight) {
+    return owner.running + weight > limits.runningPerOwner();
   }
 
   private OverloadException rejection(boolean isOverShare) {

@@ -23,35 +23,42 @@ public enum HeapShare {
 
   SEARCH_INDEXING(50),
   SEARCH_QUERIES(20),
-  /** Text that is being extracted from files. */
-  FILE_TEXT(20),
 
-  /** HTTP connections that wait for a request, and their incomplete headers. */
-  IDLE_CONNECTIONS(30),
-  /** Request bodies that are still arriving. */
-  ARRIVING_BODIES(20),
-  /** Complete request bodies that wait or are being parsed. */
-  REQUEST_BODIES(60),
+  /** Idle HTTP connections, incomplete headers, and responses that clients have not read. */
+  HTTP_CONNECTIONS(50),
+  /** Request bodies that are still arriving, or wait for their handler. */
+  PENDING_BODIES(25),
+  /** Request bodies above the default size limit, such as avatars. */
+  LARGE_BODIES(35),
+  BODY_PARSING(60),
   /** Rows that reading requests hold while they build a response. */
   READS(40),
+  LARGE_LISTS(20),
+  EXPORTS(25),
   /** The buffers of uploads and downloads. */
-  TRANSFERS(40),
+  TRANSFERS(30),
   PASSWORD_HASHING(40),
+  /** Pages that are being downloaded for link previews. */
+  LINK_PREVIEWS(20),
 
   HISTORY_PAGE_CACHE(20),
   RECENT_MESSAGE_CACHE(20),
-  RECENT_CHANGE_CACHE(4),
+  RECENT_CHANGE_CACHE(2),
   LAST_MESSAGE_CACHE(4),
   UNREAD_COUNT_CACHE(4),
-  MEMBER_CACHE(4),
-  PIN_CACHE(2),
-  ROOM_EVENT_CACHE(2),
+  MEMBER_CACHE(2),
+  PIN_CACHE(1),
+  ROOM_EVENT_CACHE(1),
   IMAGE_CACHE(15),
-  TOKEN_CACHE(10),
+  TOKEN_CACHE(8),
   SCAN_RESULT_CACHE(2),
-  OAUTH_CLIENT_CACHE(3),
-  RATE_LIMIT_KEYS(20),
+  OAUTH_CLIENT_CACHE(2),
+  RATE_LIMIT_KEYS(15),
   DELIVERY_RECEIPTS(10),
+  /** Delivery hints that wait for Redis. */
+  HINT_QUEUE(15),
+  /** Call signals that wait for Redis. */
+  CALL_SIGNALS(4),
 
   /** Imports and large administrative requests, which no member can start. */
   BULK_WORK(250);

@@ -1,5 +1,7 @@
 package io.kodama.platform.http;
 
+import io.kodama.platform.capacity.EvictingBudget;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.HttpConfig;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.runtime.StartupException;
@@ -39,7 +41,7 @@ public final class HttpFrontend {
    * Maximum size of the request line and of the header block. An access token is under a kilobyte;
    * a search query of 1,000 characters takes up to 12,000 bytes when percent-encoded.
    */
-  private static final int MAX_HEADER_BYTES = 16 * 1024;
+  static final int MAX_HEADER_BYTES = 16 * 1024;
 
   /**
    * How long the API keeps serving before the port closes. During this time, each response closes
@@ -53,6 +55,10 @@ public final class HttpFrontend {
 
   /** How often to check for connections that have not sent a request, or are no longer allowed. */
   private static final long TIMEOUT_CHECK_INTERVAL_MILLIS = 1_000;
+
+  /** Even a small server must hold the web app for several slow clients, outside the heap. */
+  private static final long CONNECTION_BYTES =
+      Math.max(16 << 20, HeapShare.HTTP_CONNECTIONS.bytes());
 
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
 
@@ -82,6 +88,7 @@ public final class HttpFrontend {
   private final MetricsAccess metricsAccess;
   private final ProxyWarnings proxyWarnings;
   private final BasePath base;
+  private final EvictingBudget connectionMemory = new EvictingBudget(CONNECTION_BYTES);
   private final AtomicInteger port = new AtomicInteger();
   private volatile boolean stopping;
   private volatile Duration gracePeriod = SHUTDOWN_GRACE_PERIOD;
@@ -230,8 +237,10 @@ public final class HttpFrontend {
         .setCompressionSupported(false);
   }
 
-  private void handle(
-      HttpServerRequest original, RequestHeaderTimeout headerTimeout, NetworkGate gate) {
+  private void handle(HttpServerRequest original, HttpConnections connections, NetworkGate gate) {
+    if (!connections.admit(original)) {
+      return;
+    }
     if (base.isBare(original)) {
       original.response().setStatusCode(308).putHeader("Location", base.text() + "/").end();
       return;
@@ -239,9 +248,7 @@ public final class HttpFrontend {
     HttpServerRequest request = base.strip(original);
     if ("/ws".equals(request.path())
         && GatewayRequestType.of(request) == GatewayRequestType.WEBSOCKET) {
-      headerTimeout.onUpgradeRequest(request);
-    } else {
-      headerTimeout.onRequest(request);
+      request.response().putHeader("Connection", "close"); // unless the upgrade succeeds
     }
     request.response().putHeader("X-Content-Type-Options", "nosniff");
     if (stopping) {
@@ -331,17 +338,17 @@ public final class HttpFrontend {
     public Future<?> start() {
       HttpServer created = vertx.createHttpServer(options());
       server = created;
-      RequestHeaderTimeout headerTimeout = new RequestHeaderTimeout(config.idleTimeout());
+      HttpConnections connections = new HttpConnections(config.idleTimeout(), connectionMemory);
       NetworkGate gate = new NetworkGate(handlers.networks(), ClientAddress.from(config));
       vertx.setPeriodic(
           TIMEOUT_CHECK_INTERVAL_MILLIS,
           _ -> {
-            headerTimeout.closeExpired();
+            connections.closeExpired();
             gate.refresh();
           });
       return created
-          .connectionHandler(headerTimeout::onConnect)
-          .requestHandler(request -> handle(request, headerTimeout, gate))
+          .connectionHandler(connections::onConnect)
+          .requestHandler(request -> handle(request, connections, gate))
           .listen()
           .onSuccess(listening -> port.set(listening.actualPort()));
     }

@@ -49,6 +49,14 @@ public final class RawRequest implements AutoCloseable {
     readAll();
   }
 
+  public void skip(int bytes) {
+    try {
+      socket.getInputStream().skipNBytes(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Reads until the server closes the connection. */
   public String readAll() {
     ByteArrayOutputStream received = new ByteArrayOutputStream();

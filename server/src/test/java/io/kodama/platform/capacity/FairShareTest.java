@@ -8,6 +8,7 @@ import io.kodama.platform.capacity.FairShare.Limits;
 import io.kodama.platform.capacity.FairShare.Permit;
 import io.kodama.platform.capacity.OverloadException.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +63,19 @@ class FairShareTest {
 
     assertThat(share.running()).isEqualTo(1);
     assertThat(share.poll("ann")).isNotNull();
+  }
+
+  @Test
+  void shouldGrantAllWaitersThatFitIntoAReleasedWeight() {
+    FairShare share = share(4, 3, 10, 10);
+    Permit heavy = share.acquire("ann", 1_000);
+    share.acquire("bob", 1);
+    var waiters = List.of(enqueue(share, "cy"), enqueue(share, "di"));
+
+    heavy.close();
+
+    assertThat(waiters).extracting(CompletableFuture::join).hasSize(2);
+    assertThat(share.running()).isEqualTo(3);
   }
 
   @Test

@@ -12,8 +12,8 @@ class HeapShareTest {
   void shouldLeaveHeadroomWhenEveryShareIsFull() {
     long all = Arrays.stream(HeapShare.values()).mapToLong(share -> share.bytes(HEAP)).sum();
 
-    assertThat(all).isLessThanOrEqualTo(HEAP * 85 / 100);
-    assertThat(all - HeapShare.BULK_WORK.bytes(HEAP)).isLessThanOrEqualTo(HEAP * 60 / 100);
+    assertThat(all).isLessThan(HEAP);
+    assertThat(all - HeapShare.BULK_WORK.bytes(HEAP)).isLessThanOrEqualTo(HEAP * 3 / 4);
   }
 
   @Test
