@@ -1,5 +1,10 @@
 package io.kodama.core.uploads;
 
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.capacity.Requester;
 import io.kodama.platform.runtime.RemoteText;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -17,7 +22,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -41,8 +45,9 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
   /** Deeper than the MaxRecursion that clamd is usually given. */
   private static final int PROBE_DEPTH = 101;
 
-  /** Below clamd's default of 10 threads. Further scans wait until their timeout. */
-  private static final Semaphore CONNECTIONS = new Semaphore(8, true);
+  /** Below clamd's default of 10 threads. Users take turns, until their scan's timeout. */
+  private static final FairShare CONNECTIONS =
+      new FairShare("virus scans", new Limits(8, 6, 1_024, 256, Duration.ofDays(1)));
 
   /**
    * Scans the content, which the caller closes.
@@ -53,11 +58,17 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
     if (size > maxBytes) {
       return new ScanResult.OverLimit();
     }
-    FutureTask<ScanResult> scan = new FutureTask<>(() -> exchange(content, size));
+    Object owner = Requester.current().owner();
+    Cancellation cancellation = Cancellation.current();
+    FutureTask<ScanResult> scan =
+        new FutureTask<>(() -> cancellation.call(() -> exchange(content, size, owner)));
     Thread.ofVirtual().name("virus-scan").start(scan);
     try {
       return scan.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof OverloadException overload) {
+        throw overload;
+      }
       throw new IOException("cannot read the file to scan", e);
     } catch (TimeoutException e) {
       return unavailable(
@@ -110,9 +121,8 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
         instanceof ScanResult.OverLimit;
   }
 
-  private ScanResult exchange(InputStream content, long size) throws InterruptedException {
-    CONNECTIONS.acquire();
-    try {
+  private ScanResult exchange(InputStream content, long size, Object owner) {
+    try (var _ = CONNECTIONS.acquire(owner)) {
       // The address can be set in the browser, so no other service may receive a file or be quoted.
       if (!ping()) {
         return unavailable(
@@ -130,8 +140,6 @@ public record ClamdClient(ClamdAddress address, long maxBytes, Duration timeout)
           "is not reachable ("
               + e.getMessage()
               + "). Check that it is running and that the server may connect to it.");
-    } finally {
-      CONNECTIONS.release();
     }
   }
 

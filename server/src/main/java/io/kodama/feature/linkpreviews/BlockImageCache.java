@@ -4,6 +4,10 @@ import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.RequestScope;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.outbound.FairShareLimiter;
 import java.net.URI;
 import java.time.Duration;
@@ -14,8 +18,9 @@ import java.util.Optional;
  * Thread-safe; blocks.
  */
 final class BlockImageCache {
-  private static final long MAX_BYTES = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 20);
+  private static final long MAX_BYTES = Math.min(64 << 20, HeapShare.IMAGE_CACHE.bytes());
   private static final Duration IMAGE_LIFETIME = Duration.ofHours(1);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
   private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(30);
 
   /** Covers the longest URL, and limits the number of failures. */
@@ -23,6 +28,7 @@ final class BlockImageCache {
 
   private final PreviewLoader loader;
   private final FairShareLimiter<String> waitingByHost;
+  private final FairShare waitingByReader;
   private final AsyncCache<URI, Optional<byte[]>> images =
       Caffeine.newBuilder()
           .maximumWeight(MAX_BYTES)
@@ -37,19 +43,33 @@ final class BlockImageCache {
           .buildAsync();
 
   /**
-   * @param maxWaiting the number of callers that can wait for downloads; others get 503
+   * @param maxWaiting the number of callers that can wait for running downloads
    */
   BlockImageCache(PreviewLoader loader, int maxWaiting) {
     this.loader = loader;
     this.waitingByHost = new FairShareLimiter<>(maxWaiting, maxWaiting);
+    this.waitingByReader =
+        new FairShare(
+            "image downloads",
+            new Limits(maxWaiting, Math.ceilDiv(maxWaiting, 4), 256, 128, MAX_WAIT));
   }
 
-  /** Returns the re-encoded image, or empty if it cannot be loaded. */
-  Optional<byte[]> get(URI url) {
+  /**
+   * Returns the re-encoded image, or empty if it cannot be loaded.
+   *
+   * @param reader the user or network whose share a download uses
+   */
+  Optional<byte[]> get(URI url, Object reader) {
     var cached = images.getIfPresent(url);
     if (cached != null && cached.isDone()) {
       return cached.join();
     }
+    try (var _ = RequestScope.moveTo(waitingByReader, reader)) {
+      return download(url);
+    }
+  }
+
+  private Optional<byte[]> download(URI url) {
     if (!waitingByHost.tryAcquire(url.getHost())) {
       throw ApiException.busy(
           "The server is downloading too many images. Try again later.", Duration.ofSeconds(3));

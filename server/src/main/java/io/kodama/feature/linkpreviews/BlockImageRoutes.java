@@ -50,7 +50,8 @@ record BlockImageRoutes(
     }
     ImageSource.BotFile file = source.file().orElse(null);
     if (file == null) {
-      return serveExternal(URI.create(source.target()));
+      return serveExternal(
+          URI.create(source.target()), reader == null ? request.owner() : reader.user());
     }
     // The bot may have left the room.
     return reader != null && files.store().find(file.id(), reader.user()).isPresent()
@@ -79,11 +80,11 @@ record BlockImageRoutes(
     return new FileDownloads(files).serve(request, file, reader);
   }
 
-  private ApiResponse serveExternal(URI url) {
+  private ApiResponse serveExternal(URI url, Object reader) {
     if (!mayDownload) {
       throw notFound();
     }
-    byte[] image = cache.get(url).orElseThrow(BlockImageRoutes::notFound);
+    byte[] image = cache.get(url, reader).orElseThrow(BlockImageRoutes::notFound);
     String type = "image/" + ImageFormat.detect(image).orElseThrow().formatName();
     var body = new ApiResponse.FileRange(new CachedImage(image), 0, image.length, type, null);
     return new ApiResponse(200, body, LinkPreviewRoutes.IMAGE_HEADERS);

@@ -39,6 +39,7 @@ final class McpLegacyHandler {
     CapturingTransport transport = new CapturingTransport();
     var server =
         McpServer.sync(transport)
+            .immediateExecution(true) // the request thread has the cancellation
             .jsonMapper(json)
             .jsonSchemaValidator(McpEndpoint.NO_VALIDATION)
             .validateToolInputs(false)

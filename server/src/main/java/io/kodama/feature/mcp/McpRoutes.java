@@ -18,12 +18,16 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestAuthenticator;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.RequestScope;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Credential;
 import io.kodama.feature.mcp.McpTokenStore.McpToken;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
 import io.kodama.platform.runtime.Version;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -44,6 +48,8 @@ public final class McpRoutes implements Routes {
   private final TeamPermissions permissions;
   private final PublicUrls links;
   private final List<McpTool> tools;
+  private final FairShare callsPerUser =
+      new FairShare("requests", new Limits(32, 4, 256, 128, Duration.ofSeconds(30)));
 
   /**
    * Each has only the tools of its scope. Created lazily, because most servers have no MCP clients.
@@ -173,6 +179,12 @@ public final class McpRoutes implements Routes {
                   + " Authorization header.");
       return challenge(request, problem, bearer == null ? null : "invalid_token");
     }
+    try (var _ = RequestScope.moveTo(callsPerUser, token.userId())) {
+      return authorize(request, token);
+    }
+  }
+
+  private ApiResponse authorize(ApiRequest request, McpToken token) {
     if (assistants.isSuspended(token)) {
       throw ApiException.notAllowed(TeamPermission.CONNECT_ASSISTANTS.denial());
     }

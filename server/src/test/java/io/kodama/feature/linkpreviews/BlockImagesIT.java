@@ -38,7 +38,7 @@ class BlockImagesIT {
 
   private final ApiFixture api = ApiFixture.shared();
   private final BlockImages images = new BlockImages(api.database);
-  private final BlockImageCache cache = new BlockImageCache(LOADER, 1);
+  private final BlockImageCache cache = new BlockImageCache(LOADER, 2);
   @AutoClose private final TestSite site = new TestSite("127.0.0.1");
 
   private static byte[] png() {
@@ -55,22 +55,23 @@ class BlockImagesIT {
   void shouldReencodeOnceAndKeepTransparency() throws Exception {
     URI url = site.serve("/chart", 200, Map.of(), Arrays.copyOf(png(), 100_000));
 
-    byte[] copy = cache.get(url).orElseThrow();
+    byte[] copy = cache.get(url, "ann").orElseThrow();
 
     assertThat(copy).hasSizeLessThan(10_000);
     assertThat(ImageIO.read(new ByteArrayInputStream(copy)).getRGB(1, 1)).isEqualTo(TRANSLUCENT);
-    assertThat(cache.get(url)).containsSame(copy);
-    assertThat(cache.get(site.page("/svg", "<svg/>"))).isEmpty();
+    assertThat(cache.get(url, "ann")).containsSame(copy);
+    assertThat(cache.get(site.page("/svg", "<svg/>"), "ann")).isEmpty();
   }
 
   @Test
   void shouldLimitTheRequestsThatWaitForDownloads() {
     var responds = new CompletableFuture<Boolean>();
     URI slow = site.handle("/slow", _ -> responds.join());
-    var waiting = CompletableFuture.supplyAsync(() -> cache.get(slow));
+    var waiting = CompletableFuture.supplyAsync(() -> cache.get(slow, "ann"));
     await().until(() -> site.requests.contains("/slow"));
 
-    assertThatThrownBy(() -> cache.get(site.page("/other", ""))).hasMessageContaining("too many");
+    assertThatThrownBy(() -> cache.get(site.page("/other", ""), "bob"))
+        .hasMessageContaining("too many");
 
     responds.complete(true);
     assertThat(waiting.join()).isEmpty();

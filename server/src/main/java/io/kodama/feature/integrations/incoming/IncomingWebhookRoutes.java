@@ -17,6 +17,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.PublicUrls;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rest.RequestScope;
 import io.kodama.core.rest.RequestWarnings;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
@@ -29,11 +30,14 @@ import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.slack.EmojiNames;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -68,6 +72,10 @@ public final class IncomingWebhookRoutes implements Routes {
   private final MessageSubmitter submitter;
   private final PublicUrls links;
   private final Metrics metrics;
+
+  /** A member can create many webhooks, so all of them count as one sender. */
+  private final FairShare postsPerCreator =
+      new FairShare("webhook requests", new Limits(128, 16, 256, 176, Duration.ofSeconds(30)));
 
   public IncomingWebhookRoutes(
       CoreStores stores,
@@ -200,6 +208,12 @@ public final class IncomingWebhookRoutes implements Routes {
         webhooks
             .find(request.path().getOrDefault("secret", ""))
             .orElseThrow(IncomingWebhookRoutes::notFound);
+    try (var _ = RequestScope.moveTo(postsPerCreator, webhook.madeBy())) {
+      return postMessage(webhook, request);
+    }
+  }
+
+  private ApiResponse postMessage(IncomingWebhook webhook, ApiRequest request) {
     byte[] body = request.body().getBytes();
     JsonNode payload = WebhookPayloadParser.parse(body);
     GitHubDelivery delivery = GitHubDelivery.of(request.headers(), payload).orElse(null);

@@ -1,13 +1,17 @@
 package io.kodama.feature.signin.password;
 
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.FairShare.Permit;
+import io.kodama.platform.capacity.HeapShare;
+import io.kodama.platform.capacity.OverloadException;
+import io.kodama.platform.capacity.Requester;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -19,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * lane. Hashes are stored in PHC string format, so that old ones remain verifiable if the
  * parameters are raised.
  *
- * <p>Each running hash uses 19 MiB and a core, so concurrency is limited. A bounded number of
- * callers wait for a bounded time and the rest are rejected as busy, so that requests with a token
- * are not delayed. Thread-safe and blocking; call only on virtual threads.
+ * <p>Each running hash uses 19 MiB and a core, so concurrency is limited. The {@linkplain Requester
+ * requesters} take turns, and only the excess of each is rejected as busy. A request leaves the
+ * queue when its client disconnects. Thread-safe and blocking; call only on virtual threads.
  */
 public final class PasswordHasher {
 
@@ -48,39 +52,40 @@ public final class PasswordHasher {
           "\\$argon2id\\$v=19\\$m=(\\d{1,7}),t=(\\d{1,2}),p=(\\d{1,2})\\$([A-Za-z0-9+/]+)\\$([A-Za-z0-9+/]+)");
 
   private final SecureRandom random = new SecureRandom();
-  private final Semaphore slots;
-  private final Duration maxWait;
+  private final FairShare slots;
   private final int memoryKib;
   private final String dummyHash;
 
   /**
-   * @param maxConcurrent the number of concurrent hashes, each of which uses 19 MiB
+   * @param maxConcurrent the number of concurrent hashes, if the heap is large enough
    * @param maxWait how long a call waits for a slot
    */
   public PasswordHasher(int maxConcurrent, Duration maxWait) {
-    this(maxConcurrent, maxWait, MEMORY_KIB);
+    this(newSlots(maxConcurrent, maxWait), MEMORY_KIB);
   }
 
   /**
    * @param memoryKib the memory cost of new hashes; only tests lower it
    */
-  PasswordHasher(int maxConcurrent, Duration maxWait, int memoryKib) {
+  PasswordHasher(FairShare slots, int memoryKib) {
     this.memoryKib = memoryKib;
-    this.slots = new Semaphore(maxConcurrent, true);
-    this.maxWait = maxWait;
+    this.slots = slots;
     // Verifying costs the same for any salt and hash, so startup does not need to compute one.
     this.dummyHash = format(new byte[SALT_BYTES], new byte[HASH_BYTES]);
   }
 
+  static FairShare newSlots(int maxConcurrent, Duration maxWait) {
+    int count = Math.min(maxConcurrent, HeapShare.PASSWORD_HASHING.count(MEMORY_KIB * 1024L));
+    return new FairShare(
+        "sign-ins", new Limits(count, count, MAX_QUEUE_LENGTH, MAX_QUEUE_LENGTH, maxWait));
+  }
+
   /** Returns the hash to store, or empty if no slot became free in time. */
   public Optional<String> hash(String password) {
-    if (!tryAcquireSlot()) {
-      return Optional.empty();
-    }
-    try {
+    try (var _ = acquireSlot()) {
       return Optional.of(encode(password));
-    } finally {
-      slots.release();
+    } catch (OverloadException _) {
+      return Optional.empty();
     }
   }
 
@@ -89,25 +94,16 @@ public final class PasswordHasher {
    * so that response times do not reveal which usernames exist.
    */
   public Verdict verify(String password, @Nullable String storedHash) {
-    if (!tryAcquireSlot()) {
-      return Verdict.BUSY;
-    }
-    try {
+    try (var _ = acquireSlot()) {
       boolean same = matches(password, storedHash == null ? dummyHash : storedHash);
       return same && storedHash != null ? Verdict.MATCHES : Verdict.DIFFERS;
-    } finally {
-      slots.release();
+    } catch (OverloadException _) {
+      return Verdict.BUSY;
     }
   }
 
-  private boolean tryAcquireSlot() {
-    try {
-      return slots.getQueueLength() < MAX_QUEUE_LENGTH
-          && slots.tryAcquire(maxWait.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+  private Permit acquireSlot() {
+    return slots.acquire(Requester.current().owner());
   }
 
   private String encode(String password) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.feature.signin.password.PasswordHasher.Verdict;
-import java.lang.Thread.State;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Permit;
+import io.kodama.platform.capacity.TestRequester;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.IntStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PasswordHasherTest {
@@ -46,27 +48,32 @@ class PasswordHasherTest {
 
   @Test
   void shouldReturnBusyWhenNoPermitIsAvailable() {
-    PasswordHasher closed = new PasswordHasher(0, Duration.ZERO);
+    FairShare slots = PasswordHasher.newSlots(1, Duration.ZERO);
+    PasswordHasher closed = new PasswordHasher(slots, 64);
+    slots.acquire("other");
 
     assertThat(closed.hash("password")).isEmpty();
     assertThat(closed.verify("password", null)).isEqualTo(Verdict.BUSY);
   }
 
   @Test
-  void shouldRejectImmediatelyWhenQueueIsFull() throws InterruptedException {
-    PasswordHasher closed = new PasswordHasher(0, Duration.ofHours(1));
-    List<Thread> waiting =
-        IntStream.range(0, 64)
-            .mapToObj(i -> Thread.startVirtualThread(() -> closed.hash("password")))
-            .toList();
-    await().until(() -> waiting.stream().allMatch(one -> one.getState() == State.TIMED_WAITING));
+  void shouldRejectOnlyTheRequesterThatFillsTheQueue() {
+    FairShare slots = PasswordHasher.newSlots(1, Duration.ofHours(1));
+    PasswordHasher shared = new PasswordHasher(slots, 64);
+    Permit running = slots.acquire("greedy");
+    TestRequester greedy = new TestRequester("greedy");
+    var queued =
+        Stream.generate(() -> greedy.start(() -> shared.verify("a", null))).limit(64).toList();
+    await().until(() -> slots.waiting() == 64);
+    assertThat(greedy.call(() -> shared.hash("a"))).isEmpty();
 
-    assertThat(closed.hash("password")).isEmpty();
+    var other = new TestRequester("other").start(() -> shared.verify("a", null));
+    await().until(() -> queued.stream().anyMatch(CompletableFuture::isDone));
+    greedy.cancellation().cancel();
+    assertThat(queued).extracting(CompletableFuture::join).containsOnly(Verdict.BUSY);
+    running.close();
 
-    waiting.forEach(Thread::interrupt);
-    for (Thread one : waiting) {
-      one.join();
-    }
+    assertThat(other.join()).isEqualTo(Verdict.DIFFERS);
   }
 
   @Test

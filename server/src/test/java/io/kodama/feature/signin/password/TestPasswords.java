@@ -9,6 +9,6 @@ public final class TestPasswords {
 
   /** Returns a hasher whose hashes use 64 KiB instead of 19 MiB. */
   public static PasswordHasher fastHasher() {
-    return new PasswordHasher(2, Duration.ofSeconds(60), 64);
+    return new PasswordHasher(PasswordHasher.newSlots(2, Duration.ofSeconds(60)), 64);
   }
 }
