@@ -1,6 +1,7 @@
 package io.kodama.feature.linkpreviews;
 
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.Backlog;
@@ -12,6 +13,9 @@ import java.util.UUID;
 
 /** The queue of messages that need previews, and the previews' images. */
 record LinkPreviewStore(Database database) {
+  /** The number of concurrent jobs in a process. Each can hold a page of 1 MiB. */
+  static final int SLOTS = Math.clamp(HeapShare.LINK_PREVIEWS.count(1 << 20), 4, 16);
+
   private static final Sql GET_BACKLOG = Sql.of("get_backlog");
   private static final Sql CLAIM_JOB = Sql.of("claim_job");
   private static final Sql DELETE_JOB = Sql.of("delete_job");
@@ -29,6 +33,7 @@ record LinkPreviewStore(Database database) {
     return database
         .query(CLAIM_JOB)
         .set("seconds", lease.toSeconds())
+        .set("slots", SLOTS)
         .one(
             row ->
                 new Job(

@@ -31,6 +31,8 @@ CREATE TABLE link_preview_jobs (
   seq bigint NOT NULL,
   queued_at timestamptz NOT NULL DEFAULT now(),
   due_at timestamptz NOT NULL DEFAULT now(),
+  -- A short hash of the sender, by which jobs share the download slots. Null if 0.5.0 queued the job.
+  sender_bucket smallint,
   CONSTRAINT link_preview_jobs_pkey PRIMARY KEY (job_id)
 );
 CREATE INDEX link_preview_jobs_by_message ON link_preview_jobs (room_id, seq);

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -295,6 +296,25 @@ class LinkPreviewsIT {
       await().until(() -> links(other, "title").contains("fast"));
       assertThat(read(send(room, "hello")).get("seq").asLong()).isEqualTo(21);
     }
+  }
+
+  @Test
+  void shouldLeaveSlotsToOtherSenders() {
+    String link = page("busy").toString();
+    for (RoomId target : List.of(room, api.createGroup(owner, ann), api.createGroup(owner, ann))) {
+      for (int i = 0; i < LinkPreviewStore.SLOTS / 2; i++) {
+        send(target, link);
+      }
+    }
+    RoomId other = api.createGroup(owner, ann);
+    owner.post("/rooms/" + other + "/messages", ApiFixture.newMessage(page("fast").toString()));
+
+    var claimed =
+        Stream.generate(() -> store.claim(updater.limits().lease()))
+            .limit(LinkPreviewStore.SLOTS)
+            .flatMap(Optional::stream);
+
+    assertThat(claimed).extracting(LinkPreviewStore.Job::room).contains(other);
   }
 
   @Test

@@ -37,6 +37,7 @@ final class LinkPreviewQueue {
           .on(connection)
           .setLongs("room_ids", messages, message -> message.roomId().value())
           .setLongs("seqs", messages, Message::seq)
+          .setLongs("user_ids", messages, message -> message.userId().value())
           .setFlags("have_links", messages, message -> !message.extras().links().isEmpty())
           .update();
     }
