@@ -12,6 +12,7 @@ import io.kodama.core.store.TokenHash;
 import io.kodama.core.user.TokenStore;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,8 +44,9 @@ public final class AccessTokens {
   /** Longer input is rejected without parsing. A valid token has about 300 characters. */
   private static final int MAX_TOKEN_LENGTH = 2048;
 
-  /** An entry takes about 400 bytes. */
-  private static final int MAX_CACHED_TOKENS = 20_000;
+  private static final int BYTES_PER_CACHED_TOKEN = 400;
+  private static final int MAX_CACHED_TOKENS =
+      Math.min(20_000, HeapShare.TOKEN_CACHE.count(BYTES_PER_CACHED_TOKEN));
 
   private static final String DEVICE_CLAIM = "device_id";
   private static final String ADMIN_CLAIM = "admin";

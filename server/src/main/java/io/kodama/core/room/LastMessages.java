@@ -9,6 +9,7 @@ import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -49,7 +50,8 @@ final class LastMessages {
   private record Row(MessagePosition position, @Nullable Message message) {}
 
   private final ReadCache<RoomId, Entry> cache =
-      new ReadCache<>(entry -> OVERHEAD_BYTES + MessageSize.of(entry.message()));
+      new ReadCache<>(
+          HeapShare.LAST_MESSAGE_CACHE, entry -> OVERHEAD_BYTES + MessageSize.of(entry.message()));
   private final ChatDatabase database;
 
   LastMessages(ChatDatabase database) {

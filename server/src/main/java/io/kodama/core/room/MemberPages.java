@@ -6,6 +6,7 @@ import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.PooledQuery;
 import io.kodama.platform.db.ReadCache;
@@ -47,7 +48,7 @@ final class MemberPages {
   private record Row(Member member, boolean hasGuests, boolean usesGroups, Version version) {}
 
   private final ReadCache<Key, List<Row>> cache =
-      new ReadCache<>(rows -> rows.size() * BYTES_PER_MEMBER);
+      new ReadCache<>(HeapShare.MEMBER_CACHE, rows -> rows.size() * BYTES_PER_MEMBER);
   private final Database database;
 
   MemberPages(Database database) {

@@ -4,6 +4,7 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import io.kodama.platform.db.ReadCache.Lookup;
 import java.util.List;
@@ -28,10 +29,13 @@ public final class RoomCache<V> {
    * @param version returns the part of a room's version that changes with the values
    */
   public RoomCache(
-      RoomStore rooms, Function<RoomVersion, Object> version, ToIntFunction<V> sizeBytes) {
+      HeapShare share,
+      RoomStore rooms,
+      Function<RoomVersion, Object> version,
+      ToIntFunction<V> sizeBytes) {
     this.rooms = rooms;
     this.version = version;
-    this.cache = new ReadCache<>(value -> OVERHEAD_BYTES + sizeBytes.applyAsInt(value));
+    this.cache = new ReadCache<>(share, value -> OVERHEAD_BYTES + sizeBytes.applyAsInt(value));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -76,7 +77,9 @@ final class UnreadCounts {
   }
 
   private final ReadCache<RoomId, Tail> cache =
-      new ReadCache<>(tail -> OVERHEAD_BYTES + Long.BYTES * tail.authors().length);
+      new ReadCache<>(
+          HeapShare.UNREAD_COUNT_CACHE,
+          tail -> OVERHEAD_BYTES + Long.BYTES * tail.authors().length);
 
   /** Counts in the rooms of one user. Used by one request. */
   final class Batch {

@@ -12,6 +12,7 @@ import io.kodama.core.settings.RuntimeSettings;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.platform.blob.Blob;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.media.FileName;
 import io.kodama.platform.runtime.Hashes;
@@ -37,9 +38,12 @@ public final class UploadPolicy {
   private final InstantSource clock;
   private final AtomicBoolean isFailing = new AtomicBoolean();
 
-  /** The last verdict for stored avatars and emoji, by SHA-256. At most about 4 MB. */
+  /** The last verdict for stored avatars and emoji, by SHA-256. Each takes about 200 bytes. */
   private final Cache<String, ScanResult> images =
-      Caffeine.newBuilder().maximumSize(20_000).executor(Runnable::run).build();
+      Caffeine.newBuilder()
+          .maximumSize(HeapShare.SCAN_RESULT_CACHE.count(200))
+          .executor(Runnable::run)
+          .build();
 
   public UploadPolicy(
       Supplier<UploadSettings> settings, ChatDatabase database, InstantSource clock) {

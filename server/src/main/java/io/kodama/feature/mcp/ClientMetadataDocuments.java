@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.outbound.BoundedHttpClient;
 import io.kodama.platform.outbound.EgressPolicy;
 import io.kodama.platform.runtime.Json;
@@ -28,7 +29,8 @@ import net.minidev.json.JSONObject;
  */
 final class ClientMetadataDocuments {
 
-  private static final int MAX_CACHED_CHARS = 2 << 20;
+  private static final int MAX_CACHED_CHARS =
+      Math.min(2 << 20, HeapShare.OAUTH_CLIENT_CACHE.count(Character.BYTES));
   private static final long MAX_CACHE_SECONDS = 3_600;
   private static final Pattern MAX_AGE = Pattern.compile("\\bmax-age=(\\d{1,18})");
 

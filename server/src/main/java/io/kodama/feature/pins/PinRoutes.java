@@ -20,6 +20,7 @@ import io.kodama.core.store.MessageFields;
 import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import java.util.List;
 
 /** Pins and unpins messages, and lists the pinned messages of a room. */
@@ -38,7 +39,10 @@ record PinRoutes(
         changes,
         access,
         new RoomCache<>(
-            access.rooms(), RoomVersion::ofChanges, seqs -> seqs.size() * BYTES_PER_PIN));
+            HeapShare.PIN_CACHE,
+            access.rooms(),
+            RoomVersion::ofChanges,
+            seqs -> seqs.size() * BYTES_PER_PIN));
   }
 
   @Override

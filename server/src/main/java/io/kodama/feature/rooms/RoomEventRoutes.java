@@ -15,6 +15,7 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +30,11 @@ record RoomEventRoutes(RoomStore rooms, RoomAccess access, RoomCache<List<RoomEv
     this(
         rooms,
         access,
-        new RoomCache<>(rooms, RoomVersion::stateRev, events -> events.size() * BYTES_PER_EVENT));
+        new RoomCache<>(
+            HeapShare.ROOM_EVENT_CACHE,
+            rooms,
+            RoomVersion::stateRev,
+            events -> events.size() * BYTES_PER_EVENT));
   }
 
   @Override

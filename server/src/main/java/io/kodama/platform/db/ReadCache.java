@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import com.github.benmanes.caffeine.cache.Ticker;
+import io.kodama.platform.capacity.HeapShare;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -25,7 +26,6 @@ public final class ReadCache<K, V> {
   static final Duration IDLE_TIMEOUT = Duration.ofSeconds(25);
 
   private static final long MAX_BYTES = 32L << 20;
-  private static final int HEAP_FRACTION = 16;
 
   /** The result of a lookup. It is a hit unless the caller itself loaded the value. */
   public record Lookup<V>(V value, boolean isHit) {}
@@ -33,11 +33,8 @@ public final class ReadCache<K, V> {
   /** Holds at most one cache, so that all entries expire together when none is requested. */
   private final LoadingCache<ReadCache<K, V>, AsyncCache<K, V>> active;
 
-  public ReadCache(ToIntFunction<V> sizeBytes) {
-    this(
-        sizeBytes,
-        Math.min(MAX_BYTES, Runtime.getRuntime().maxMemory() / HEAP_FRACTION),
-        Ticker.systemTicker());
+  public ReadCache(HeapShare share, ToIntFunction<V> sizeBytes) {
+    this(sizeBytes, Math.min(MAX_BYTES, share.bytes()), Ticker.systemTicker());
   }
 
   ReadCache(ToIntFunction<V> sizeBytes, long maxBytes, Ticker ticker) {

@@ -7,6 +7,7 @@ import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.Message;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import io.kodama.platform.db.ReadCache.Lookup;
 import io.kodama.platform.telemetry.Meter;
@@ -38,7 +39,8 @@ public final class HistoryPages {
   private static final Meter.Gauge SIZE =
       new Meter.Gauge("kodama.history.cache.bytes", "Estimated memory of the cached history pages");
 
-  private final ReadCache<PageKey, EncodedPage> cache = new ReadCache<>(EncodedPage::sizeBytes);
+  private final ReadCache<PageKey, EncodedPage> cache =
+      new ReadCache<>(HeapShare.HISTORY_PAGE_CACHE, EncodedPage::sizeBytes);
   private final PageLoader loader;
   private final PageLoader shadowLoader;
   private final RecentChanges recentChanges;

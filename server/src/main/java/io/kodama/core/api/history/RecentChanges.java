@@ -4,6 +4,7 @@ import io.kodama.core.store.MessageChangeStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,9 @@ final class RecentChanges {
   }
 
   private final ReadCache<RoomId, Log> cache =
-      new ReadCache<>(log -> OVERHEAD_BYTES + CHANGE_BYTES * log.changes().size());
+      new ReadCache<>(
+          HeapShare.RECENT_CHANGE_CACHE,
+          log -> OVERHEAD_BYTES + CHANGE_BYTES * log.changes().size());
   private final MessageChangeStore store;
 
   RecentChanges(MessageChangeStore store) {

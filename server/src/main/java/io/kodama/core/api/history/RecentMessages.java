@@ -10,6 +10,7 @@ import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.RoomStore.RoomVersion;
 import io.kodama.model.Message;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.db.ReadCache;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +56,8 @@ final class RecentMessages implements PageLoader.Reader {
     }
   }
 
-  private final ReadCache<RoomId, Window> cache = new ReadCache<>(Window::sizeBytes);
+  private final ReadCache<RoomId, Window> cache =
+      new ReadCache<>(HeapShare.RECENT_MESSAGE_CACHE, Window::sizeBytes);
   private final PageLoader.Reader store;
   private final RoomStore rooms;
 

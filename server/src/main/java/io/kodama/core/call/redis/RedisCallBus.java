@@ -8,6 +8,7 @@ import io.kodama.core.presence.Presence.Session;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.runtime.RequestTracker;
@@ -42,7 +43,8 @@ public final class RedisCallBus implements CallBus, AutoCloseable {
   private static final String REPLIES = "kodama:calls:re:";
 
   /** Signals fail while this many bytes of them are waiting for Redis. */
-  private static final int MAX_UNCONFIRMED_BYTES = 16 << 20;
+  private static final int MAX_UNCONFIRMED_BYTES =
+      Math.min(16 << 20, HeapShare.CALL_SIGNALS.count(1));
 
   private static final Duration REPAIR_PERIOD = Duration.ofSeconds(1);
   private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofSeconds(30);

@@ -2,6 +2,7 @@ package io.kodama.core.delivery.redis;
 
 import io.kodama.core.delivery.redis.OutgoingHint.Route;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.redis.LuaScript;
 import io.kodama.platform.redis.RedisClients;
 import java.util.ArrayDeque;
@@ -41,7 +42,7 @@ public final class RedisHintPublisher implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RedisHintPublisher.class);
   private static final LuaScript ROUTE_SCRIPT = LuaScript.load("delivery_route");
-  private static final int MAX_QUEUED_BYTES = 32 << 20;
+  private static final long MAX_QUEUED_BYTES = Math.min(32 << 20, HeapShare.HINT_QUEUE.bytes());
 
   /** The limits of one round, unless a single hint exceeds them. */
   private static final int MAX_ROUND_ROOMS = 1_000;

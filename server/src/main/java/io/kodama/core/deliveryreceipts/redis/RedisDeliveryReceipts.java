@@ -4,6 +4,7 @@ import io.kodama.core.deliveryreceipts.DeliveryReceipts;
 import io.kodama.model.DeviceId;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
@@ -48,9 +49,6 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
 
   private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
-  /** The receipts in a push process take at most this fraction of its heap. */
-  private static final int HEAP_DIVISOR = 8;
-
   /** A report waits for a hung gateway for this fraction of the command timeout. */
   private static final int REPORT_TIMEOUT_DIVISOR = 4;
 
@@ -82,7 +80,9 @@ public final class RedisDeliveryReceipts implements DeliveryReceipts, AutoClosea
     publisher = new ReceiptPublisher(redis, feedChannel);
     devices = new DeviceReceiptStore(redis, clock);
     queries = new GatewayQueries(redis, instance);
-    table = new ReceiptTable(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, redis::nanoTime);
+    // Only the API does bulk work, so a process without that role has the memory to spare.
+    long spareBytes = roles.contains(ServerRole.API) ? 0 : HeapShare.BULK_WORK.bytes() / 2;
+    table = new ReceiptTable(HeapShare.DELIVERY_RECEIPTS.bytes() + spareBytes, redis::nanoTime);
     List<String> channels = new ArrayList<>(List.of(queries.replyChannel()));
     if (roles.contains(ServerRole.GATEWAY)) {
       channels.add(queries.requestChannel());

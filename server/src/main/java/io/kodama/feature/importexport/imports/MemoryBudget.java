@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.runtime.ParseCost;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class MemoryBudget {
   /** The copies of a character that exist while a record is parsed and converted, in bytes. */
   private static final int COST_PER_CHARACTER = 12;
 
-  static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 4;
+  static final long MAX_BYTES = HeapShare.BULK_WORK.bytes();
 
   private final String subject;
   private final long limit;

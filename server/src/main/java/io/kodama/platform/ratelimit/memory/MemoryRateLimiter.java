@@ -1,5 +1,6 @@
 package io.kodama.platform.ratelimit.memory;
 
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.ratelimit.RateLimiter;
 import io.kodama.platform.runtime.TokenBucket;
@@ -13,7 +14,11 @@ import java.util.function.LongSupplier;
 /** Token buckets in a bounded map that evicts the least recently used key. Thread-safe. */
 public final class MemoryRateLimiter implements RateLimiter {
 
-  private static final int MAX_KEYS = 100_000;
+  private static final int BYTES_PER_KEY = 160;
+
+  /** A process has two instances: one for connections, and one for all other limits. */
+  private static final int MAX_KEYS =
+      Math.min(100_000, HeapShare.RATE_LIMIT_KEYS.count(2 * BYTES_PER_KEY));
 
   private final LongSupplier nanoTime;
 
