@@ -4,7 +4,7 @@ import io.kodama.feature.emoji.CustomEmojiStore.Emoji;
 import io.kodama.feature.emoji.CustomEmojiStore.Image;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
-import io.kodama.platform.image.EmojiImageProcessor;
+import io.kodama.platform.fileworker.IconConverter;
 import io.kodama.platform.runtime.Hashes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,7 +18,6 @@ public final class CustomEmojiService {
 
   private final CustomEmojiStore store;
   private final InstantSource clock;
-  private final EmojiImageProcessor imageProcessor = new EmojiImageProcessor();
 
   public CustomEmojiService(CustomEmojiStore store, InstantSource clock) {
     this.store = store;
@@ -42,16 +41,18 @@ public final class CustomEmojiService {
 
   /** Adds an emoji or replaces its image. */
   public Outcome put(EmojiName name, byte[] image, UserId creator) {
-    return switch (imageProcessor.process(image)) {
-      case EmojiImageProcessor.Outcome.Processed(ByteBuffer bytes, String type) -> {
+    IconConverter.Result result = IconConverter.EMOJI.convert(image, creator);
+    return switch (result.status()) {
+      case CONVERTED -> {
+        ByteBuffer bytes = result.images().getFirst();
         String imageId = Hashes.contentId(name.text().getBytes(StandardCharsets.UTF_8), bytes);
         Emoji emoji = new Emoji(name, imageId, creator);
-        yield store.put(emoji, new Image(bytes, type), clock.instant())
+        yield store.put(emoji, new Image(bytes, result.contentType()), clock.instant())
             ? new Outcome.Added(emoji)
             : new Outcome.TooMany();
       }
-      case EmojiImageProcessor.Outcome.InvalidImage() -> new Outcome.InvalidImage();
-      case EmojiImageProcessor.Outcome.TooLarge() -> new Outcome.TooLarge();
+      case INVALID -> new Outcome.InvalidImage();
+      case TOO_LARGE -> new Outcome.TooLarge();
     };
   }
 

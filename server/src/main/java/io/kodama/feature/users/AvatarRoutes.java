@@ -16,11 +16,10 @@ import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Avatar;
 import io.kodama.model.UserId;
+import io.kodama.platform.fileworker.IconConverter;
 import io.kodama.platform.image.AvatarProcessor;
-import io.kodama.platform.image.AvatarProcessor.Outcome;
 import io.kodama.platform.runtime.Hashes;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +29,11 @@ public final class AvatarRoutes implements Routes {
   /** Large enough for a phone photo. */
   public static final int MAX_BODY_BYTES = 12 * 1024 * 1024;
 
-  private static final Duration RESIZE_TIMEOUT = Duration.ofSeconds(10);
-
   private final ProfileStore profiles;
   private final OwnProfiles own;
   private final UploadPolicy uploads;
   private final ApiRateLimits limits;
   private final TeamSettingsService teamSettings;
-  private final AvatarProcessor resizer = new AvatarProcessor(RESIZE_TIMEOUT);
 
   public AvatarRoutes(
       CoreStores stores,
@@ -65,31 +61,23 @@ public final class AvatarRoutes implements Routes {
     limits.checkProfileChange(request.userId());
     byte[] image = request.body().getBytes();
     uploads.requireUploadable(image);
-    return switch (resize(image)) {
-      case Outcome.Processed(ByteBuffer small, ByteBuffer large) ->
-          replace(request, new Avatar(avatarId(request.userId(), large), small, large));
-      case Outcome.InvalidImage() ->
+    IconConverter.Result result = IconConverter.AVATAR.convert(image, request.userId());
+    return switch (result.status()) {
+      case CONVERTED -> {
+        ByteBuffer large = result.images().getLast();
+        String id = avatarId(request.userId(), large);
+        yield replace(request, new Avatar(id, result.images().getFirst(), large));
+      }
+      case INVALID ->
           throw ApiException.invalid(
               "The request body must be a valid PNG, JPEG, WebP or GIF image.");
-      case Outcome.TooLarge() ->
+      case TOO_LARGE ->
           throw ApiException.of(
               Code.TOO_LARGE,
               "The image exceeds the maximum of "
                   + AvatarProcessor.MAX_PIXELS / 1_000_000
-                  + " megapixels.");
-      case Outcome.Busy() ->
-          throw ApiException.busy(
-              "The server is processing too many images. Try again later.", Duration.ofSeconds(5));
+                  + " megapixels, or needs too much memory. Use a smaller image.");
     };
-  }
-
-  private Outcome resize(byte[] bytes) {
-    try {
-      return resizer.process(bytes);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new Outcome.Busy();
-    }
   }
 
   private ApiResponse delete(ApiRequest request) {

@@ -5,13 +5,7 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
@@ -22,10 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates avatars: the centre square of a PNG, JPEG, WebP or GIF (its first frame), as a JPEG
- * without metadata. Thread-safe; blocks.
- *
- * <p>Images are processed one at a time to bound memory use, which is about four bytes times {@link
- * #MAX_PIXELS}.
+ * without metadata. Thread-safe. A malicious image can exhaust time and memory, so the server uses
+ * this class only through {@code platform.fileworker.IconConverter}.
  */
 public final class AvatarProcessor {
 
@@ -43,14 +35,13 @@ public final class AvatarProcessor {
   /** The side at which the source is read, so that each pixel of the large avatar averages nine. */
   private static final int DECODE_SIDE = 3 * LARGE_SIDE;
 
-  private final Semaphore permit = new Semaphore(1, true);
-  private final Duration timeout;
+  private final int maxPixels;
 
   /**
-   * @param timeout the timeout for processing an image, and for waiting in the queue
+   * @param maxPixels applies if it is below {@link #MAX_PIXELS}
    */
-  public AvatarProcessor(Duration timeout) {
-    this.timeout = timeout;
+  public AvatarProcessor(int maxPixels) {
+    this.maxPixels = Math.min(maxPixels, MAX_PIXELS);
   }
 
   /** The result of processing an image. */
@@ -61,55 +52,32 @@ public final class AvatarProcessor {
     /** The data is not an image, has an unsupported format, or is corrupt. */
     record InvalidImage() implements Outcome {}
 
-    /** The image has more than {@link #MAX_PIXELS}. */
+    /** The image has too many pixels. */
     record TooLarge() implements Outcome {}
-
-    /** Waiting or processing timed out. */
-    record Busy() implements Outcome {}
   }
 
   /** Never throws because of the content. */
-  public Outcome process(byte[] bytes) throws InterruptedException {
+  public Outcome process(byte[] bytes) {
     Optional<ImageFormat> format = ImageFormat.detect(bytes);
     if (format.isEmpty()) {
       return new Outcome.InvalidImage();
     }
-    if (!permit.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-      return new Outcome.Busy();
-    }
-    // The permit is held until the work ends, even if the caller has timed out.
-    CompletableFuture<Outcome> result = new CompletableFuture<>();
-    Thread.ofPlatform()
-        .name("picture")
-        .daemon()
-        .start(
-            () -> {
-              try {
-                result.complete(createSquares(bytes, format.get()));
-              } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
-                LOG.debug("Failed to read an image: {}", e.toString());
-                result.complete(new Outcome.InvalidImage());
-              } finally {
-                permit.release();
-              }
-            });
     try {
-      return result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
-      return new Outcome.Busy();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("unexpected image processing failure", e);
+      return createSquares(bytes, format.get());
+    } catch (IOException | RuntimeException | StackOverflowError e) {
+      LOG.debug("Failed to read an image: {}", e.toString());
+      return new Outcome.InvalidImage();
     }
   }
 
-  private static Outcome createSquares(byte[] bytes, ImageFormat format) throws IOException {
+  private Outcome createSquares(byte[] bytes, ImageFormat format) throws IOException {
     ImageReader reader = ImageIO.getImageReadersByFormatName(format.formatName()).next();
     BufferedImage center;
     try (ImageInputStream in = stream(bytes)) {
       reader.setInput(in, true, true);
       int width = reader.getWidth(0);
       int height = reader.getHeight(0);
-      if ((long) width * height > MAX_PIXELS) {
+      if ((long) width * height > maxPixels) {
         return new Outcome.TooLarge();
       }
       int side = Math.min(width, height);

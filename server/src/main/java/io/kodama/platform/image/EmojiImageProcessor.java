@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import javax.imageio.ImageIO;
 import javax.imageio.ImageReadParam;
 import javax.imageio.ImageReader;
@@ -18,7 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Converts a PNG, JPEG, WebP or GIF into a custom emoji or another inline image: downscaled, with
  * transparency preserved and metadata removed. An animated image keeps its size and frames.
- * Thread-safe; blocks, and processes one image at a time.
+ * Thread-safe. A malicious image can exhaust time and memory, so the server uses this class only
+ * through {@code platform.fileworker.IconConverter}.
  */
 public final class EmojiImageProcessor {
 
@@ -35,15 +35,23 @@ public final class EmojiImageProcessor {
 
   private static final Logger LOG = LoggerFactory.getLogger(EmojiImageProcessor.class);
 
-  private final Semaphore permit = new Semaphore(1, true);
+  private final int maxPixels;
   private final int maxSide;
   private final int maxAnimatedSide;
 
-  public EmojiImageProcessor() {
-    this(MAX_SIDE, MAX_ANIMATED_SIDE);
+  /**
+   * @param maxPixels applies if it is below 16 million
+   */
+  public EmojiImageProcessor(int maxPixels) {
+    this(maxPixels, MAX_SIDE, MAX_ANIMATED_SIDE);
   }
 
   EmojiImageProcessor(int maxSide, int maxAnimatedSide) {
+    this(MAX_PIXELS, maxSide, maxAnimatedSide);
+  }
+
+  private EmojiImageProcessor(int maxPixels, int maxSide, int maxAnimatedSide) {
+    this.maxPixels = Math.min(maxPixels, MAX_PIXELS);
     this.maxSide = maxSide;
     this.maxAnimatedSide = maxAnimatedSide;
   }
@@ -66,7 +74,6 @@ public final class EmojiImageProcessor {
     if (format.isEmpty()) {
       return new Outcome.InvalidImage();
     }
-    permit.acquireUninterruptibly();
     try {
       Optional<AnimatedImage> animated = AnimatedImage.of(bytes, format.get());
       if (animated.isPresent()) {
@@ -75,11 +82,9 @@ public final class EmojiImageProcessor {
             : new Outcome.Processed(animated.get().bytes(), mediaType(format.get()));
       }
       return processStill(bytes, format.get());
-    } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
+    } catch (IOException | RuntimeException | StackOverflowError e) {
       LOG.debug("Failed to read an image: {}", e.toString());
       return new Outcome.InvalidImage();
-    } finally {
-      permit.release();
     }
   }
 
@@ -95,7 +100,7 @@ public final class EmojiImageProcessor {
       reader.setInput(in, true, true);
       int width = reader.getWidth(0);
       int height = reader.getHeight(0);
-      if ((long) width * height > MAX_PIXELS) {
+      if ((long) width * height > maxPixels) {
         return new Outcome.TooLarge();
       }
       int step = Math.max(1, Math.min(width, height) / (3 * maxSide));

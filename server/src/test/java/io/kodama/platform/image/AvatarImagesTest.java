@@ -2,6 +2,7 @@ package io.kodama.platform.image;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.kodama.InputMutator;
 import io.kodama.platform.image.AvatarProcessor.Outcome;
@@ -10,7 +11,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ class AvatarImagesTest {
   private static final int BLUE = 0x2020C0;
   private static final int GREEN = 0x1F7A4D;
 
-  private final AvatarProcessor squares = new AvatarProcessor(Duration.ofSeconds(60));
+  private final AvatarProcessor squares = new AvatarProcessor(AvatarProcessor.MAX_PIXELS);
 
   private static byte[] encode(String format, int type, int width, int height, IntBinaryOperator c)
       throws IOException {
@@ -45,7 +45,7 @@ class AvatarImagesTest {
     return encode(format, BufferedImage.TYPE_INT_RGB, width, height, c);
   }
 
-  private Outcome.Processed convert(byte[] imageData) throws InterruptedException {
+  private Outcome.Processed convert(byte[] imageData) {
     Outcome outcome = squares.process(imageData);
     assertThat(outcome).isInstanceOf(Outcome.Processed.class);
     return (Outcome.Processed) outcome;
@@ -174,8 +174,8 @@ class AvatarImagesTest {
                 .decode("UklGRigAAABXRUJQVlA4TBwAAAAvF8ADEA8wevMxTfMf8BASEB74v1a3IKL/kbwA"));
     for (byte[] imageData : images) {
       for (int i = 0; i < 100; i++) {
-        assertThat(squares.process(InputMutator.mutateBytes(random, imageData)))
-            .isNotInstanceOf(Outcome.Busy.class);
+        byte[] mutated = InputMutator.mutateBytes(random, imageData);
+        assertThatNoException().isThrownBy(() -> squares.process(mutated));
       }
     }
   }

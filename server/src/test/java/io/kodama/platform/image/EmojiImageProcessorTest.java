@@ -29,7 +29,7 @@ class EmojiImageProcessorTest {
 
   private static final String SECRET = "taken at home";
 
-  private final EmojiImageProcessor converter = new EmojiImageProcessor();
+  private final EmojiImageProcessor converter = new EmojiImageProcessor(Integer.MAX_VALUE);
 
   private static BufferedImage image(int width, int height) {
     BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);

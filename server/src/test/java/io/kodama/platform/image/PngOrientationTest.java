@@ -71,7 +71,7 @@ class PngOrientationTest {
 
   @Test
   void shouldTurnACustomEmoji() throws Exception {
-    var outcome = new EmojiImageProcessor().process(turnedPng(AFTER_HEADER));
+    var outcome = new EmojiImageProcessor(Integer.MAX_VALUE).process(turnedPng(AFTER_HEADER));
 
     assertRedAbove(((EmojiImageProcessor.Outcome.Processed) outcome).bytes());
   }

@@ -7,6 +7,7 @@ import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.model.EmojiName;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.OverloadException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
@@ -78,7 +79,7 @@ final class CustomEmojiImporter {
                     + CustomEmojiStore.MAX_EMOJI
                     + " custom emoji");
       }
-    } catch (IOException e) {
+    } catch (IOException | OverloadException e) {
       report.failed(Kind.EMOJI, label, Objects.requireNonNullElse(e.getMessage(), e.toString()));
     }
   }
