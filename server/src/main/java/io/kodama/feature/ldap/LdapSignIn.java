@@ -10,9 +10,11 @@ import io.kodama.feature.signin.PasswordDirectory;
 import io.kodama.feature.signin.PasswordDirectory.Result;
 import io.kodama.feature.signin.password.PasswordHasher;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.capacity.Requester;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +43,8 @@ final class LdapSignIn implements PasswordDirectory {
   private final PasswordHasher hasher;
   private final LdapConnector connector;
   private final LdapAccountStore accounts;
-  private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
+  private final FairShare connections =
+      new FairShare("sign-ins", Limits.withoutQueue(MAX_CONNECTIONS, MAX_CONNECTIONS * 3 / 4));
 
   LdapSignIn(CoreServices core, LdapConfig config, PasswordHasher hasher) {
     this.core = core;
@@ -98,11 +101,12 @@ final class LdapSignIn implements PasswordDirectory {
     if (password.isEmpty() || password.indexOf(0) >= 0 || password.length() > MAX_PASSWORD_LENGTH) {
       return new Result.Rejected(null);
     }
-    boolean admitted = connections.tryAcquire();
-    if (!admitted && accounts.findFallbackAdmin(name).isEmpty()) {
+    FairShare.Permit permit = connections.poll(Requester.current().owner());
+    if (permit == null && accounts.findFallbackAdmin(name).isEmpty()) {
       return new Result.Unavailable();
     }
-    try (LDAPConnection connection = connector.open()) {
+    try (permit;
+        LDAPConnection connection = connector.open()) {
       DirectoryUser entry =
           lookup
               .find(new DirectoryReader(connection, config, core.clock().instant(), _ -> {}))
@@ -119,10 +123,6 @@ final class LdapSignIn implements PasswordDirectory {
     } catch (DirectoryException e) {
       LOG.warn("Cannot verify a password in the LDAP directory. {}", e.explanation());
       return checkFallback(name, password, rateLimit);
-    } finally {
-      if (admitted) {
-        connections.release();
-      }
     }
   }
 

@@ -14,6 +14,9 @@ import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.feature.slack.socket.SocketStore.TicketOwner;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.FairShare.Limits;
+import io.kodama.platform.http.ClientAddress;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.ServerWebSocket;
@@ -24,7 +27,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /** Issues single-use WebSocket URLs, and accepts their connections on any API node. */
@@ -37,7 +39,7 @@ public final class SocketModeEndpoint implements SlackMethods {
   /** The SDKs reconnect after 30 seconds without a ping. */
   private static final Duration MAX_PING_INTERVAL = Duration.ofSeconds(10);
 
-  /** Further concurrent handshakes get status 503. */
+  /** Further concurrent handshakes get status 503. One network can use half. */
   private static final int MAX_HANDSHAKES = 64;
 
   private final SocketStore store;
@@ -48,7 +50,9 @@ public final class SocketModeEndpoint implements SlackMethods {
   private final BotSockets sockets;
   private final Consumer<UserId> beforeConnect;
   private final Secrets secrets = new Secrets();
-  private final Semaphore handshakes = new Semaphore(MAX_HANDSHAKES);
+  private final ClientAddress addresses;
+  private final FairShare handshakes =
+      new FairShare("handshakes", Limits.withoutQueue(MAX_HANDSHAKES, MAX_HANDSHAKES / 2));
 
   /**
    * @param beforeConnect receives the bot before its socket opens; may block
@@ -64,6 +68,7 @@ public final class SocketModeEndpoint implements SlackMethods {
     this.pingInterval =
         Collections.min(
             List.of(MAX_PING_INTERVAL, core.config().http().idleTimeout().dividedBy(2)));
+    this.addresses = ClientAddress.from(core.config().http());
     this.urls = urls;
     this.bots = bots;
     this.sockets = sockets;
@@ -102,7 +107,8 @@ public final class SocketModeEndpoint implements SlackMethods {
           "This endpoint requires a WebSocket upgrade. Check that the reverse proxy forwards it.");
       return;
     }
-    if (!handshakes.tryAcquire()) {
+    FairShare.Permit permit = handshakes.poll(ClientAddress.network(addresses.of(request)));
+    if (permit == null) {
       reject(request, 503, "Too many handshakes are in progress. Try again later.");
       return;
     }
@@ -110,7 +116,7 @@ public final class SocketModeEndpoint implements SlackMethods {
     routing
         .vertx()
         .executeBlocking(() -> redeem(ticket))
-        .onComplete(_ -> handshakes.release())
+        .onComplete(_ -> permit.close())
         .onFailure(_ -> reject(request, 503, "The database is unavailable. Try again later."))
         .onSuccess(
             found ->
