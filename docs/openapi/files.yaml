@@ -30,7 +30,8 @@ paths:
         Send the raw bytes, or a `multipart/form-data` form with one file part. Then attach the file to a message with `file_ids`. Until
         it is attached, only the uploader can access it. An unattached file is deleted after a day.
 
-        An upload has no overall time limit, but 30 seconds without data returns 408. The `max_file_size` setting limits the file size.
+        An upload has no overall time limit, but 30 seconds without data returns 408. So does a lasting rate below 1 KB per second.
+        The `max_file_size` setting limits the file size.
         `file_quota` and `file_quota_per_person` limit total storage, including uploads in progress. Exceeding any of them returns 413.
 
         The server detects the file type from the content. It removes GPS locations from the Exif and XMP metadata of images (in any XMP

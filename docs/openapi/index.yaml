@@ -169,19 +169,19 @@ info:
     | Resource | Limit |
     |---|---|
     | Request body | 256 KiB, or 16 MiB for `/admin` operations |
-    | JSON in a request body | 256 levels, 262,144 characters per string and 2,500,000 tokens. A server with little memory returns 413 for fewer tokens, and 503 for many large bodies at once. |
+    | JSON in a request body | 256 levels, 262,144 characters per string and 2,500,000 tokens. A server with little memory returns 413 for fewer tokens, and 429 or 503 for many large bodies at once. |
     | Sign-ins and registrations | By default 10 per minute with a burst of 20, per network and per username |
     | Rooms created | 200 per day per user |
     | Messages sent over HTTP | 100 per second per user, with a burst of 500 |
     | Changes to messages and saved messages | 100 per second per user, with a burst of 500 |
-    | Concurrent requests | 256 per server. Further requests return 503. |
+    | Concurrent requests | Separate slots for sending, reading and each kind of expensive work. If all are in use and the queue is full, requests return 503. |
 
     A network is an IPv4 address or the first 64 bits of an IPv6 address. API keys are exempt from per-network limits. To prevent an
     attacker from locking a user out, devices and networks that the user has signed in from have a separate rate limit, and a few
     attempts remain available from anywhere else.
 
-    On each server, one user can have at most 192 requests, 100 file uploads, 4 avatar or emoji uploads, 100 downloads proxied from S3,
-    and 2 exports or archives in progress. Further requests return 429. Administrators' exports have separate capacity.
+    On each server, one user has a share of each kind of slot, such as 2 exports and at least 10 file uploads. Most further requests
+    wait for up to 30 seconds. Beyond that, or beyond 192 requests of one kind, they return 429. `docs/reference/input-limits.md` lists all limits.
 
     ## Consistency
 

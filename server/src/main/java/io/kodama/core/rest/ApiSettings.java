@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * How the API is set up.
  *
- * @param maxRequests most requests being worked on at once; past it, 503
+ * @param maxRequests the size of each of the {@link RequestPools}
  * @param addresses determines the client address of a request
  * @param origins which web pages may call it
  * @param publicUrl where people reach it, without a slash at the end; empty: where a caller does

@@ -48,7 +48,7 @@ public final class RequestPools {
         Math.min(maxRequests, Math.max(MIN_READS, HeapShare.READS.count(BYTES_PER_READ)));
     // A send mostly waits for its commit or for a backend's check, so a user may run more of them.
     int sendsPerUser = Math.max(perUser(maxRequests).runningPerOwner(), maxRequests / 4);
-    this.sends = new FairShare("messages", limits(maxRequests, maxRequests, sendsPerUser));
+    this.sends = new FairShare("send requests", limits(maxRequests, maxRequests, sendsPerUser));
     this.reads =
         new FairShare(
             "requests", limits(maxRequests, maxReads, perUser(maxReads).runningPerOwner()));

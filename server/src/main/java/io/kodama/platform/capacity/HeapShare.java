@@ -25,24 +25,24 @@ public enum HeapShare {
   SEARCH_QUERIES(20),
 
   /** Idle HTTP connections, incomplete headers, and responses that clients have not read. */
-  HTTP_CONNECTIONS(50),
+  HTTP_CONNECTIONS(40),
   /** Request bodies that are still arriving, or wait for their handler. */
   PENDING_BODIES(25),
   /** Request bodies above the default size limit, such as avatars. */
-  LARGE_BODIES(35),
-  BODY_PARSING(60),
+  LARGE_BODIES(30),
+  BODY_PARSING(50),
   /** Rows that reading requests hold while they build a response. */
-  READS(40),
+  READS(35),
   LARGE_LISTS(20),
-  EXPORTS(25),
+  EXPORTS(20),
   /** The buffers of uploads and downloads. */
-  TRANSFERS(30),
+  TRANSFERS(25),
   PASSWORD_HASHING(40),
   /** Pages that are being downloaded for link previews. */
   LINK_PREVIEWS(20),
 
-  HISTORY_PAGE_CACHE(20),
-  RECENT_MESSAGE_CACHE(20),
+  HISTORY_PAGE_CACHE(15),
+  RECENT_MESSAGE_CACHE(15),
   RECENT_CHANGE_CACHE(2),
   LAST_MESSAGE_CACHE(4),
   UNREAD_COUNT_CACHE(4),

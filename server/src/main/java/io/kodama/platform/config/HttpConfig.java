@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param origins the origins that may call the API and open a WebSocket
  * @param publicUrl the public URL, without a trailing slash
  * @param basePath the path of the public URL; empty, or starts with a slash
- * @param maxRequests the maximum number of concurrent API requests; further requests get 503
+ * @param maxRequests the maximum number of concurrent API requests of each kind
  * @param connects the rate limit for new WebSockets per address
  * @param idleTimeout the time after which an idle HTTP connection is closed
  */

@@ -129,8 +129,8 @@ public final class HttpSettings {
           "http.max-requests",
           "256",
           integer(1, 100_000),
-          "Maximum number of concurrent API requests. Above it, the server returns 503 with"
-              + " Retry-After, so that it does not run out of memory or database connections.");
+          "Maximum number of concurrent API requests of each kind, such as sends or reads. As many"
+              + " can wait. One user's excess gets 429, and further requests get 503.");
   static final Setting<Duration> IDLE_TIMEOUT =
       SECTION.add(
           "http.idle-timeout",

@@ -69,7 +69,7 @@ class BodyBudgetTest {
     try (Body first = open(Permission.ADMIN_MANAGE)) {
       first.reserveLarge(ann, 16 * MIB);
       assertOverShare(() -> open(Permission.ADMIN_MANAGE).reserveLarge(ann, MIB));
-      open(Permission.ADMIN_MANAGE).reserveLarge(bob, MIB / 2);
+      open(Permission.ADMIN_MANAGE).reserveLarge(bob, 300_000);
     }
     open(Permission.ADMIN_MANAGE).reserveLarge(ann, 16 * MIB);
   }
