@@ -2706,8 +2706,8 @@ export interface SearchResultPage {
   /** The cursor for the next page. Absent on the last page. */
   readonly nextCursor?: string;
   /**
-   * True while the server is building its search index and results can be incomplete. Otherwise
-   * absent.
+   * True while the search index is being built or lags so that results can be incomplete.
+   * Otherwise absent.
    */
   readonly incomplete?: boolean;
   /**
