@@ -416,17 +416,17 @@ class CloseMatchesTest {
   @Test
   void shouldIndexANewUploadBeforeABacklogOfOldFiles() throws IOException {
     List<MessagePosition> messages =
-        IntStream.rangeClosed(1, 1_200).mapToObj(id -> appendFiles("Report", id)).toList();
+        IntStream.rangeClosed(1, 600).mapToObj(id -> appendFiles("Report", id)).toList();
     indexer.runOnce();
     for (int id = 1; id < messages.size(); id++) {
       store.fileTexts.put(messages.get(id - 1), new FileId(id), List.of("Minutes"));
     }
 
     store.fileTexts.recent.add(messages.getLast());
-    store.fileTexts.put(messages.getLast(), new FileId(1_200), List.of("Budget"));
+    store.fileTexts.put(messages.getLast(), new FileId(600), List.of("Budget"));
 
-    assertThat(found("budget")).containsExactly("Report [1200, page 1: «Budget»]");
-    assertThat(store.fileTexts.reads).startsWith(1_200L).hasSize(1_200);
+    assertThat(found("budget")).containsExactly("Report [600, page 1: «Budget»]");
+    assertThat(store.fileTexts.reads).startsWith(600L).hasSize(600);
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.kodama.model.FoldedText;
 import io.kodama.model.FoldedText.Span;
 import java.util.BitSet;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -22,7 +23,8 @@ public final class JoinedText {
       "[々\\u2E80-\\u2FDF\\u3041-\\u30FA\\u30FC\\u3400-\\u9FFF\\uAC00-\\uD7A3\\uF900-\\uFAFF\\uFF66-\\uFF9D"
           + "\\x{20000}-\\x{3FFFF}]";
 
-  private static final String HYPHEN = "[-‐‑－]";
+  private static final String HYPHENS = "-‐‑－";
+  private static final String HYPHEN = "[" + HYPHENS + "]";
   private static final String LETTER_OR_DIGIT = "[\\p{L}\\p{N}&&[^" + CJK + "]]";
   private static final String IN_WORD = "[" + LETTER_OR_DIGIT + "\\p{M}'’]";
 
@@ -78,6 +80,7 @@ public final class JoinedText {
   private final BitSet dayMarks;
 
   private JoinedText(Builder joined) {
+    joined.copyUpTo(joined.original.length());
     this.text = joined.text.toString();
     this.origins = joined.origins.build().toArray();
     this.replaced = joined.replaced;
@@ -86,30 +89,54 @@ public final class JoinedText {
 
   /** Returns null if the text has nothing to join. */
   static @Nullable JoinedText of(String original) {
-    return join(original, JOINABLE);
+    Matcher match = null;
+    Builder joined = null;
+    for (int at = 0; at < original.length(); at++) {
+      if (!mayStartAt(original, at)) {
+        continue;
+      }
+      match = match == null ? JOINABLE.matcher(original).useTransparentBounds(true) : match;
+      if (match.region(at, original.length()).lookingAt()) {
+        joined = joined == null ? new Builder(original) : joined;
+        joined.join(match, match.start("date") >= 0);
+        at = match.end() - 1;
+      }
+    }
+    return joined == null ? null : new JoinedText(joined);
+  }
+
+  /** Rules out most offsets, because trying the pattern at each would slow down indexing. */
+  private static boolean mayStartAt(String text, int at) {
+    int c = text.codePointAt(at);
+    int next = at + Character.charCount(c);
+    if (next == text.length() || HYPHENS.indexOf(c) >= 0) {
+      return next < text.length() && Character.isWhitespace(text.charAt(next));
+    }
+    if (at > 0 && isAsciiLetterOrDigit(text.charAt(at - 1))) {
+      return false;
+    }
+    char following = text.charAt(next);
+    if (Character.isDigit(c) || following <= ' ' || Character.isSpaceChar(following)) {
+      return true;
+    }
+    while (next < text.length() && isAsciiLetterOrDigit(text.charAt(next))) {
+      next++;
+    }
+    return next < text.length() && HYPHENS.indexOf(text.charAt(next)) >= 0;
+  }
+
+  private static boolean isAsciiLetterOrDigit(char c) {
+    return c < 0x80 && Character.isLetterOrDigit(c);
   }
 
   /** Removes only the line breaks that follow a word's hyphen. Returns null if there are none. */
   static @Nullable JoinedText unwrapped(String original) {
-    return join(original, BREAK_AFTER_HYPHEN);
-  }
-
-  private static @Nullable JoinedText join(String original, Pattern pattern) {
-    Matcher match = pattern.matcher(original);
-    if (!match.find()) {
+    if (original.indexOf('\n') < 0) {
       return null;
     }
     Builder joined = new Builder(original);
-    do {
-      joined.copyUpTo(match.start());
-      joined.joinUpTo(match.end(), isDate(match));
-    } while (match.find());
-    joined.copyUpTo(original.length());
-    return new JoinedText(joined);
-  }
-
-  private static boolean isDate(Matcher match) {
-    return match.namedGroups().containsKey("date") && match.start("date") >= 0;
+    BREAK_AFTER_HYPHEN.matcher(original).results().forEach(match -> joined.join(match, false));
+    return joined.replaced.isEmpty() ? null : new JoinedText(joined);
   }
 
   private static final class Builder {
@@ -133,7 +160,9 @@ public final class JoinedText {
     }
 
     /** Keeps letters and digits. A date keeps only digits, and two for its month and its day. */
-    void joinUpTo(int end, boolean isDate) {
+    void join(MatchResult match, boolean isDate) {
+      copyUpTo(match.start());
+      int end = match.end();
       boolean followsDigit = false;
       while (at < end) {
         int c = original.codePointAt(at);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,14 +54,17 @@ public record Phrase(String text, Mode mode) {
 
     private List<Variant> variants() {
       if (variants == null) {
-        variants =
-            Stream.concat(
-                    Stream.ofNullable(JoinedText.of(original)),
-                    Stream.ofNullable(JoinedText.unwrapped(original)))
-                .map(joined -> new Variant(joined, new SearchableText(joined.text())))
-                .toList();
+        variants = new ArrayList<>();
+        addVariant(variants, JoinedText.of(original));
+        addVariant(variants, JoinedText.unwrapped(original));
       }
       return variants;
+    }
+
+    private static void addVariant(List<Variant> variants, @Nullable JoinedText joined) {
+      if (joined != null) {
+        variants.add(new Variant(joined, new SearchableText(joined.text())));
+      }
     }
 
     private FoldedText literal() {
@@ -131,10 +133,10 @@ public record Phrase(String text, Mode mode) {
 
   private List<Span> findWithOrWithoutSeparators(
       SearchableText target, BiFunction<Phrase, SearchableText, List<Span>> finder) {
-    if (mode == Mode.VERBATIM) {
+    Phrase joined = joined();
+    if (mode == Mode.VERBATIM || (joined == null && target.variants().isEmpty())) {
       return finder.apply(this, target);
     }
-    Phrase joined = joined();
     Set<Span> spans = new LinkedHashSet<>();
     for (Phrase phrase : joined == null ? List.of(this) : List.of(this, joined)) {
       spans.addAll(finder.apply(phrase, target));

@@ -26,6 +26,7 @@ import org.apache.lucene.util.BitSetIterator;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.FixedBitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Runs queries into bit sets of the index's document numbers. Not thread-safe. */
 final class DocSets {
@@ -118,6 +119,13 @@ final class DocSets {
         }
       }
     }
+  }
+
+  /** Returns the occurrences of a token in the files of a segment, or null if it has none. */
+  @Nullable PostingsEnum positionsInFiles(LeafReaderContext leaf, BytesRef token)
+      throws IOException {
+    TermsEnum dictionary = dictionariesOf(MessageDocuments.FILE_TEXT).get(leaf.ord);
+    return dictionary.seekExact(token) ? dictionary.postings(null, PostingsEnum.POSITIONS) : null;
   }
 
   private List<TermsEnum> dictionariesOf(String field) throws IOException {

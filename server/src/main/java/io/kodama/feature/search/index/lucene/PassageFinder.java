@@ -5,6 +5,7 @@ import io.kodama.feature.search.index.QueryTerm.Kind;
 import io.kodama.feature.search.index.lucene.TermMatches.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,11 +13,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.PostingsEnum;
 import org.apache.lucene.index.ReaderUtil;
+import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.Matches;
 import org.apache.lucene.search.MatchesIterator;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.Scorer;
 import org.apache.lucene.search.Weight;
+import org.apache.lucene.util.BytesRef;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the passages of a message's files that match a query best. */
 final class PassageFinder {
@@ -29,7 +38,7 @@ final class PassageFinder {
   private final DocSets docs;
   private final List<TermMatches> terms;
   private final List<TermMatches> notable;
-  private final Map<TermMatches, Weight> weights = new HashMap<>();
+  private final Map<Query, Weight> weights = new HashMap<>();
 
   /**
    * @param notable the terms that decide which passage is best
@@ -47,7 +56,13 @@ final class PassageFinder {
   List<Passage> addMatches(int doc, Evidence evidence) throws IOException {
     List<Set<Passage>> occurrences = new ArrayList<>();
     Map<Passage, Float> scores = new HashMap<>();
-    int[] chunks = docs.fileChunks().textOf(doc);
+    Map<LeafReaderContext, List<Integer>> chunks =
+        Arrays.stream(docs.fileChunks().textOf(doc))
+            .sorted()
+            .boxed()
+            .collect(
+                Collectors.groupingBy(
+                    chunk -> docs.leaves().get(ReaderUtil.subIndex(chunk, docs.leaves()))));
     for (TermMatches term : terms) {
       Tier tier = term.tierOf(doc, Tier::inFiles);
       Set<Passage> passages =
@@ -79,27 +94,57 @@ final class PassageFinder {
     return List.copyOf(found);
   }
 
-  private Set<Passage> passagesOf(TermMatches term, int[] chunks) throws IOException {
-    Weight weight = weights.get(term);
-    if (weight == null) {
-      weight =
-          docs.weightOf(
-              LuceneQueries.union(
-                  term.variants().stream().map(TermVariants.Group::fileQuery).toList()));
-      weights.put(term, weight);
-    }
-    List<LeafReaderContext> leaves = docs.leaves();
+  private Set<Passage> passagesOf(TermMatches term, Map<LeafReaderContext, List<Integer>> chunks)
+      throws IOException {
     Set<Passage> passages = new HashSet<>();
-    for (int doc : chunks) {
+    IntConsumer add = position -> passages.add(FileTokens.passageAt(position));
+    for (var segment : chunks.entrySet()) {
       docs.checkpoint();
-      LeafReaderContext leaf = leaves.get(ReaderUtil.subIndex(doc, leaves));
-      Matches matches = weight.matches(leaf, doc - leaf.docBase);
-      MatchesIterator positions =
-          matches == null ? null : matches.getMatches(MessageDocuments.FILE_TEXT);
-      while (positions != null && positions.next()) {
-        passages.add(FileTokens.passageAt(positions.startPosition()));
+      LeafReaderContext leaf = segment.getKey();
+      int[] inLeaf = segment.getValue().stream().mapToInt(doc -> doc - leaf.docBase).toArray();
+      for (TermVariants.Group group : term.variants()) {
+        for (BytesRef token : group.tokens) {
+          findPositions(docs.positionsInFiles(leaf, token), inLeaf, add);
+        }
+        for (Query query : group.inFiles) {
+          findPositions(query, leaf, inLeaf, add);
+        }
       }
     }
     return passages;
+  }
+
+  private static void findPositions(@Nullable PostingsEnum token, int[] chunks, IntConsumer found)
+      throws IOException {
+    for (int doc : chunks) {
+      if (token != null && advanceTo(token, doc)) {
+        for (int left = token.freq(); left > 0; left--) {
+          found.accept(token.nextPosition());
+        }
+      }
+    }
+  }
+
+  private void findPositions(Query query, LeafReaderContext leaf, int[] chunks, IntConsumer found)
+      throws IOException {
+    Weight weight = weights.get(query);
+    if (weight == null) {
+      weight = docs.weightOf(query);
+      weights.put(query, weight);
+    }
+    Scorer scorer = weight.scorer(leaf);
+    DocIdSetIterator matching = scorer == null ? DocIdSetIterator.empty() : scorer.iterator();
+    for (int doc : chunks) {
+      Matches matches = advanceTo(matching, doc) ? weight.matches(leaf, doc) : null;
+      MatchesIterator positions =
+          matches == null ? null : matches.getMatches(MessageDocuments.FILE_TEXT);
+      while (positions != null && positions.next()) {
+        found.accept(positions.startPosition());
+      }
+    }
+  }
+
+  private static boolean advanceTo(DocIdSetIterator iterator, int doc) throws IOException {
+    return (iterator.docID() < doc ? iterator.advance(doc) : iterator.docID()) == doc;
   }
 }

@@ -24,7 +24,6 @@ import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
-import org.apache.lucene.search.TermInSetQuery;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.util.Bits;
 import org.apache.lucene.util.BytesRef;
@@ -58,9 +57,9 @@ final class TermVariants {
     final Set<String> words = new HashSet<>();
 
     final Set<String> fragments = new HashSet<>();
-    private final Set<BytesRef> tokens = new TreeSet<>();
+    final Set<BytesRef> tokens = new TreeSet<>();
     private final List<Query> inMessages = new ArrayList<>();
-    private final List<Query> inFiles = new ArrayList<>();
+    final List<Query> inFiles = new ArrayList<>();
 
     private void addToken(String token) {
       tokens.add(new BytesRef(token));
@@ -80,12 +79,6 @@ final class TermVariants {
       if (isFile) {
         docs.fileChunks().addMessages(matches);
       }
-    }
-
-    Query fileQuery() {
-      List<Query> any = new ArrayList<>(inFiles);
-      any.add(new TermInSetQuery(MessageDocuments.FILE_TEXT, tokens));
-      return LuceneQueries.union(any);
     }
   }
 
