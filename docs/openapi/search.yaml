@@ -28,7 +28,8 @@ paths:
 
         A word also matches from the start of a part of an identifier: `2.14` finds `v2.14.1`, and `Pointer` finds
         `NullPointerException`. A word of four or more Latin letters also matches inside a compound word. Umlauts can be spelled out,
-        and the Arabic article is optional.
+        and the Arabic article is optional. Numbers, dates and codes match with or without their separators, and a run of spaced
+        characters or a word that is wrapped at a hyphen also matches as one word.
 
         A message also matches if it contains the query exactly as typed, starting at the beginning of a word: `tar -xzf seeds.tgz`
         finds that command. Filters before and after such text still apply. `sort=best` returns these messages first.
@@ -40,9 +41,13 @@ paths:
 
         With `close=true`, the response also has `close_matches`. They cover word forms, typos, spelling variants, questions in which
         only some words match, and words that are spread over a thread's first message and a reply. They also cover the first 262,144
-        characters of PDF, Office Open XML, OpenDocument, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
+        characters of PDF, Office, RTF, OpenDocument, email, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
 
-        A message is searchable within two seconds of being acknowledged. Deleted messages are never returned.
+        A message is searchable within two seconds of being acknowledged, unless the response has `incomplete: true`. Deleted messages
+        are never returned.
+
+        On each server, a user can run 2 searches at a time, and 16 more can wait for up to 5 seconds. Further ones return 429. A search
+        returns 503 after 10 seconds, and ends when its client disconnects.
       parameters:
         - {name: q, in: query, required: true, description: "The search query, at most 1,000 Unicode code points. Every word and filter applies.", schema: {type: string, maxLength: 1000}}
         - {name: sort, in: query, schema: {type: string, enum: [newest, best], default: newest}}
@@ -90,7 +95,7 @@ components:
           maxItems: 200
           items: {$ref: "#/components/schemas/FoundMessage"}
         next_cursor: {type: string, description: The cursor for the next page. Absent on the last page.}
-        incomplete: {type: boolean, description: True while the server is building its search index and results can be incomplete. Otherwise absent.}
+        incomplete: {type: boolean, description: True while the search index is being built or lags so that results can be incomplete. Otherwise absent.}
         close_matches:
           description: |
             Only with `close=true`. Messages that match the query approximately or by the text of a file, best first whatever `sort` is.

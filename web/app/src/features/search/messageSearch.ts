@@ -11,7 +11,7 @@ export interface SearchState extends SearchView {
   /** The first messages of the threads of the results. */
   readonly threads: readonly SearchResult[];
   readonly cursor: string | undefined;
-  /** The server is still building its index, so messages may be missing. */
+  /** The server's index is not up to date, so messages may be missing. */
   readonly incomplete?: boolean | undefined;
   readonly searching: boolean;
   readonly failure: unknown;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A page of search results across rooms.
  *
  * @param nextCursor null on the last page
- * @param incomplete whether the server is still building its search index, so that messages may be
+ * @param incomplete whether the server's search index is not up to date, so that messages may be
  *     missing
  */
 public record FoundPage(List<FoundPost> messages, @Nullable String nextCursor, boolean incomplete) {

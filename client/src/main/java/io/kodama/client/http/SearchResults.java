@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     first; empty after the first page
  * @param threads the first messages of the threads of the returned replies
  * @param nextCursor null on the last page
- * @param incomplete whether the server is still building its search index, so that messages may be
+ * @param incomplete whether the server's search index is not up to date, so that messages may be
  *     missing
  */
 public record SearchResults(

@@ -27,7 +27,7 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
                 + " the words, or a match inside a file, best first. The query supports the filters"
                 + " from:NAME, from:me, in:ROOM, before:2026-12-01, after:DATE, is:pinned, is:saved,"
                 + " is:thread and has:file, \"quotes\" for an exact phrase, and -word to exclude a word."
-                + " If the result has \"incomplete\": true, the search index is still being built"
+                + " If the result has \"incomplete\": true, the search index is not up to date"
                 + " and messages may be missing.",
             schema(
                 Map.of(
