@@ -68,12 +68,12 @@ final class ParserRule {
       return false;
     }
     String member = access.getTargetOwner().getName() + "." + access.getName();
+    // An anonymous class, also one that the compiler generates, counts as its enclosing class.
+    String origin = access.getOriginOwner().getName().replaceAll("\\$\\d+$|.*[.$](?=\\D)", "");
     return RESTRICTIONS.stream()
         .anyMatch(
             restriction ->
                 restriction.members().matcher(member).matches()
-                    && !restriction
-                        .allowedClasses()
-                        .contains(access.getOriginOwner().getSimpleName()));
+                    && !restriction.allowedClasses().contains(origin));
   }
 }
