@@ -1,5 +1,6 @@
 package io.kodama.feature.search;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -23,6 +24,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -228,6 +230,31 @@ class SearchIT {
 
   private static JsonNode closeMatches(ApiUser person, String query) {
     return search(person, query, "&close=true").json().path("close_matches");
+  }
+
+  @Test
+  void shouldFindTheDisplayedWordsOfEachKindOfFile() throws IOException {
+    String email =
+        "From: a@example.com\nContent-Transfer-Encoding: quoted-printable\n\nsand=\nwich";
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    files.put("\"cross-border\"", TestDocuments.pdf("Our cross-\nborder trade"));
+    files.put("請求書", TestDocuments.docx("請　求　書"));
+    files.put("1234567", "{\\rtf1\\pard Total 1,234,567}".getBytes(UTF_8));
+    files.put("\"sandwich\"", email.getBytes(UTF_8));
+    Map<String, String> ids = new LinkedHashMap<>();
+    files.forEach((query, content) -> ids.put(query, attach("file", content)));
+    awaitFound(bob, "has:file", "file", "file", "file", "file");
+    TestFileTexts.extract(api);
+
+    ids.forEach(
+        (query, id) ->
+            await()
+                .until(
+                    () ->
+                        closeMatches(bob, query)
+                            .at("/0/file_matches/0/file_id")
+                            .asText()
+                            .equals(id)));
   }
 
   @Test
