@@ -4071,11 +4071,7 @@ paths:
 
         With `close=true`, the response also has `close_matches`. They cover word forms, typos, spelling variants, questions in which
         only some words match, and words that are spread over a thread's first message and a reply. They also cover the first 262,144
-<<<<<<< Updated upstream
         characters of PDF, Office, RTF, OpenDocument, email, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
-=======
-        characters of PDF, Office, OpenDocument, email, HTML, CSV and text files. Filters, quotes and exclusions stay strict.
->>>>>>> Stashed changes
 
         A message is searchable within two seconds of being acknowledged, unless the response has `incomplete: true`. Deleted messages
         are never returned.
