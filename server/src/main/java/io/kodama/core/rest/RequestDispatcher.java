@@ -14,6 +14,7 @@ import io.kodama.platform.db.UnstorableException;
 import io.kodama.platform.http.ClientAddress;
 import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.http.RequestBodyGate;
+import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.version.UpgradePendingException;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
@@ -47,6 +48,7 @@ final class RequestDispatcher {
   private final Executor executor;
   private final Duration linger;
   private final BooleanSupplier diskFull;
+  private final LogThrottle outageLog = new LogThrottle();
   private final RequestPools pools;
   private final BodyBudget bodyBudget = new BodyBudget();
 
@@ -254,7 +256,9 @@ final class RequestDispatcher {
       case StoreUnavailableException full when full.isDiskFull() || diskFull.getAsBoolean() ->
           ApiException.diskFull(RETRY_AFTER).toResponse();
       case StoreUnavailableException unavailable -> {
-        LOG.atWarn().setCause(unavailable).log("The database is unavailable");
+        if (outageLog.isDue()) {
+          LOG.atWarn().setCause(unavailable).log("The database is unavailable");
+        }
         yield ApiException.busy("The database is unavailable. Try again later.", RETRY_AFTER)
             .toResponse();
       }
