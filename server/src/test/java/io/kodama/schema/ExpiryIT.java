@@ -84,8 +84,7 @@ class ExpiryIT {
     catalog.execute(
         """
         INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, state, body, file_ids)
-        SELECT %s, %s, gen_random_uuid(), now(), 'failed', '{}', '{}' FROM generate_series(1, 500)\
-        """
+        SELECT %s, %s, gen_random_uuid(), now(), 'failed', '{}', '{}' FROM generate_series(1, 500)"""
             .formatted(room, bob.id()));
 
     assertThat(schedule().status()).isEqualTo(422);

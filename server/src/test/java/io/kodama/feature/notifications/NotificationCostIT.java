@@ -43,8 +43,7 @@ class NotificationCostIT {
       INSERT INTO room_members (room_id, user_id, role, joined_at)
       SELECT room_id, generate_series(1, CASE WHEN room_id = 100 THEN :users WHEN room_id < 30 THEN :members ELSE 2 END), 'member', 'epoch'
       FROM rooms;
-      ANALYZE users, push_devices, rooms, room_members, followers\
-      """;
+      ANALYZE users, push_devices, rooms, room_members, followers""";
 
   private static final CountingDatabase DATABASE = new CountingDatabase();
   private static NotifierFixture fixture;

@@ -109,8 +109,7 @@ class StreamsIT {
               EXECUTE format('CREATE TRIGGER probe AFTER INSERT OR UPDATE OR DELETE ON %s FOR EACH ROW EXECUTE FUNCTION probe.record()', t);
               COMMIT;
             END LOOP;
-          END $$\
-          """);
+          END $$""");
       TestStream answer = TestStream.start(bot, room);
       StringBuilder text = new StringBuilder();
       for (int i = 0; i < 2_000; i++) {
@@ -130,8 +129,7 @@ class StreamsIT {
               COMMIT;
             END LOOP;
             DROP SCHEMA probe CASCADE;
-          END $$\
-          """);
+          END $$""");
     }
   }
 

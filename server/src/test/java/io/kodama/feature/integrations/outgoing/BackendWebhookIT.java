@@ -173,6 +173,7 @@ class BackendWebhookIT {
   @Test
   void shouldRetryABatchWhoseRunsKeptCrashing() {
     send(room, "one");
+    watcher.runOnce();
     dispatcher
         .claim(now, now.plusSeconds(1), 1)
         .forEach(
@@ -210,8 +211,7 @@ class BackendWebhookIT {
     execute(
         """
         WITH gone AS (DELETE FROM messages WHERE room_id = %1$s)
-        UPDATE rooms SET expired_seq = 1 WHERE room_id = %1$s\
-        """
+        UPDATE rooms SET expired_seq = 1 WHERE room_id = %1$s"""
             .formatted(room));
 
     now = now.plus(Duration.ofMinutes(1));

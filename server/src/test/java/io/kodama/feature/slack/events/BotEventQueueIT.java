@@ -44,8 +44,7 @@ class BotEventQueueIT {
         FROM bot_subscriptions WHERE subscription_id = NEW.subscription_id;
         RETURN NULL;
       END $$;
-      CREATE TRIGGER trace AFTER INSERT ON bot_events FOR EACH ROW EXECUTE FUNCTION trace()\
-      """;
+      CREATE TRIGGER trace AFTER INSERT ON bot_events FOR EACH ROW EXECUTE FUNCTION trace()""";
 
   /** Turns the triggers on, and discards what the server writes itself. */
   private static final String ACT_AS_PREVIOUS_RELEASE =
@@ -57,8 +56,7 @@ class BotEventQueueIT {
       CREATE TRIGGER discard BEFORE INSERT OR DELETE ON bot_subscriptions
         FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard();
       CREATE TRIGGER discard BEFORE DELETE ON agent_threads
-        FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard()\
-      """;
+        FOR EACH ROW WHEN (pg_trigger_depth() = 0) EXECUTE FUNCTION discard()""";
 
   private static final List<String> EVENT_TYPES =
       Stream.concat(
@@ -262,8 +260,7 @@ class BotEventQueueIT {
       execute(
           """
           SET LOCAL session_replication_role = replica;
-          UPDATE users SET username = '%1$s', username_key = '%1$s' WHERE user_id IN (SELECT user_id FROM webhook_writers)\
-          """
+          UPDATE users SET username = '%1$s', username_key = '%1$s' WHERE user_id IN (SELECT user_id FROM webhook_writers)"""
               .formatted(api.newUsername()));
       ok(admin.delete(withRoom ? room : room + "/webhooks/" + webhook.text("webhook_id")));
     }
