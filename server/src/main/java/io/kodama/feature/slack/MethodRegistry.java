@@ -11,6 +11,7 @@ import io.kodama.feature.slack.api.SlackMethods;
 import io.kodama.feature.slack.api.SlackRequest;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.db.UnknownCursorException;
+import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.util.List;
@@ -40,6 +41,7 @@ final class MethodRegistry {
   private final Map<String, SlackMethod> handlers;
   private final UnsupportedMethodStore unsupported;
   private final Metrics metrics;
+  private final LogThrottle outageLog = new LogThrottle();
 
   MethodRegistry(List<SlackMethods> methods, UnsupportedMethodStore unsupported, Metrics metrics) {
     this.handlers =
@@ -74,7 +76,9 @@ final class MethodRegistry {
     } catch (UnknownCursorException e) {
       throw new SlackException("invalid_cursor");
     } catch (StoreUnavailableException e) {
-      LOG.atWarn().addKeyValue("method", method).setCause(e).log("The database is unavailable");
+      if (outageLog.isDue()) {
+        LOG.atWarn().addKeyValue("method", method).setCause(e).log("The database is unavailable");
+      }
       throw SlackException.of(
           Code.BUSY, "The database is unavailable. The call may or may not have taken effect.");
     } finally {
