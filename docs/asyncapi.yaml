@@ -218,7 +218,7 @@ info:
     To remove a retained value, publish `null`. A room retains at most 1,000 names or 256 KiB. Beyond that, the oldest value is evicted.
 
     A slow client receives only the latest retained values. When 256 KiB of other events are queued, the oldest are dropped, and the
-    next event reports their number in `missed`. Events never cause a connection to close and never displace a message.
+    next event reports their number in `missed`. Queued events are dropped before a connection is closed, and never displace a message.
 
     An `error` in reply to `watch` or `event` identifies the room and, for an event, its `name`. If one room in a `watch` list is
     rejected, the other rooms are still watched.
@@ -266,6 +266,9 @@ info:
     earlier. After twice the interval without a frame, the server closes the connection with code 4408. Any frame, including a pong,
     resets the timer. If your platform does not expose WebSocket pings, send a `ping` frame and wait for `pong`.
 
+    The server also sends a ping with some `busy` errors. Until the pong with the same payload arrives, or the client repeats the rejected
+    message, it rejects further messages to that room, because they would overtake the retry.
+
     ## Disconnection and close codes
 
     A `reconnect` frame means that the server is shutting down, or is moving connections to a less loaded server. The client should
@@ -273,7 +276,7 @@ info:
     connected one second later is closed with code 1012. Otherwise it stays connected.
 
     If a client reads so slowly that more than 1 MiB is queued for it, it is closed with code 4429. It can fetch the missed messages
-    with `sync`.
+    with `sync`. When the buffers of all connections exceed the server's memory limit, those that hold the most are closed first.
 
     | Code | Meaning | Reconnect? |
     |---|---|---|
@@ -284,7 +287,7 @@ info:
     | 1009 | Frame too large | After fixing the client |
     | 1011 | Internal server error | Yes, with jitter |
     | 1012 | The server is restarting | Yes, with jitter |
-    | 1013 | Too many devices, or the database is unavailable | Yes, with increasing backoff |
+    | 1013 | Too many devices, the server is overloaded, or the database is unavailable | Yes, with increasing backoff |
     | 4401 | Authentication failed, the token expired, or the session was revoked | With a new token |
     | 4408 | Heartbeat timeout | Yes |
     | 4409 | Replaced by a newer connection from the same device | No, except once soon after a `hello` that got no response, which the server may have processed late |

@@ -16,6 +16,9 @@ public final class RetainedValues {
   /** The lifetime of a value that is not tied to a connection. */
   public static final Duration TTL = Duration.ofDays(1);
 
+  /** The approximate memory of a retained value, apart from its data. */
+  public static final int VALUE_OVERHEAD_BYTES = 384;
+
   /** A value and the time at which it was set. */
   public record Retained(LiveEvent event, long sinceNanos) {
     public boolean isExpired(long now) {
@@ -79,6 +82,16 @@ public final class RetainedValues {
   /** Returns the total bytes of event data. */
   public long bytes() {
     return bytes;
+  }
+
+  /** Returns the approximate memory of all values. */
+  public long memoryBytes() {
+    return bytes + (long) values.size() * VALUE_OVERHEAD_BYTES;
+  }
+
+  public void clear() {
+    values.clear();
+    bytes = 0;
   }
 
   /**

@@ -11,13 +11,19 @@ import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ServerFrame;
 import io.kodama.client.raw.RawConnection;
+import io.kodama.core.ingest.Receipt;
+import io.kodama.core.intake.StubIngestLog;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.config.Rate;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,6 +125,88 @@ class GatewayLimitsIT {
       await().ignoreExceptions().until(() -> open.add(fixture.open()));
     } finally {
       open.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
+  void shouldKeepAUserWhileAnonymousClientsFillTheBuffersWithIncompleteFrames() throws IOException {
+    byte[] incomplete = new byte[60_000];
+    System.arraycopy(
+        new byte[] {(byte) 0x81, (byte) 0xFE, (byte) 0xFF, (byte) 0xFF}, 0, incomplete, 0, 4);
+    int count = HeapShare.CONNECTION_BUFFERS.count(incomplete.length) * 3 / 2;
+    List<RawConnection> anonymous = new ArrayList<>();
+    try (GatewayFixture fixture = shared.another(GatewayFixture.withMaxConnections(count + 1));
+        RawConnection user = fixture.connect(fixture.user())) {
+      while (anonymous.size() < count) {
+        anonymous.add(fixture.open());
+        anonymous.getLast().sendBytes(incomplete);
+      }
+      fixture.tick();
+
+      await().until(() -> anonymous.stream().filter(RawConnection::isClosed).count() > count / 4);
+      user.send(new ClientFrame.Ping());
+      user.await(ServerFrame.Pong.class, TIMEOUT);
+    } finally {
+      anonymous.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
+  void shouldLeaveRoomForSingleMessagesWhileBurstsAreUnacknowledged() throws IOException {
+    CompletableFuture<Receipt> receipt = new CompletableFuture<>();
+    AtomicInteger appended = new AtomicInteger();
+    StubIngestLog log =
+        new StubIngestLog(
+            _ -> {
+              appended.incrementAndGet();
+              return receipt;
+            });
+    String content = "x".repeat(32 * 1024 - 1); // counts as 64 KiB
+    int halfBudget = Math.toIntExact(Math.ceilDiv(HeapShare.INGEST_WINDOW.bytes() / 2, 64 * 1024));
+    List<UserId> users = shared.users(Math.ceilDiv(halfBudget, 3) + 1);
+    RoomId room = shared.group(users);
+    List<RawConnection> senders = new ArrayList<>();
+    try (GatewayFixture fixture =
+        shared.another(GatewayFixture.withMaxConnections(users.size()), _ -> log)) {
+      for (int i = 0; i < halfBudget; i++) {
+        if (i % 3 == 0) {
+          senders.add(fixture.connect(users.get(i / 3)));
+        }
+        senders
+            .getLast()
+            .send(
+                new ClientFrame.Send(
+                    UUID.randomUUID().toString(), room.toString(), content, "data"));
+      }
+      await().until(() -> appended.get() == halfBudget);
+      senders.getFirst().send(send(room, "one more"));
+      assertThat(senders.getFirst().await(ServerFrame.Refusal.class, TIMEOUT).code())
+          .isEqualTo(ErrorCode.BUSY);
+
+      senders.add(fixture.connect(users.getLast()));
+      senders.getLast().send(send(room, "a single message"));
+      await().until(() -> appended.get() == halfBudget + 1);
+    } finally {
+      senders.forEach(RawConnection::close);
+    }
+  }
+
+  @Test
+  void shouldLimitTheTokenRenewalsOfOneUser() throws IOException {
+    UserId user = shared.user();
+    try (GatewayFixture fixture = shared.another(GatewayFixture.defaults());
+        RawConnection connection = fixture.connect(user)) {
+      fixture.gatewayRooms.block("listPositions");
+      int before = fixture.gatewayRooms.calls("listPositions");
+      for (int i = 0; i < 30; i++) {
+        connection.send(new ClientFrame.Hello(fixture.token(user), "device-1", true));
+      }
+      assertThat(connection.await(ServerFrame.Refusal.class, TIMEOUT).code())
+          .isEqualTo(ErrorCode.BUSY);
+      assertThat(fixture.gatewayRooms.calls("listPositions")).isLessThanOrEqualTo(before + 2);
+
+      fixture.gatewayRooms.release("listPositions");
+      connection.await(ServerFrame.Welcome.class, TIMEOUT);
     }
   }
 

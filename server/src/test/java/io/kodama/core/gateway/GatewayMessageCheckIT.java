@@ -170,6 +170,41 @@ class GatewayMessageCheckIT {
   }
 
   @Test
+  void shouldStoreABurstInOrderOverLongPolling() throws IOException {
+    holdChecks();
+    List<String> burst = IntStream.range(0, 300).mapToObj(String::valueOf).toList();
+    try (PollingClient client = new PollingClient(FIXTURE, ann)) {
+      for (int from = 0; from < burst.size(); from += 100) {
+        client.send(managed, burst.subList(from, from + 100));
+      }
+      client.send(ordinary, List.of("elsewhere"));
+      client.receive("ack");
+      assertThatAnotherMemberCanSend();
+
+      backend.release();
+      await().until(() -> stored(managed).size() == 301);
+      assertThat(stored(managed).subList(1, 301)).isEqualTo(burst);
+    }
+  }
+
+  @Test
+  void shouldHoldBackAPollingClientUntilItHasConfirmedTheError() {
+    backend.respondWith(PATH, 500);
+    try (PollingClient client = new PollingClient(FIXTURE, ann)) {
+      String before = rejections();
+      client.send(managed, List.of("failed"));
+      await().until(() -> !rejections().equals(before));
+      backend.handle(PATH, call -> respond(call, ALLOW));
+      client.send(managed, List.of("in transit"));
+
+      client.receive("error");
+      client.send(managed, List.of("new"));
+      await().until(() -> stored(managed).contains("new"));
+      assertThat(stored(managed)).containsExactly("new");
+    }
+  }
+
+  @Test
   void shouldRejectTheRestOfABurstThatExceedsTheShareOfItsSender() throws IOException {
     holdChecks();
     int count = HeapShare.PENDING_SENDS.count(8 * 1024) / 4 + 10;

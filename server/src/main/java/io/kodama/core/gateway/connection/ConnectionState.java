@@ -7,6 +7,7 @@ import io.kodama.core.store.Right;
 import io.kodama.core.store.Viewer;
 import io.kodama.model.DeviceId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.Cancellation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,11 @@ sealed interface ConnectionState {
    * The hello is being verified and the user's rooms are being loaded. Room changes, and frames
    * that the client sends before the welcome, are buffered.
    */
-  record Joining(long deadlineNanos, List<Runnable> changes, List<Runnable> earlyFrames)
+  record Joining(
+      long deadlineNanos,
+      List<Runnable> changes,
+      List<Runnable> earlyFrames,
+      Cancellation handshake)
       implements ConnectionState {
 
     /**
@@ -46,7 +51,7 @@ sealed interface ConnectionState {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     Joining(long deadlineNanos) {
-      this(deadlineNanos, new ArrayList<>(2), new ArrayList<>(2));
+      this(deadlineNanos, new ArrayList<>(2), new ArrayList<>(2), new Cancellation());
     }
   }
 

@@ -258,8 +258,9 @@ public final class GatewayConnection extends RoomConnection
     if (features().contains(ProtocolFeature.PROFILES)) {
       profiles = new ProfileSubscription(this, handlers.profiles());
     }
-    state = new Joining(System.nanoTime() + Joining.TIMEOUT.toNanos());
-    handlers.handshake().start(this, hello);
+    Joining joining = new Joining(System.nanoTime() + Joining.TIMEOUT.toNanos());
+    state = joining;
+    handlers.handshake().start(this, hello, joining.handshake());
   }
 
   @Override
@@ -416,7 +417,7 @@ public final class GatewayConnection extends RoomConnection
           close(CloseCode.NOT_AUTHENTICATED);
         }
       }
-      case Joining(long deadline, _, _) -> {
+      case Joining(long deadline, _, _, _) -> {
         if (now - deadline > 0) {
           close(CloseCode.TRY_AGAIN_LATER);
         }
@@ -475,6 +476,7 @@ public final class GatewayConnection extends RoomConnection
       live = null;
     }
     if (previous instanceof Joining joining) {
+      joining.handshake().cancel();
       joining.changes().forEach(Runnable::run); // running them releases their resources
     }
     if (previous instanceof Open(Identity identity)) {

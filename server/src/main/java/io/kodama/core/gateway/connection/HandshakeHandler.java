@@ -4,6 +4,7 @@ import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.AccessTokens.Verified;
 import io.kodama.core.delivery.ConnectionDirective;
 import io.kodama.core.gateway.connection.ConnectionState.Identity;
+import io.kodama.core.gateway.connection.ConnectionState.Joining;
 import io.kodama.core.gateway.ports.GatewayPorts;
 import io.kodama.core.gateway.rooms.RoomFeed;
 import io.kodama.core.gateway.rooms.RoomFeeds;
@@ -21,6 +22,9 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.core.store.RoomStore.RoomPosition;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.Cancellation;
+import io.kodama.platform.capacity.FairShare;
+import io.kodama.platform.capacity.OverloadException;
 import io.kodama.platform.config.GatewayConfig;
 import io.kodama.platform.runtime.RequestBatcher;
 import java.time.Duration;
@@ -34,7 +38,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -75,7 +78,19 @@ public final class HandshakeHandler {
   private final RoomFeeds feeds;
   private final EpochHandler epochs;
   private final Executor virtualThreads;
-  private final Semaphore permits = new Semaphore(MAX_CONCURRENT_HANDSHAKES, true);
+
+  /** The queue is bounded by the connections, each of which leaves it when it closes. */
+  private final FairShare permits =
+      new FairShare(
+          "handshakes",
+          new FairShare.Limits(
+              MAX_CONCURRENT_HANDSHAKES,
+              MAX_CONCURRENT_HANDSHAKES,
+              Integer.MAX_VALUE,
+              Integer.MAX_VALUE,
+              Joining.TIMEOUT));
+
+  private final FairShare renewals;
   private final List<RequestBatcher<UserId, List<RoomPosition>>> positions;
   private final RequestBatcher<UserId, Boolean> guests;
 
@@ -96,6 +111,11 @@ public final class HandshakeHandler {
     this.feeds = feeds;
     this.epochs = epochs;
     this.virtualThreads = virtualThreads;
+    this.renewals =
+        new FairShare(
+            "token renewals",
+            new FairShare.Limits(
+                16, 2, Integer.MAX_VALUE, 16 + config.connectionsPerUser(), Joining.TIMEOUT));
     this.guests =
         new RequestBatcher<>(
             MAX_CONCURRENT_HANDSHAKES,
@@ -111,16 +131,13 @@ public final class HandshakeHandler {
   }
 
   /** Starts the handshake. Call on the event loop. */
-  void start(GatewayConnection connection, ClientFrame.Hello hello) {
+  void start(GatewayConnection connection, ClientFrame.Hello hello, Cancellation onClose) {
     virtualThreads.execute(
         () -> {
-          try {
-            permits.acquire();
-            try {
-              authenticateAndJoin(connection, hello);
-            } finally {
-              permits.release();
-            }
+          try (var _ = onClose.call(() -> permits.acquire(this))) {
+            authenticateAndJoin(connection, hello);
+          } catch (OverloadException e) {
+            close(connection, CloseCode.TRY_AGAIN_LATER);
           } catch (InterruptedException e) {
             close(connection, CloseCode.RESTARTING);
           } catch (RuntimeException e) {
@@ -142,7 +159,7 @@ public final class HandshakeHandler {
               && hello.deviceId().equals(identity.deviceId())) {
             Identity renewed = identity.withToken(valid);
             connection.shard().execute(() -> connection.renew(renewed));
-            resendWelcome(connection, renewed);
+            virtualThreads.execute(() -> resendWelcome(connection, renewed));
           } else {
             close(connection, CloseCode.NOT_AUTHENTICATED);
           }
@@ -209,7 +226,21 @@ public final class HandshakeHandler {
   }
 
   private void resendWelcome(GatewayConnection connection, Identity identity) {
-    List<RoomPosition> found = ports.rooms().listPositions(identity.userId());
+    List<RoomPosition> found;
+    try (var _ = renewals.acquire(identity.userId())) {
+      found = ports.rooms().listPositions(identity.userId());
+    } catch (OverloadException e) {
+      connection
+          .shard()
+          .execute(
+              () ->
+                  connection.sendError(
+                      ErrorCode.BUSY,
+                      "The token was renewed, but too many renewals wait for their welcome.",
+                      ErrorSubject.NONE,
+                      Duration.ofSeconds(1)));
+      return;
+    }
     List<ServerFrames.WelcomeRoom> rooms =
         found.stream()
             .limit(MAX_WELCOME_ROOMS)

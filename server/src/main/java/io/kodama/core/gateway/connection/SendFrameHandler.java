@@ -17,6 +17,8 @@ import io.kodama.core.rules.Rule;
 import io.kodama.model.Draft;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.ByteBudget;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.runtime.DiskSpace;
 import java.time.Duration;
@@ -31,9 +33,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SendFrameHandler {
 
+  private static final SubmissionOutcome OVERLOADED =
+      new SubmissionOutcome.Busy(Duration.ofSeconds(1));
+
   private final Intake intake;
   private final ArchivedRooms archive;
   private final String gatewayId;
+  private final ByteBudget unacknowledged = HeapShare.INGEST_WINDOW.newBudget();
 
   public SendFrameHandler(Intake intake, ArchivedRooms archive, String gatewayId) {
     this.intake = intake;
@@ -90,7 +96,9 @@ public final class SendFrameHandler {
         new ConnectionAuthor(
             connection, identity.userId(), new Draft.Origin(gatewayId, connection.id()), archive);
     CompletableFuture<SubmissionOutcome> outcome =
-        intake.submit(submission, author).toCompletableFuture();
+        hasCapacity(connection)
+            ? intake.submit(submission, author).toCompletableFuture()
+            : CompletableFuture.completedFuture(OVERLOADED);
     if (outcome.isDone()) {
       RoomId room = submission.roomId();
       if (outcome.join().isTemporary()
@@ -103,6 +111,7 @@ public final class SendFrameHandler {
       return;
     }
     int weight = submission.weight();
+    unacknowledged.reserve(weight * 1024L);
     connection.onSubmitted(weight);
     outcome.thenAccept(
         result ->
@@ -110,9 +119,16 @@ public final class SendFrameHandler {
                 .shard()
                 .execute(
                     () -> {
+                      unacknowledged.release(weight * 1024L);
                       respond(connection, send, result);
                       connection.onAcknowledged(weight);
                     }));
+  }
+
+  /** The second half of the budget is for connections that have no other message in progress. */
+  private boolean hasCapacity(GatewayConnection connection) {
+    long limit = unacknowledged.maxBytes() / (connection.hasUnacknowledged() ? 2 : 1);
+    return unacknowledged.usedBytes() < limit;
   }
 
   private void respond(

@@ -6,10 +6,12 @@ import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.store.RoomStore;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.config.Rate;
 import io.kodama.platform.db.StoreUnavailableException;
 import io.kodama.platform.jobs.Job;
 import io.kodama.platform.jobs.JobRunner;
+import io.kodama.platform.outbound.FairShareLimiter;
 import io.kodama.platform.runtime.LogThrottle;
 import io.kodama.platform.runtime.TokenBucket;
 import io.netty.channel.EventLoop;
@@ -35,6 +37,9 @@ public final class LiveEventService {
   public static final Job COUNTS =
       Job.delayed("subscriber-counts", Duration.ofSeconds(5)).formerly("watchers");
 
+  /** The permission checks for {@code watch} frames, each of which holds a virtual thread. */
+  private static final int MAX_WATCH_CHECKS = 20_000;
+
   private final LiveEventBus bus;
   private final LiveConfig limits;
   private final InstantSource clock;
@@ -42,6 +47,7 @@ public final class LiveEventService {
   private final LongConsumer delivered;
   private final LiveRoomRegistry rooms;
   private final LivePermissions permissions;
+  private final FairShareLimiter<UserId> watchChecks;
   private final Map<EventLoop, LiveEventScheduler> loops = new ConcurrentHashMap<>();
   private final Map<RoomId, TokenBucket> rates = new ConcurrentHashMap<>();
   private final LogThrottle failureLog = new LogThrottle();
@@ -63,6 +69,7 @@ public final class LiveEventService {
     this.virtualThreads = virtualThreads;
     this.delivered = delivered;
     this.rooms = new LiveRoomRegistry(bus, limits, clock);
+    this.watchChecks = new FairShareLimiter<>(MAX_WATCH_CHECKS, 4 * limits.rooms());
     this.permissions = new LivePermissions(store);
   }
 
@@ -97,6 +104,10 @@ public final class LiveEventService {
 
   LivePermissions permissions() {
     return permissions;
+  }
+
+  FairShareLimiter<UserId> watchChecks() {
+    return watchChecks;
   }
 
   LiveConfig limits() {

@@ -6,6 +6,7 @@ import io.kodama.core.live.RetainMode;
 import io.kodama.core.live.RetainedValues;
 import io.kodama.core.protocol.LiveEventFrames;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.EvictingBudget;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,8 @@ public final class LiveRoom {
 
   private final RoomId roomId;
   private final RetainedValues retained;
+  private final EvictingBudget budget;
+  private volatile Memory memory;
   private final List<LiveInbox> inboxes = new ArrayList<>(2);
   private final Supplier<LiveFanout> fanoutFactory;
 
@@ -34,17 +37,57 @@ public final class LiveRoom {
   /** Whether the bus has delivered the room's initial state. */
   private boolean initialized;
 
+  private boolean isClosed;
   private int remoteSubscribers;
   private volatile int localSubscribers;
 
   /** The subscriber count that all subscribers last received, or {@link #MIXED_COUNTS}. */
   private int sentCount;
 
-  LiveRoom(RoomId roomId, LiveConfig limits) {
+  LiveRoom(RoomId roomId, LiveConfig limits, EvictingBudget budget) {
+    this.budget = budget;
+    this.memory = new Memory();
     this.roomId = roomId;
     this.retained = new RetainedValues(limits.keptNames(), limits.keptBytes());
     this.fanoutFactory =
         () -> new LiveFanout(this, limits.copies().permits(), limits.waitingBytes());
+  }
+
+  /** After an eviction, new subscribers receive only the values that were set since. */
+  private final class Memory extends EvictingBudget.Holder {
+    Memory() {
+      super(budget);
+    }
+
+    @Override
+    protected Object owner() {
+      return roomId;
+    }
+
+    @Override
+    protected void evict() {
+      synchronized (LiveRoom.this) {
+        retained.clear();
+        if (!isClosed) {
+          memory = new Memory();
+        }
+      }
+    }
+  }
+
+  /** Counts the retained values. Call without any room's lock, because it may evict other rooms. */
+  void updateMemory() {
+    long bytes;
+    synchronized (this) {
+      bytes = retained.memoryBytes();
+    }
+    memory.hold(bytes);
+  }
+
+  /** Leaves the budget. */
+  synchronized void close() {
+    isClosed = true;
+    memory.close();
   }
 
   void retain() {

@@ -3,7 +3,10 @@ package io.kodama.core.gateway.live;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.RetainMode;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.EvictingBudget;
+import io.kodama.platform.capacity.HeapShare;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +25,8 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
   private final LiveConfig limits;
   private final InstantSource clock;
   private final Map<RoomId, LiveRoom> rooms = new ConcurrentHashMap<>();
+
+  private final EvictingBudget values = new EvictingBudget(HeapShare.LIVE_VALUES.bytes());
 
   /** Serializes bus subscription updates so that the last one reflects the current state. */
   private final ReentrantLock busLock = new ReentrantLock();
@@ -44,7 +49,7 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
         rooms.compute(
             roomId,
             (id, known) -> {
-              LiveRoom one = known == null ? new LiveRoom(id, limits) : known;
+              LiveRoom one = known == null ? new LiveRoom(id, limits, values) : known;
               one.retain();
               return one;
             });
@@ -59,7 +64,9 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
   void unsubscribe(RoomId roomId, LiveSubscription subscription, LiveEventScheduler loop) {
     subscription.room().unsubscribe(subscription, loop);
     changedCounts.add(roomId);
-    rooms.computeIfPresent(roomId, (id, known) -> known.release() ? null : known);
+    if (rooms.computeIfPresent(roomId, (id, known) -> known.release() ? null : known) == null) {
+      subscription.room().close();
+    }
     if (!rooms.containsKey(roomId)) {
       updateBusSubscription(roomId);
     }
@@ -100,6 +107,9 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
       LiveRoom room = rooms.get(event.roomId());
       if (room != null) {
         room.onEvent(event);
+        if (event.keep() != RetainMode.NO) {
+          room.updateMemory();
+        }
       }
     }
   }
@@ -109,6 +119,7 @@ public final class LiveRoomRegistry implements LiveEventBus.Receiver {
     LiveRoom room = rooms.get(roomId);
     if (room != null) {
       room.replaceState(kept, elsewhere, clock.instant());
+      room.updateMemory();
       changedCounts.add(roomId);
     }
   }

@@ -13,7 +13,6 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.runtime.TokenBucket;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +56,7 @@ public final class LiveSession {
   private final Map<RoomId, PermissionResult> permissions = new HashMap<>(2);
   private final Deque<ClientFrame.Event> pending = new ArrayDeque<>(2);
 
-  /** The values that rooms retain while this connection is open. */
-  private final Map<LiveEvent.Key, LiveEvent> sessionValues = new LinkedHashMap<>(2);
+  private final SessionValues sessionValues;
 
   /** Created for the first published event. */
   private LiveEventFrames.@Nullable Encoder encoder;
@@ -73,6 +72,7 @@ public final class LiveSession {
     this.loop = loop;
     this.userId = connection.userId();
     this.writer = new LiveEventWriter(connection, loop, events.limits().waitingBytes());
+    this.sessionValues = new SessionValues(events.limits());
     this.rate =
         new TokenBucket(
             events.limits().events().permits(),
@@ -109,19 +109,33 @@ public final class LiveSession {
       subscription.get().room().resendState(subscription.get(), loop);
     } else if (connection.isMember(room)) {
       watched.put(room, Optional.of(events.rooms().subscribe(room, writer, loop)));
+    } else if (events.watchChecks().tryAcquire(userId)) {
+      subscribeIfPermitted(
+          room,
+          () -> events.watchChecks().release(userId),
+          permission -> reject(frame, text, permission));
     } else {
-      subscribeIfPermitted(room, permission -> reject(frame, text, permission));
+      connection.reject(
+          frame,
+          text,
+          ErrorCode.BUSY,
+          "Too many rooms are waiting for a permission check. Try again later.",
+          Duration.ofSeconds(1));
     }
   }
 
-  private void subscribeIfPermitted(RoomId room, Consumer<@Nullable PermissionResult> onRejected) {
+  private void subscribeIfPermitted(
+      RoomId room, Runnable onChecked, Consumer<@Nullable PermissionResult> onRejected) {
     SubscriptionCheck check = new SubscriptionCheck(++checkCount, onRejected);
     checks.put(room, check);
     watched.put(room, Optional.empty());
     events.checkPermission(
         permissions -> permissions.checkSubscribe(room, userId),
         loop,
-        permission -> completeSubscription(room, check, permission));
+        permission -> {
+          onChecked.run();
+          completeSubscription(room, check, permission);
+        });
   }
 
   private void completeSubscription(
@@ -156,7 +170,9 @@ public final class LiveSession {
       unsubscribe(room);
       SubscriptionCheck running = checks.get(room);
       subscribeIfPermitted(
-          room, running == null ? permission -> reportBan(room, permission) : running.onRejected());
+          room,
+          () -> {},
+          running == null ? permission -> reportBan(room, permission) : running.onRejected());
     }
   }
 
@@ -211,6 +227,8 @@ public final class LiveSession {
       pending.add(event);
       if (pending.size() == 1) {
         proceed(null, now);
+      } else {
+        connection.writer().growth().add(event.data().bytes().length);
       }
     }
   }
@@ -263,7 +281,7 @@ public final class LiveSession {
       if (room == null || permission.access() != Access.YES) {
         reject(event, event.roomText(), permission);
       } else if (acquireRoomPermit(event, room, now)) {
-        accepted.add(accept(event, room));
+        accept(event, room, accepted);
       }
       permission = null;
     }
@@ -301,21 +319,26 @@ public final class LiveSession {
     return wait == null;
   }
 
-  private LiveEvent accept(ClientFrame.Event event, RoomId room) {
+  private void accept(ClientFrame.Event event, RoomId room, List<LiveEvent> batch) {
     if (encoder == null) {
       encoder = new LiveEventFrames.Encoder(userId, connection.sessionId());
     }
     LiveEvent accepted =
         encoder.encode(
             room, event.name(), event.data().bytes(), event.keep(), events.clock().instant());
+    batch.add(accepted);
     if (event.keep() == RetainMode.HERE) {
-      if (accepted.isRemoval()) {
-        sessionValues.remove(accepted.key());
-      } else {
-        sessionValues.put(accepted.key(), accepted);
-      }
+      long before = sessionValues.memoryBytes();
+      sessionValues.apply(accepted);
+      addRemovals(sessionValues::pollExcess, batch);
+      connection.writer().growth().add(Math.max(0, sessionValues.memoryBytes() - before));
     }
-    return accepted;
+  }
+
+  private void addRemovals(Supplier<@Nullable LiveEvent> values, List<LiveEvent> batch) {
+    for (LiveEvent value = values.get(); value != null; value = values.get()) {
+      batch.add(LiveEventFrames.removal(value, userId, events.clock().instant()));
+    }
   }
 
   private void publish(List<LiveEvent> accepted) {
@@ -332,9 +355,10 @@ public final class LiveSession {
     writer.drainBacklog();
   }
 
-  /** Reports the events that wait for the client or for a permission check. */
+  /** Reports the waiting events and the values of this connection. */
   public void measure(BufferMeter meter) {
     writer.backlog().measure(meter);
+    meter.addOwn(sessionValues.memoryBytes());
     pending.forEach(event -> meter.addOwn(event.data().bytes().length));
   }
 
@@ -349,12 +373,9 @@ public final class LiveSession {
       closed = true;
       List.copyOf(watched.keySet()).forEach(this::unsubscribe);
       pending.clear();
-      Instant now = events.clock().instant();
-      publish(
-          sessionValues.values().stream()
-              .map(kept -> LiveEventFrames.removal(kept, userId, now))
-              .toList());
-      sessionValues.clear();
+      List<LiveEvent> removals = new ArrayList<>();
+      addRemovals(sessionValues::poll, removals);
+      publish(removals);
     }
   }
 

@@ -188,6 +188,10 @@ public abstract class ProtocolConnection extends WebSocketConnection {
     return unacknowledged;
   }
 
+  public final boolean hasUnacknowledged() {
+    return unacknowledged > 0;
+  }
+
   /** Records that a message from the client was submitted to the ingest log. */
   public final void onSubmitted(int kibibytes) {
     unacknowledged += kibibytes;

@@ -3,6 +3,8 @@ package io.kodama.core.gateway.userstate;
 import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.user.UserVisibility;
 import io.kodama.model.UserId;
+import io.kodama.platform.capacity.HeapShare;
+import io.kodama.platform.capacity.SharedByteBudget;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,20 +27,30 @@ public final class GuestFilter {
   private static final Logger LOG = LoggerFactory.getLogger(GuestFilter.class);
   private static final int BATCH_SIZE = 200;
 
-  /** Further checks fail at once. */
-  private static final int MAX_WAITING = 100_000;
+  /** The approximate memory of a check, and of each user in it. */
+  private static final int BYTES_PER_ITEM = 96;
 
   private record Check(
       UserConnection connection,
       UserId guest,
       Collection<UserId> users,
       Consumer<Set<UserId>> onResult,
-      Runnable onFailure) {}
+      Runnable onFailure) {
+
+    long bytes() {
+      return (1L + users.size()) * BYTES_PER_ITEM;
+    }
+  }
 
   private final UserVisibility visibility;
   private final AccessTokens tokens;
   private final Executor virtualThreads;
-  private final BlockingQueue<Check> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
+  private final BlockingQueue<Check> waiting = new LinkedBlockingQueue<>();
+
+  /** Bounds {@link #waiting}. A check beyond its guest's share fails at once. */
+  private final SharedByteBudget budget =
+      new SharedByteBudget(HeapShare.GUEST_CHECKS.bytes(), HeapShare.GUEST_CHECKS.bytes() / 8);
+
   private final AtomicBoolean running = new AtomicBoolean();
 
   public GuestFilter(UserVisibility visibility, AccessTokens tokens, Executor virtualThreads) {
@@ -61,9 +73,13 @@ public final class GuestFilter {
       Collection<UserId> users,
       Consumer<Set<UserId>> onResult,
       Runnable onFailure) {
-    if (!waiting.offer(new Check(connection, connection.userId(), users, onResult, onFailure))) {
+    Check check = new Check(connection, connection.userId(), users, onResult, onFailure);
+    if (budget.tryReserve(check.guest(), check.bytes()) != SharedByteBudget.Admission.ADMITTED) {
       onFailure.run();
-    } else if (running.compareAndSet(false, true)) {
+      return;
+    }
+    waiting.add(check);
+    if (running.compareAndSet(false, true)) {
       virtualThreads.execute(this::drain);
     }
   }
@@ -75,6 +91,7 @@ public final class GuestFilter {
       try {
         run(batch);
       } finally {
+        batch.forEach(check -> budget.release(check.guest(), check.bytes()));
         running.set(false);
       }
     } while (!waiting.isEmpty() && running.compareAndSet(false, true));

@@ -5,6 +5,7 @@ import io.kodama.core.live.LiveEventBus;
 import io.kodama.core.live.RetainMode;
 import io.kodama.core.live.RetainedValues;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryLiveEventBus implements LiveEventBus {
 
-  private static final long MAX_BYTES = 64L << 20;
+  private static final long MAX_BYTES = HeapShare.LIVE_VALUES.bytes();
   private static final CompletionStage<Void> PUBLISHED = CompletableFuture.completedFuture(null);
 
   private final int maxNames;
@@ -68,9 +69,9 @@ public final class MemoryLiveEventBus implements LiveEventBus {
     if (retained == null) {
       return List.of();
     }
-    bytes -= retained.bytes();
+    bytes -= retained.memoryBytes();
     List<LiveEvent> values = retained.list(nanoTime.getAsLong());
-    bytes += retained.bytes();
+    bytes += retained.memoryBytes();
     if (retained.isEmpty()) {
       rooms.remove(room);
     }
@@ -123,15 +124,15 @@ public final class MemoryLiveEventBus implements LiveEventBus {
     }
     RetainedValues retained =
         rooms.computeIfAbsent(event.roomId(), room -> new RetainedValues(maxNames, maxBytes));
-    bytes -= retained.bytes();
+    bytes -= retained.memoryBytes();
     retained.apply(event, nanoTime.getAsLong());
-    bytes += retained.bytes();
+    bytes += retained.memoryBytes();
     if (retained.isEmpty()) {
       rooms.remove(event.roomId());
     }
     Iterator<RetainedValues> oldest = rooms.values().iterator();
-    while (bytes > MAX_BYTES) {
-      bytes -= oldest.next().bytes();
+    while (bytes > MAX_BYTES && rooms.size() > 1) {
+      bytes -= oldest.next().memoryBytes();
       oldest.remove();
     }
   }

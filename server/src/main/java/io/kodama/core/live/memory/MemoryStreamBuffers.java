@@ -1,19 +1,36 @@
 package io.kodama.core.live.memory;
 
 import io.kodama.core.live.StreamBuffers;
+import io.kodama.platform.capacity.HeapShare;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** In-process stream buffers. When there are too many, the least recently used is evicted. */
+/**
+ * In-process stream buffers. When there are too many, the least recently used is evicted. When they
+ * exceed their share of the heap, the longest is.
+ */
 public final class MemoryStreamBuffers implements StreamBuffers {
 
   /** Leaves room for the buffers of messages that were deleted while they were streamed. */
   private static final int CAPACITY = 2 * MAX_STREAMS;
 
   private final SequencedMap<StreamKey, Buffer> buffers = new LinkedHashMap<>(16, 0.75f, true);
+
+  private final long maxChars;
+  private long chars;
+
+  public MemoryStreamBuffers() {
+    this(HeapShare.STREAM_BUFFERS.bytes() / Character.BYTES);
+  }
+
+  MemoryStreamBuffers(long maxChars) {
+    this.maxChars = maxChars;
+  }
 
   private static final class Buffer {
     final StringBuilder text = new StringBuilder();
@@ -41,10 +58,17 @@ public final class MemoryStreamBuffers implements StreamBuffers {
       return false;
     }
     buffer.text.append(text);
+    chars += text.length();
     buffer.bytes = bytes;
     buffer.appendedAt = now;
     if (buffers.size() > CAPACITY) {
-      buffers.pollFirstEntry();
+      remove(buffers.firstEntry().getKey());
+    }
+    while (chars > maxChars) {
+      remove(
+          Collections.max(
+                  buffers.entrySet(), Comparator.comparingInt(one -> one.getValue().text.length()))
+              .getKey());
     }
     return true;
   }
@@ -65,6 +89,7 @@ public final class MemoryStreamBuffers implements StreamBuffers {
 
   @Override
   public synchronized void remove(StreamKey key) {
-    buffers.remove(key);
+    Buffer removed = buffers.remove(key);
+    chars -= removed == null ? 0 : removed.text.length();
   }
 }

@@ -3,6 +3,7 @@ package io.kodama.core.live.redis;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.redis.RoomPublisher.Batch;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.lettuce.core.RedisException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,13 +19,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Passes events to the publishers of their rooms. At most 32 MiB wait for Redis, and further events
- * are rejected. Only {@link #publish} and {@link #flush} are thread-safe; the other methods run on
- * the I/O thread.
+ * Passes events to the publishers of their rooms. A share of the heap can wait for Redis, and
+ * further events are rejected. Only {@link #publish} and {@link #flush} are thread-safe; the other
+ * methods run on the I/O thread.
  */
 final class LivePublisher {
 
-  private static final long MAX_QUEUED_BYTES = 32L << 20;
+  /** Takes the place of the values that the in-memory bus holds. */
+  private static final long MAX_QUEUED_BYTES = HeapShare.LIVE_VALUES.bytes();
 
   private final LiveRedis redis;
   private final Consumer<RoomId> onOwnershipChange;

@@ -3,6 +3,7 @@ package io.kodama.core.relay.redis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kodama.core.relay.GatewayRelay;
+import io.kodama.platform.capacity.HeapShare;
 import io.kodama.platform.redis.RedisChannelSubscription;
 import io.kodama.platform.redis.RedisClients;
 import io.kodama.platform.runtime.RequestTracker;
@@ -28,7 +29,7 @@ public final class RedisGatewayRelay implements GatewayRelay {
   private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
   /** Requests fail and responses are dropped while this many bytes are waiting for Redis. */
-  private static final int MAX_UNCONFIRMED_BYTES = 16 << 20;
+  private static final int MAX_UNCONFIRMED_BYTES = HeapShare.POLLING_RELAY.count(1);
 
   private static final Duration CHECK_PERIOD = Duration.ofSeconds(1);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(25);

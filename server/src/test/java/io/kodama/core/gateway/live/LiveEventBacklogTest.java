@@ -23,6 +23,20 @@ class LiveEventBacklogTest {
   }
 
   @Test
+  void shouldKeepRetainedValuesWhenAllTransientEventsAreDropped() {
+    LiveEventBacklog full = new LiveEventBacklog(1_000);
+    LiveEvent value = TestLiveEvents.last("price", "1");
+    full.add(TestLiveEvents.event("heart", "1"));
+    full.add(value);
+
+    assertThat(full.dropTransient()).isTrue();
+    assertThat(full.dropTransient()).isFalse();
+    assertThat(full.next()).isSameAs(value);
+    assertThat(full.isEmpty()).isTrue();
+    assertThat(full.isClear()).as("nothing to report as missed").isFalse();
+  }
+
+  @Test
   void shouldKeepOnlyNewestRetainedEventAtItsLatestPosition() {
     queue.add(TestLiveEvents.last("price", "1"));
     queue.add(TestLiveEvents.event("heart", "2"));

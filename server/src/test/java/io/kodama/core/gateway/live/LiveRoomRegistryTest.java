@@ -2,18 +2,22 @@ package io.kodama.core.gateway.live;
 
 import static io.kodama.core.live.TestLiveEvents.ROOM;
 import static io.kodama.core.live.TestLiveEvents.last;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.LiveEventBus;
+import io.kodama.core.live.RetainMode;
 import io.kodama.model.RoomId;
+import io.kodama.platform.capacity.HeapShare;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +99,28 @@ class LiveRoomRegistryTest {
     Thread thread = Thread.ofPlatform().start(task);
     await().until(() -> thread.getState() == Thread.State.WAITING);
     return thread;
+  }
+
+  @Test
+  void shouldDropTheValuesOfTheLargestRoomsWhenAllExceedTheirShare() {
+    bus.open(rooms);
+    first.watch(ROOM);
+    int size = LiveRoomTest.LIMITS.keptBytes();
+    List<RoomId> large =
+        LongStream.range(0, HeapShare.LIVE_VALUES.count(size) + 1)
+            .mapToObj(i -> new RoomId(100 + i))
+            .toList();
+    for (RoomId room : large) {
+      first.watch(room);
+      rooms.onEvents(
+          List.of(new LiveEvent(room, "big", RetainMode.LAST, null, size, "big".getBytes(UTF_8))));
+    }
+
+    second.watch(ROOM);
+    assertThat(second.connection.drainOutput()).contains("price=1");
+    large.forEach(other::watch);
+    assertThat(other.connection.drainOutput().split("big", -1).length - 1)
+        .isBetween(large.size() / 2, large.size() - 1);
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.core.live.LiveConfig;
 import io.kodama.core.live.LiveEvent;
 import io.kodama.core.live.RetainMode;
+import io.kodama.platform.capacity.EvictingBudget;
 import io.kodama.platform.config.Rate;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -27,7 +28,7 @@ class LiveRoomTest {
   private final IdleLiveConnection connection = new IdleLiveConnection(channel);
   private final LiveEventScheduler loop =
       new LiveEventScheduler(channel.eventLoop(), IdleLiveConnection::lastWriteNanos, copies -> {});
-  private final LiveRoom room = new LiveRoom(ROOM, LIMITS);
+  private final LiveRoom room = new LiveRoom(ROOM, LIMITS, new EvictingBudget(Long.MAX_VALUE));
 
   @AfterEach
   void close() {

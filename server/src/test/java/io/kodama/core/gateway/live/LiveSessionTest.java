@@ -89,6 +89,19 @@ class LiveSessionTest {
     assertThat(errors).containsExactly(ErrorCode.NOT_FOUND);
   }
 
+  @Test
+  void shouldRejectAWatchWhileTooManyChecksOfItsUserAreRunning() {
+    for (int i = 0; i < 41; i++) {
+      session.watch(WATCH);
+    }
+    assertThat(errors).containsExactly(ErrorCode.BUSY);
+
+    completeQuery(true);
+    session.watch(WATCH);
+    assertThat(errors).hasSize(1);
+    assertThat(queries).hasSize(40);
+  }
+
   private void completeQuery(boolean visible) {
     access =
         visible

@@ -45,7 +45,7 @@ class MemoryLiveBusTest extends LiveBusContractTest {
     RecordingLiveReceiver receiver = new RecordingLiveReceiver();
     try (MemoryLiveEventBus large = new MemoryLiveEventBus(MAX_NAMES, size, now::get)) {
       large.open(receiver);
-      // The expired values add up to more than the total limit of 64 MiB.
+      // The expired values add up to more than the total limit.
       for (int i = 0; i < 100; i++) {
         large.publish(List.of(value));
         now.addAndGet(RetainedValues.TTL.toNanos() + 1);

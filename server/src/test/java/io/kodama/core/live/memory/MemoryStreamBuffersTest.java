@@ -18,6 +18,17 @@ class MemoryStreamBuffersTest extends StreamBuffersContractTest {
   }
 
   @Test
+  void shouldEvictTheLongestBufferWhenTheTextsExceedTheirShare() {
+    StreamBuffers small = new MemoryStreamBuffers(6);
+    StreamKey longest = new StreamKey(new RoomId(8), 1);
+    small.compareAndAppend(key, 0, "ab", 2, NOW);
+    small.compareAndAppend(longest, 0, "abcd", 4, NOW);
+    small.compareAndAppend(key, 2, "c", 3, NOW);
+    small.compareAndAppend(key, 3, "def", 6, NOW);
+    assertThat(small.listLocal()).containsExactly(key);
+  }
+
+  @Test
   void shouldEvictTheLeastRecentlyUsedBuffer() {
     RoomId room = new RoomId(8);
     buffers.compareAndAppend(key, 0, "a", 1, NOW);
