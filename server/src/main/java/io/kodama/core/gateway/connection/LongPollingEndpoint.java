@@ -79,7 +79,11 @@ public final class LongPollingEndpoint {
           .putHeader("Access-Control-Max-Age", "7200")
           .end();
     } else if (type == GatewayRequestType.POLLING_SESSION) {
-      new Body(request).read();
+      Body body = new Body(request);
+      request
+          .exceptionHandler(_ -> body.release())
+          .handler(body::add)
+          .endHandler(_ -> body.submit());
     } else if (reserveSlot.getAsBoolean()) {
       respond(request, sessions.open(loopOf(request), connection));
     } else {
@@ -104,10 +108,6 @@ public final class LongPollingEndpoint {
       this.timeout =
           loopOf(request)
               .schedule(() -> disconnect(request), BODY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    void read() {
-      request.exceptionHandler(_ -> release()).handler(this::add).endHandler(_ -> submit());
     }
 
     private void add(Buffer part) {
@@ -150,11 +150,15 @@ public final class LongPollingEndpoint {
     }
 
     private void release() {
-      request.handler(null).exceptionHandler(null).endHandler(null);
+      stopReading(request);
       timeout.cancel(false);
       parts.clear();
       close();
     }
+  }
+
+  private static void stopReading(HttpServerRequest request) {
+    request.handler(null).exceptionHandler(null).endHandler(null);
   }
 
   private static void respondLater(
