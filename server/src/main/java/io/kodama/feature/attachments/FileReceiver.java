@@ -20,6 +20,7 @@ import io.kodama.platform.fileworker.FileWorker;
 import io.kodama.platform.media.ContentType;
 import io.kodama.platform.media.FileName;
 import io.kodama.platform.media.GpsStripper;
+import io.kodama.platform.runtime.DiskSpace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -45,11 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileReceiver {
 
-  /**
-   * Space that is kept free, because the database may share the disk and messages take priority
-   * over files.
-   */
-  static final long RESERVE_BYTES = 512L << 20;
+  static final long RESERVE_BYTES = DiskSpace.RESERVE_BYTES;
 
   /** A larger file takes long enough to arrive that the thumbnail generator can warm up. */
   private static final long WARM_UP_THRESHOLD_BYTES = 256L << 10;
