@@ -68,12 +68,12 @@ final class ParserRule {
       return false;
     }
     String member = access.getTargetOwner().getName() + "." + access.getName();
-    // An anonymous class, also one that the compiler generates, counts as its enclosing class.
-    String origin = access.getOriginOwner().getName().replaceAll("\\$\\d+$|.*[.$](?=\\D)", "");
+    // A nested class, also one that the compiler generates, has the rights of its enclosing class.
+    List<String> names = List.of(access.getOriginOwner().getName().split("[.$]", -1));
     return RESTRICTIONS.stream()
         .anyMatch(
             restriction ->
                 restriction.members().matcher(member).matches()
-                    && !restriction.allowedClasses().contains(origin));
+                    && names.stream().noneMatch(restriction.allowedClasses()::contains));
   }
 }
