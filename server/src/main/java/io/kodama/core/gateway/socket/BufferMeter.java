@@ -1,6 +1,5 @@
 package io.kodama.core.gateway.socket;
 
-
 /** Receives the buffers that a connection holds for its client. */
 public interface BufferMeter {
 
