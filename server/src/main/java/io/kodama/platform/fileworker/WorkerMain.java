@@ -45,12 +45,16 @@ final class WorkerMain {
   /** The system property of a process that receives only {@link #TEXT} requests. */
   static final String TEXT_ONLY = "kodama.text-only";
 
+  /** The system property with the ID of the parent process. */
+  static final String SERVER_PID = "kodama.server-pid";
+
   private WorkerMain() {}
 
   /**
    * @param arguments the names of external decoders for formats that Java cannot read
    */
   public static void main(String[] arguments) throws IOException {
+    exitWithServer();
     ImageIO.setUseCache(false);
     ThumbnailRenderer renderer = new ThumbnailRenderer(List.of(arguments));
     DataInputStream in = new DataInputStream(System.in);
@@ -78,6 +82,18 @@ final class WorkerMain {
     } catch (EOFException e) {
       // The server has exited or closed the input.
     }
+  }
+
+  /**
+   * A process that parses an endless file would never notice the end of its input. A sandbox can
+   * hide the server, so its absence does not mean that it has exited.
+   */
+  private static void exitWithServer() {
+    ProcessHandle.of(Long.parseLong(System.getProperty(SERVER_PID)))
+        .ifPresent(
+            server -> {
+              var _ = server.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+            });
   }
 
   private static void renderThumbnails(

@@ -4,11 +4,14 @@ import io.kodama.platform.fileworker.WorkerProcess.Kind;
 import io.kodama.platform.runtime.MemoryPlan;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
 /** Keeps the worker processes, busy or idle, within the {@link MemoryPlan}. Thread-safe. */
@@ -36,6 +39,8 @@ final class WorkerPool {
   private final WorkerScheduler scheduler;
   private final Map<WorkerProcess, Use> busy = new HashMap<>();
 
+  private final Set<Object> stoppedLanes = Collections.newSetFromMap(new WeakHashMap<>());
+
   /** Each with its last use, the oldest first. */
   private final SequencedMap<WorkerProcess, Use> idle = new LinkedHashMap<>();
 
@@ -52,6 +57,9 @@ final class WorkerPool {
 
   /** Returns an idle or a new process. The caller must have a turn from the {@link #scheduler}. */
   synchronized WorkerProcess take(Kind kind, Object lane) throws IOException {
+    if (stoppedLanes.contains(lane)) {
+      throw new IOException("the file worker was stopped");
+    }
     WorkerProcess process =
         idle.reversed().keySet().stream()
             .filter(candidate -> candidate.kind().equals(kind) && candidate.isAlive())
@@ -107,8 +115,9 @@ final class WorkerPool {
     }
   }
 
-  /** Kills the processes that a lane uses or has used last. */
+  /** Kills the processes that a lane uses or has used last, and gives it no other. */
   synchronized void stop(Object lane) {
+    stoppedLanes.add(lane);
     for (Map<WorkerProcess, Use> processes : List.of(busy, idle)) {
       Map.copyOf(processes)
           .forEach(

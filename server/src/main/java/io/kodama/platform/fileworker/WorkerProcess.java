@@ -67,6 +67,7 @@ record WorkerProcess(Process process, Kind kind, Path folder) {
                 "-Djava.io.tmpdir=" + folder,
                 "-Dpdfbox.fontcache=" + folder,
                 "-D" + WorkerMain.TEXT_ONLY + "=" + kind.isTextOnly(),
+                "-D" + WorkerMain.SERVER_PID + "=" + ProcessHandle.current().pid(),
                 "-cp",
                 classPath(),
                 WorkerMain.class.getName()));

@@ -15,6 +15,7 @@ import io.kodama.platform.image.ImageSize;
 import io.kodama.platform.image.ThumbnailRenderer;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -163,6 +164,41 @@ class FileWorkerIT {
       await().until(() -> pool.processes().stream().anyMatch(each -> each.kind().isTextOnly()));
       assertThat(pool.processes()).hasSize(1);
       assertThat(slow).as("started again").isNotDone();
+    }
+  }
+
+  @Test
+  void shouldStartNoProcessAfterItIsClosed() {
+    previews.close();
+
+    assertThatThrownBy(() -> render(folder.resolve("any"))).hasMessageContaining("stopped");
+  }
+
+  @Test
+  void shouldExitWithTheServerWhileItsInputIsOpen() throws Exception {
+    Process server = new ProcessBuilder("cat").start();
+    Process worker =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-D" + WorkerMain.SERVER_PID + "=" + server.pid(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                WorkerMain.class.getName())
+            .start();
+    try {
+      DataOutputStream request = new DataOutputStream(worker.getOutputStream());
+      request.writeByte(WorkerMain.THUMBNAILS);
+      request.writeUTF(folder.resolve("missing").toString());
+      request.writeInt(0);
+      request.flush();
+      assertThat(worker.getInputStream().read()).as("a response").isZero();
+
+      server.destroyForcibly();
+
+      await().until(() -> !worker.isAlive());
+    } finally {
+      server.destroyForcibly();
+      worker.destroyForcibly();
     }
   }
 
