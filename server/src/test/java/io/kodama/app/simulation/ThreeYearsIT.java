@@ -133,8 +133,7 @@ class ThreeYearsIT {
       server.skipDays(1);
       server.runNight();
     }
-    expectNotices(
-        "Problem: " + DISK_FULL, "Problem: " + BACKUP_FAILED, "Problem: " + SEARCH_FAILED);
+    expectNotices("Problem: " + DISK_FULL, "Problem: " + BACKUP_FAILED);
     diary.verify();
 
     disk.fill();
@@ -145,8 +144,7 @@ class ThreeYearsIT {
     server.skipDays(1);
     diary.verify();
     server.runNight();
-    expectNotices(
-        "Resolved: " + DISK_FULL, "Resolved: " + BACKUP_FAILED, "Resolved: " + SEARCH_FAILED);
+    expectNotices("Resolved: " + DISK_FULL, "Resolved: " + BACKUP_FAILED);
   }
 
   private void surviveDamagedIndex() throws Exception {
