@@ -39,6 +39,10 @@ public final class RequestPools {
   private final FairShare changes;
   private final FairShare administration;
   private final FairShare anonymous;
+
+  /** Mostly file links. Slow file storage must not block the sign-ins of the same network. */
+  private final FairShare anonymousReads;
+
   private final FairShare uploads = new FairShare("file uploads", TRANSFER_LIMITS);
   private final FairShare images =
       new FairShare("image uploads", new Limits(4, 1, 64, 32, MAX_WAIT));
@@ -55,6 +59,8 @@ public final class RequestPools {
     this.changes = new FairShare("requests", perUser(maxRequests));
     this.administration =
         new FairShare("requests", limits(maxRequests, maxRequests, Math.ceilDiv(maxRequests, 4)));
+    this.anonymousReads =
+        new FairShare("requests", limits(maxRequests, maxRequests, Math.ceilDiv(maxRequests, 2)));
     this.anonymous =
         new FairShare("requests", limits(maxRequests, maxRequests, Math.ceilDiv(maxRequests, 4)));
   }
@@ -94,10 +100,11 @@ public final class RequestPools {
     if (endpoint.workload() == Workload.Pooled.SENDING) {
       return sends;
     }
+    boolean isRead = endpoint.method().equals("GET");
     return switch (endpoint.permission().callers()) {
-      case ANYONE -> anonymous;
+      case ANYONE -> isRead ? anonymousReads : anonymous;
       case ADMINISTRATORS -> administration;
-      case USERS, USERS_AND_BOTS -> endpoint.method().equals("GET") ? reads : changes;
+      case USERS, USERS_AND_BOTS -> isRead ? reads : changes;
     };
   }
 }

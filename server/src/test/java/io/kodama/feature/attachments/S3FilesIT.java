@@ -204,7 +204,9 @@ class S3FilesIT {
     assertThat(
             ann.post("/rooms/" + room + "/messages", ApiFixture.newMessage("still here")).status())
         .isEqualTo(202);
+    assertThat(ann.post("/auth/refresh", Map.of("refresh_token", "unknown")).status())
+        .isEqualTo(401);
     store.setFault(new Fault.Busy()); // Ends the waiting requests.
-    assertThat(readers).allSatisfy(r -> assertThat(r.join().statusCode()).isEqualTo(503));
+    assertThat(readers).allSatisfy(r -> assertThat(r.join().statusCode()).isIn(429, 503));
   }
 }
