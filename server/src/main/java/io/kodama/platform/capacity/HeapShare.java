@@ -14,8 +14,10 @@ public enum HeapShare {
   PENDING_SENDS(10),
   /** Messages in the ingest log that wait for their acknowledgment. */
   INGEST_WINDOW(40),
-  /** Retained values of live events. */
+  /** Retained values of live events in the gateway. */
   LIVE_VALUES(30),
+  /** Retained values in the in-memory bus, or live events that wait for Redis. */
+  LIVE_EVENT_BUS(30),
   /** Frames that wait for a guest's visibility check. */
   GUEST_CHECKS(10),
   /** Streamed answers of bots. */
