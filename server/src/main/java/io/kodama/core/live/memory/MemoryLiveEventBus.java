@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemoryLiveEventBus implements LiveEventBus {
 
-  private static final long MAX_BYTES = HeapShare.LIVE_VALUES.bytes();
+  private static final long MAX_BYTES = HeapShare.LIVE_EVENT_BUS.bytes();
   private static final CompletionStage<Void> PUBLISHED = CompletableFuture.completedFuture(null);
 
   private final int maxNames;

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 final class LivePublisher {
 
   /** Takes the place of the values that the in-memory bus holds. */
-  private static final long MAX_QUEUED_BYTES = HeapShare.LIVE_VALUES.bytes();
+  private static final long MAX_QUEUED_BYTES = HeapShare.LIVE_EVENT_BUS.bytes();
 
   private final LiveRedis redis;
   private final Consumer<RoomId> onOwnershipChange;
