@@ -15,6 +15,11 @@ final class PassageWriter {
   /** Starts or ends a superscript. Separates a footnote mark from its word, but not 1st or m2. */
   static final String SUPERSCRIPT = "\uFFF9";
 
+  private static final char ANNOTATION_START = '\uFFFA';
+  private static final char ANNOTATION_END = '\uFFFB';
+  private static final char SOFT_HYPHEN = '\u00AD';
+  private static final char NO_BREAK_SPACE = '\u00A0';
+
   /** Includes white space, of which a small file can expand to any amount. */
   private static final int MAX_INPUT_CHARS = 8 << 20;
 
@@ -57,7 +62,7 @@ final class PassageWriter {
 
   /** Marks a reading or another spelling, which moves to a later line to keep phrases intact. */
   static String annotation(String text) {
-    return '\uFFFA' + text + '\uFFFB';
+    return ANNOTATION_START + text + ANNOTATION_END;
   }
 
   void appendLine(String text) {
@@ -75,18 +80,22 @@ final class PassageWriter {
   private void write(int c) {
     if (c == '\n' || c == '\r' || c == '\f' || c == '\u2029') {
       endLine();
-    } else if (c == '\uFFFA' || c == '\uFFFB') {
-      isInAnnotation = c == '\uFFFA';
+    } else if (c == ANNOTATION_START || c == ANNOTATION_END) {
+      isInAnnotation = c == ANNOTATION_START;
     } else if (isInAnnotation) {
       annotations.appendCodePoint(c);
-    } else if (c == '\u2028' || c == '\uFFF9') {
-      widen(c == '\u2028' ? Gap.WRAP : Gap.SUPERSCRIPT);
-    } else if ((c == '\u00A0' || c == '\u202F') && gap == Gap.NONE && Character.isDigit(last)) {
-      add('\u00A0'); // may separate thousands
+    } else if (c == WRAP.charAt(0)) {
+      widen(Gap.WRAP);
+    } else if (c == SUPERSCRIPT.charAt(0)) {
+      widen(Gap.SUPERSCRIPT);
+    } else if ((c == NO_BREAK_SPACE || c == '\u202F')
+        && gap == Gap.NONE
+        && Character.isDigit(last)) {
+      add(NO_BREAK_SPACE); // may separate thousands
     } else if (Character.isISOControl(c) || Character.isSpaceChar(c) || c == '\uFFFD') {
       widen(gap.compareTo(Gap.SPACE) < 0 ? Gap.SPACE : Gap.WIDE);
-    } else if (c == '\u00AD') {
-      last = c; // a soft hyphen joins the parts of a wrapped word
+    } else if (c == SOFT_HYPHEN) {
+      last = c; // joins the parts of a wrapped word
     } else if (c != '\u200B' && c != '\uFEFF' && Character.getType(c) != Character.SURROGATE) {
       add(c);
     }
@@ -152,7 +161,12 @@ final class PassageWriter {
           endsWith(Character.isLowerCase(next) ? "\\pL{3}" : "\\pL{3}|\\d") ? " " : "";
       case SPACE -> " ";
       case WIDE -> endsWith(" \\pL") ? "  " : " ";
-      case WRAP -> last == '\u00AD' || (isCjk(last) && isCjk(next)) ? "" : last == '-' ? "\n" : " ";
+      case WRAP -> {
+        if (last == '-') {
+          yield "\n";
+        }
+        yield last == SOFT_HYPHEN || (isCjk(last) && isCjk(next)) ? "" : " ";
+      }
       case LINE -> "\n";
     };
   }

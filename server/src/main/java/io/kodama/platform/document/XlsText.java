@@ -1,6 +1,7 @@
 package io.kodama.platform.document;
 
 import java.io.IOException;
+import org.apache.poi.hssf.record.BoolErrRecord;
 import org.apache.poi.hssf.record.BoundSheetRecord;
 import org.apache.poi.hssf.record.CellValueRecordInterface;
 import org.apache.poi.hssf.record.DateWindow1904Record;
@@ -16,7 +17,10 @@ import org.apache.poi.hssf.record.SSTRecord;
 import org.apache.poi.hssf.record.StringRecord;
 import org.apache.poi.hssf.record.TextObjectRecord;
 import org.apache.poi.hssf.record.chart.SeriesTextRecord;
+import org.apache.poi.hssf.record.common.ExtRst;
+import org.apache.poi.hssf.record.common.UnicodeString;
 import org.apache.poi.poifs.filesystem.DirectoryNode;
+import org.apache.poi.ss.formula.eval.ErrorEval;
 import org.apache.poi.ss.usermodel.CellType;
 
 /** Writes the records of an XLS workbook. Tika's parser cannot use {@link CellFormats}. */
@@ -39,12 +43,19 @@ final class XlsText {
         case FormatRecord format -> formats.define(format.getIndexCode(), format.getFormatString());
         case ExtendedFormatRecord style -> formats.styles.add((int) style.getFormatIndex());
         case SSTRecord table -> strings = table;
-        case LabelSSTRecord cell -> out.append(strings.getString(cell.getSSTIndex()).getString());
+        case LabelSSTRecord cell -> out.append(withFurigana(strings.getString(cell.getSSTIndex())));
+        case BoolErrRecord cell ->
+            out.append(
+                cell.isError()
+                    ? ErrorEval.getText(cell.getErrorValue())
+                    : cell.getBooleanValue() ? "TRUE" : "FALSE");
         case LabelRecord cell -> out.append(cell.getValue());
         case NumberRecord cell ->
             out.append(formats.format("" + cell.getValue(), cell.getXFIndex()));
         case FormulaRecord cell when cell.getCachedResultTypeEnum() == CellType.NUMERIC ->
             out.append(formats.format("" + cell.getValue(), cell.getXFIndex()));
+        case FormulaRecord cell when cell.getCachedResultTypeEnum() == CellType.ERROR ->
+            out.append(ErrorEval.getText(cell.getCachedErrorValue()));
         case StringRecord result -> out.append(result.getString());
         case BoundSheetRecord sheet -> out.appendLine(sheet.getSheetname());
         case TextObjectRecord box -> out.appendLine(box.getStr().getString());
@@ -53,5 +64,11 @@ final class XlsText {
         default -> {}
       }
     }
+  }
+
+  private static String withFurigana(UnicodeString text) {
+    ExtRst reading = text.getExtendedRst();
+    return text.getString()
+        + (reading == null ? "" : PassageWriter.annotation(reading.getPhoneticText()));
   }
 }

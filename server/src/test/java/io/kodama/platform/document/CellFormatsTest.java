@@ -3,16 +3,23 @@ package io.kodama.platform.document;
 import static io.kodama.platform.document.TestOfficeFiles.xlsx;
 import static io.kodama.platform.document.TestOfficeFiles.xml;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Base64;
 import org.apache.poi.hssf.usermodel.HSSFCell;
 import org.apache.poi.hssf.usermodel.HSSFCellStyle;
+import org.apache.poi.hssf.usermodel.HSSFRow;
 import org.apache.poi.hssf.usermodel.HSSFSheet;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
+import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.apache.poi.ss.usermodel.FormulaError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,6 +181,37 @@ class CellFormatsTest {
 
       assertThat(text(xls)).isEqualTo("Budget/Draft/経費 42/Total");
     }
+  }
+
+  @Test
+  void shouldReadTheBooleansAndErrorsOfXls() throws IOException {
+    try (HSSFWorkbook xls = new HSSFWorkbook()) {
+      HSSFRow row = xls.createSheet("Budget").createRow(0);
+      row.createCell(0).setCellValue(true);
+      row.createCell(1).setCellErrorValue(FormulaError.NA);
+      row.createCell(2).setCellFormula("1/0");
+      xls.getCreationHelper().createFormulaEvaluator().evaluateAll();
+
+      assertThat(text(xls)).isEqualTo("Budget/TRUE #N/A #DIV/0!");
+    }
+  }
+
+  /** POI cannot write furigana, so this builds the records SST and LABELSST. */
+  @Test
+  void shouldReadTheFuriganaOfXls() throws IOException {
+    ByteBuffer records = ByteBuffer.allocate(65).order(ByteOrder.LITTLE_ENDIAN);
+    records.putShort((short) 0xFC).putShort((short) 39).putInt(1).putInt(1);
+    records.putShort((short) 2).put((byte) 0x05).putInt(20).put("山田".getBytes(UTF_16LE));
+    records.putShort((short) 1).putShort((short) 16).putInt(0).putShort((short) 0);
+    records.putShort((short) 3).putShort((short) 3).put("ヤマダ".getBytes(UTF_16LE));
+    records.putShort((short) 0xFD).putShort((short) 10).put(new byte[10]).putInt(0x0A);
+    ByteArrayOutputStream xls = new ByteArrayOutputStream();
+    try (POIFSFileSystem files = new POIFSFileSystem()) {
+      files.createDocument(new ByteArrayInputStream(records.array()), "Workbook");
+      files.writeFilesystem(xls);
+    }
+
+    assertThat(text(xls.toByteArray())).isEqualTo("山田/ヤマダ");
   }
 
   @Test
