@@ -124,7 +124,13 @@ final class RequestDispatcher {
 
   private void start(RequestExchange exchange) {
     try {
-      executor.execute(() -> respond(exchange));
+      executor.execute(
+          () -> {
+            // The response can refer to the parsed body until it is encoded.
+            try (var _ = exchange.body()) {
+              respond(exchange);
+            }
+          });
     } catch (RejectedExecutionException e) {
       rejectBusy(exchange);
     }
@@ -139,8 +145,6 @@ final class RequestDispatcher {
       response = run(exchange, caller);
     } catch (RuntimeException | Error e) {
       response = toErrorResponse(e, exchange.endpoint());
-    } finally {
-      exchange.body().close();
     }
     try {
       send(exchange, response, caller);

@@ -25,9 +25,6 @@ final class ConnectionMeter extends ChannelDuplexHandler {
   /** The objects of one decoded header or query parameter. */
   private static final int BYTES_PER_FIELD = 128;
 
-  /** Assumes the worst for incomplete headers: that each has five bytes. */
-  private static final int COST_PER_INCOMPLETE_BYTE = BYTES_PER_FIELD / 5;
-
   /** The headers of a smaller request are not measured. */
   private static final int SMALL_REQUEST_BYTES = 2 * 1024;
 
@@ -134,7 +131,10 @@ final class ConnectionMeter extends ChannelDuplexHandler {
   }
 
   private void update() {
-    long incomplete = Math.min(undecodedBytes, MAX_INCOMPLETE_BYTES) * COST_PER_INCOMPLETE_BYTE;
+    // Assumes the worst for incomplete headers: that each has four bytes.
+    long bytes = Math.min(undecodedBytes, MAX_INCOMPLETE_BYTES);
+    long incomplete =
+        2 * bytes + Math.min(bytes / 4, HeaderLimitingDecoder.MAX_HEADERS) * BYTES_PER_FIELD;
     memory.hold(
         unsentBytes + (isAwaitingRequest ? IDLE_CONNECTION_BYTES + incomplete : headerCost));
   }

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
 import java.time.Duration;
@@ -20,13 +21,15 @@ final class HttpConnections {
 
   private final long timeoutNanos;
   private final EvictingBudget budget;
+  private final HttpServerOptions options;
   private final Map<HttpConnection, ConnectionMeter> meters = new HashMap<>();
 
   /**
    * @param timeout how long a connection may take to send the headers of its next request
    * @param budget shared by all event loops
    */
-  HttpConnections(Duration timeout, EvictingBudget budget) {
+  HttpConnections(Duration timeout, EvictingBudget budget, HttpServerOptions options) {
+    this.options = options;
     this.timeoutNanos = timeout.toNanos();
     this.budget = budget;
   }
@@ -39,6 +42,7 @@ final class HttpConnections {
       var meter = new ConnectionMeter(pipeline.channel(), budget, () -> meters.remove(connection));
       meters.put(connection, meter);
       pipeline.addBefore(decoder.name(), null, meter);
+      pipeline.replace(decoder.name(), decoder.name(), new HeaderLimitingDecoder(options));
     }
   }
 

@@ -336,9 +336,11 @@ public final class HttpFrontend {
 
     @Override
     public Future<?> start() {
-      HttpServer created = vertx.createHttpServer(options());
+      HttpServerOptions options = options();
+      HttpServer created = vertx.createHttpServer(options);
       server = created;
-      HttpConnections connections = new HttpConnections(config.idleTimeout(), connectionMemory);
+      HttpConnections connections =
+          new HttpConnections(config.idleTimeout(), connectionMemory, options);
       NetworkGate gate = new NetworkGate(handlers.networks(), ClientAddress.from(config));
       vertx.setPeriodic(
           TIMEOUT_CHECK_INTERVAL_MILLIS,

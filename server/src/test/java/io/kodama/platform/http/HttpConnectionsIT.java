@@ -32,12 +32,12 @@ class HttpConnectionsIT {
   private final URI server = serve();
 
   private URI serve() {
-    HttpConnections connections = new HttpConnections(Duration.ofDays(1), budget);
+    var options = new HttpServerOptions().setHttp2ClearTextEnabled(false).setSendBufferSize(16_384);
+    HttpConnections connections = new HttpConnections(Duration.ofDays(1), budget, options);
     Buffer large = Buffer.buffer(" ".repeat(LARGE_BYTES));
     int port =
         vertx
-            .createHttpServer(
-                new HttpServerOptions().setHttp2ClearTextEnabled(false).setSendBufferSize(16_384))
+            .createHttpServer(options)
             .connectionHandler(
                 connection -> {
                   connection.closeHandler(_ -> closed.incrementAndGet());
@@ -69,10 +69,10 @@ class HttpConnectionsIT {
     return open.getLast();
   }
 
-  private void assertEvictsAllButFour(String text) {
-    Stream.generate(() -> text).limit(10).forEach(this::send);
+  private void assertEvictsHalf(int count, String text) {
+    Stream.generate(() -> text).limit(count).forEach(this::send);
 
-    await().until(() -> closed.get() >= 6);
+    await().until(() -> closed.get() >= count / 2);
     assertThat(send(SMALL).readHead()).startsWith("HTTP/1.1 200");
     open.forEach(RawRequest::close);
     await().until(() -> budget.usedBytes() == 0);
@@ -80,19 +80,30 @@ class HttpConnectionsIT {
 
   @Test
   void shouldCloseConnectionsThatDoNotReadTheirResponse() {
-    assertEvictsAllButFour(LARGE);
+    assertEvictsHalf(10, LARGE);
   }
 
   @Test
   void shouldCloseConnectionsWithIncompleteHeaders() {
-    assertEvictsAllButFour("GET /" + "a".repeat(4_000) + " HTTP/1.1\r\n" + "a:b\r\n".repeat(1_400));
+    assertEvictsHalf(80, "GET / HTTP/1.1\r\na: " + "b".repeat(7_000));
+  }
+
+  @Test
+  void shouldRejectTooManyHeaders() {
+    String start = "GET / HTTP/1.1\r\nHost: kodama\r\n" + "a:b\r\n".repeat(127);
+    RawRequest request = send(start + "\r\n");
+    assertThat(request.readHead()).startsWith("HTTP/1.1 200");
+
+    request.send(start + "a:b\r\n");
+
+    assertThat(request.readHead()).startsWith("HTTP/1.1 431");
   }
 
   @Test
   void shouldCountIncompleteHeadersThatFollowARequest() {
-    send(SMALL + "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(1_400));
+    send(SMALL + "GET / HTTP/1.1\r\na: " + "b".repeat(7_000));
 
-    await().until(() -> budget.usedBytes() > 100_000);
+    await().until(() -> budget.usedBytes() > 20_000);
   }
 
   @Test
