@@ -169,7 +169,7 @@ public abstract class WebSocketConnection extends SimpleChannelInboundHandler<We
    * @return the number for {@link #onReceipt}
    */
   public final long requestReceipt() {
-    long number = receipt + 1;
+    long number = receipt + 1L;
     if (!isClosing()) {
       needsReceipt = true;
       wroteDirectly |= writeQueued();
