@@ -29,6 +29,7 @@ public final class BufferGrowth {
   }
 
   /** Counts a frame or a batch once, although a fan-out queues it for many connections in a row. */
+  @SuppressWarnings("ReferenceEquality") // an equal copy takes its own memory
   public void addShared(Object item, int itemBytes) {
     if (item == lastItem) {
       add(BufferMeter.REFERENCE_BYTES);
