@@ -40,7 +40,7 @@ final class LoopConnections {
       ByteBudget buffers,
       IntSupplier loopCount) {
     this.shard = new LoopShard(loop, clock, metrics);
-    this.limiter = new BufferLimiter(buffers, loopCount, connections, shard::execute);
+    this.limiter = new BufferLimiter(buffers, loopCount, connections, shard);
     this.tick = tick;
     this.clock = clock;
     this.tickTask =
