@@ -28,6 +28,7 @@ const PRECACHED_CHUNKS = [
   "Quote",
   "SavedPane",
   "ComposerFiles",
+  "QueuedList",
   "SuggestionList",
   "VoiceRecorder",
   "uploadStorage",

@@ -36,7 +36,7 @@ const FEATURES: Dependencies = {
     "signin",
     "users",
   ],
-  agents: [],
+  agents: ["attachments"],
   attachments: ["drafts", "voice"],
   blocks: ["attachments", "channels", "integrations"],
   calls: ["messages", "notifications"],

@@ -158,7 +158,7 @@ async function sent(ken: Account, roomId: string): Promise<readonly string[]> {
   return messages.map(({ content, files = [] }) => `${content}: ${files[0]?.name}`);
 }
 
-test("resumes an upload after a reload and sends its message", async () => {
+test("resumes an upload after a reload, and sends its message before the next ones", async () => {
   const { ken, roomId, page } = await slow(-1);
   let release = () => {};
   const released = new Promise<void>((resolve) => {
@@ -188,15 +188,20 @@ test("resumes an upload after a reload and sends its message", async () => {
   await page.getByText("Sends when the upload finishes").waitFor();
   await expect.poll(() => percent(page)).toBeGreaterThan(50);
   await expect.poll(() => offsets).toEqual([3_600_000]);
+  await sendMessage(page, "Second");
+  await page.getByRole("list", { name: "Waiting to be sent" }).getByText("Second").waitFor();
 
   await page.reload();
   await page.getByText(video).waitFor();
   await expect.poll(() => percent(page)).toBeGreaterThan(30);
   await expect.poll(() => offsets).toEqual([3_600_000, 3_600_000]);
+  await sendMessage(page, "Third");
   release();
 
   await message(page, "From the park").waitFor();
-  await expect.poll(() => sent(ken, roomId)).toEqual([`From the park: ${video}`]);
+  await expect
+    .poll(() => sent(ken, roomId))
+    .toEqual([`From the park: ${video}`, "Second: undefined", "Third: undefined"]);
   await page.getByText("Sends when the upload finishes").waitFor({ state: "detached" });
   await expect.poll(() => textIn(composer(page))).toBe("");
 });

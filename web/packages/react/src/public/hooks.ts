@@ -1,4 +1,5 @@
 import { byActivity, type Chat, type ChatState, isMuted } from "@kodama/chat";
+import { sendQueueOf } from "@kodama/chat/attachments";
 import {
   isInRoom,
   type Message,
@@ -117,7 +118,7 @@ export function useTimeline(roomId: string): RoomTimeline {
         if (!chat) {
           throw new Error("The message was not sent, because the chat is not open.");
         }
-        chat.client.send(roomId, content, options);
+        sendQueueOf(chat).send(roomId, content, options);
       },
       markRead: () => chat?.reads.room(roomId, view?.messages.at(-1)?.seq ?? 0),
     }),

@@ -2,6 +2,7 @@ import type { Message, Room } from "@kodama/client";
 import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
+import { sendQueueOf } from "../attachments/plugin";
 import { useAgentThreads } from "./agentThreads";
 import { useOpenAnswer } from "./useOpenAnswer";
 
@@ -33,7 +34,7 @@ export default function AgentPrompts({
     return null;
   }
   const send = (message: string) => {
-    chat.client.send(roomId, message, { threadSeq: rootSeq });
+    sendQueueOf(chat).send(roomId, message, { threadSeq: rootSeq });
     if (rootSeq !== undefined) {
       setUsedAfterSeq(prompts.afterSeq);
     }

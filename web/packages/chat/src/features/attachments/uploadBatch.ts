@@ -1,4 +1,5 @@
-import type { Attachment, ExceededQuota, SendOptions } from "@kodama/client";
+import type { Attachment, ExceededQuota } from "@kodama/client";
+import { messageOfUpload, type QueuedMessage } from "./queuedMessages";
 
 /** The maximum number of files per message. */
 export const MAX_FILES = 10;
@@ -13,10 +14,13 @@ export interface Upload {
   /** Set once the upload is complete. */
   readonly attachment?: Attachment;
   readonly arrivedAtMs?: number;
-  /** Whether the attachment was added to the draft. If it is missing there, it was sent or removed. */
+  /**
+   * Whether the attachment was added to the draft or to a queued message. If neither has it, it was
+   * sent or removed.
+   */
   readonly isInDraft?: boolean;
-  /** Why the upload failed. */
-  readonly failure?: "tooLarge" | "full" | "refused";
+  /** Why the upload failed. `lost` means that a reload has dropped the file's content. */
+  readonly failure?: "tooLarge" | "full" | "refused" | "lost";
   /** The server's reason for the last failed attempt, even if the upload is being retried. */
   readonly reason?: string | undefined;
   /** The exceeded quota, if the failure is `full`. */
@@ -25,28 +29,22 @@ export interface Upload {
   readonly isMemoryOnly?: boolean;
 }
 
-/** A message that is sent automatically once its files are uploaded. */
-export interface PendingMessage {
-  readonly content: string;
-  readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom" | "confirm">;
-  /** The number of attached files. */
-  readonly count: number;
-  /** Prevents a duplicate if another tab sends the same message. */
-  readonly clientId: string;
-}
-
-/** The pending uploads and message of a room or thread. */
+/** The uploads of a room or thread, for its draft and for its queued messages. */
 export interface UploadBatch {
   readonly roomId: string;
   readonly uploads: readonly Upload[];
-  readonly message?: PendingMessage | undefined;
 }
 
-/** A draft's files from other tabs and devices, which have no content here, and then this tab's uploads. */
-export function withDraftFiles(
-  uploads: readonly Upload[] = [],
+/**
+ * The files in a composer: those from other tabs and devices, which have no content here, and then
+ * this tab's uploads that belong to no queued message.
+ */
+export function composerFiles(
+  batch: UploadBatch | undefined,
+  queued: readonly QueuedMessage[],
   files: readonly Attachment[] = [],
 ): readonly Upload[] {
+  const uploads = batch?.uploads.filter(({ id }) => !messageOfUpload(queued, id)) ?? [];
   const others = files
     .filter(({ fileId }) => !uploads.some(({ attachment }) => attachment?.fileId === fileId))
     .map((attachment) => ({
@@ -56,4 +54,8 @@ export function withDraftFiles(
       attachment,
     }));
   return [...others, ...uploads];
+}
+
+export function withoutUploads(batch: UploadBatch, ids: readonly string[]): UploadBatch {
+  return { ...batch, uploads: batch.uploads.filter(({ id }) => !ids.includes(id)) };
 }

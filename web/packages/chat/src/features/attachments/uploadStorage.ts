@@ -4,9 +4,10 @@ import {
   type Locks,
   promisifyRequest,
   randomUuid,
+  type SendOptions,
   WebLocks,
 } from "@kodama/client";
-import type { PendingMessage, Upload, UploadBatch } from "./uploadBatch";
+import type { Upload, UploadBatch } from "./uploadBatch";
 
 /** The total limit per user. Browsers usually grant a site at least this much. */
 const MAX_BYTES = 512 * 1024 * 1024;
@@ -32,25 +33,27 @@ interface State extends Pick<Upload, "upload" | "attachment" | "arrivedAtMs" | "
   readonly size: number;
 }
 
-interface StoredMessage extends PendingMessage {
+/** A message that waits for its files, as versions up to 0.5.0 stored it. */
+export interface StoredMessage {
   readonly userId: string;
   readonly place: string;
   readonly owner: string;
+  readonly clientId: string;
+  readonly content: string;
+  readonly options: SendOptions;
+  /** The number of attached files. */
+  readonly count: number;
 }
 
 /** Receives the uploads left by another tab. */
 export interface Adopter {
-  /**
-   * Whether a room or thread can accept the uploads.
-   *
-   * @param content the text of the waiting message, if there is one
-   */
-  hasRoom(place: string, content: string | undefined): boolean;
-  take(place: string, batch: UploadBatch): void;
+  /** Whether a room or thread can accept an upload. */
+  hasRoom(place: string, id: string): boolean;
+  take(place: string, batch: UploadBatch, message: StoredMessage | undefined): void;
 }
 
 /**
- * Persists pending uploads and the messages that wait for them. Uses a separate IndexedDB database,
+ * Persists pending uploads. Uses a separate IndexedDB database,
  * because older pages in other tabs must still be able to open the client's database at its current
  * version. Each tab owns its entries and adopts those of closed tabs. Callers must serialize their
  * calls.
@@ -70,22 +73,21 @@ export class UploadStorage {
     this.#locks = locks;
   }
 
-  /** Returns false if there is not enough storage space. */
+  /** Returns false if there is no space for the content. The file's name is stored nevertheless. */
   async add(where: Pick<State, "id" | "place" | "roomId">, file: File): Promise<boolean> {
     try {
-      const stored = await this.#states();
-      const bytes = stored.reduce((sum, { size }) => sum + size, file.size);
-      const { quota = MAX_BYTES, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {};
-      if (bytes > MAX_BYTES || file.size > (quota - usage) * 0.9) {
-        return false;
-      }
       await this.#own();
       const { name, size } = file;
-      const order = Date.now();
-      const state = { ...where, userId: this.#userId, owner: this.#owner, order, name, size };
+      const state = { ...where, userId: this.#userId, owner: this.#owner, order: Date.now(), name };
+      await this.#write([STATES], (states) => states?.put({ ...state, size: 0 } satisfies State));
+      const bytes = (await this.#states()).reduce((sum, other) => sum + other.size, size);
+      const { quota = MAX_BYTES, usage = 0 } = (await navigator.storage?.estimate?.()) ?? {};
+      if (bytes > MAX_BYTES || size > (quota - usage) * 0.9) {
+        return false;
+      }
       await this.#write([FILES, STATES], (files, states) => {
         files?.put(file, [this.#userId, where.id]);
-        states?.put(state satisfies State);
+        states?.put({ ...state, size } satisfies State);
       });
       return true;
     } catch {
@@ -112,24 +114,15 @@ export class UploadStorage {
     });
   }
 
-  async saveMessage(place: string, message: PendingMessage | undefined): Promise<void> {
-    const key = [this.#userId, this.#owner, place];
-    await this.#write([MESSAGES], (messages) =>
-      message
-        ? messages?.put({ ...message, userId: this.#userId, owner: this.#owner, place })
-        : messages?.delete(key),
-    );
-  }
-
   /**
    * Adopts the entries of closed tabs, now and periodically. Entries whose room or thread cannot
-   * accept them stay stored. Returns whether the user has any stored files.
+   * accept them stay stored. Returns the IDs of the uploads of all tabs.
    */
-  async adopt(adopter: Adopter): Promise<boolean> {
+  async adopt(adopter: Adopter): Promise<readonly string[]> {
     const scan = (timeoutMs: number) => this.#adopt(adopter, timeoutMs).catch(() => undefined);
     this.#pollTimer ??= setInterval(() => void scan(0), ORPHAN_POLL_MS);
     await scan(RELOAD_GRACE_MS);
-    return (await this.#states()).length > 0;
+    return (await this.#states()).map(({ id }) => id);
   }
 
   /** Returns the uploads of all tabs. */
@@ -172,28 +165,25 @@ export class UploadStorage {
   async #adoptFrom(owner: string, adopter: Adopter): Promise<void> {
     await this.#own();
     const all = await this.#read<StoredMessage[]>(MESSAGES, (stored) => stored.getAll(this.#all()));
-    const left = all.filter((message) => message.owner === owner);
-    const hasRoom = ({ place }: { readonly place: string }) =>
-      adopter.hasRoom(place, left.find((message) => message.place === place)?.content);
     const states = (await this.#states())
-      .filter((state) => state.owner === owner && hasRoom(state))
+      .filter((state) => state.owner === owner && adopter.hasRoom(state.place, state.id))
       .sort((a, b) => a.order - b.order);
-    const messages = left.filter(hasRoom);
+    const messages = all.filter(
+      (message) => message.owner === owner && states.some(({ place }) => place === message.place),
+    );
     const batches = new Map<string, UploadBatch>();
     for (const { id, place, roomId, name, upload, attachment, arrivedAtMs, isInDraft } of states) {
       const bytes = await this.#read<Blob | undefined>(FILES, (files) =>
         files.get([this.#userId, id]),
       );
-      if (bytes) {
-        const file = new File([bytes], name, { type: bytes.type });
-        const known = {
-          ...(upload && { upload }),
-          ...(attachment && { attachment, arrivedAtMs, isInDraft }),
-        };
-        const item = { id, file, sentBytes: attachment ? file.size : 0, ...known } as Upload;
-        const { uploads = [] } = batches.get(place) ?? {};
-        batches.set(place, { roomId, uploads: [...uploads, item] });
-      }
+      const file = new File(bytes ? [bytes] : [], name, { type: bytes?.type ?? "" });
+      const known = {
+        ...(upload && { upload }),
+        ...(attachment ? { attachment, arrivedAtMs, isInDraft } : !bytes && { failure: "lost" }),
+      };
+      const item = { id, file, sentBytes: attachment ? file.size : 0, ...known } as Upload;
+      const { uploads = [] } = batches.get(place) ?? {};
+      batches.set(place, { roomId, uploads: [...uploads, item] });
     }
     await this.#write([STATES, MESSAGES], (stored, posted) => {
       for (const state of states) {
@@ -201,12 +191,11 @@ export class UploadStorage {
       }
       for (const message of messages) {
         posted?.delete([this.#userId, owner, message.place]);
-        posted?.put({ ...message, owner: this.#owner });
       }
     });
     for (const [place, batch] of batches) {
       const message = messages.find((candidate) => candidate.place === place);
-      adopter.take(place, { ...batch, message });
+      adopter.take(place, batch, message);
     }
   }
 

@@ -1,17 +1,25 @@
 import "fake-indexeddb/auto";
 import { Blob, File } from "node:buffer";
 import type { Attachment, SendOptions, UploadOptions } from "@kodama/client";
-import { LocalLocks, NetworkError, ProblemError } from "@kodama/client";
-import { beforeEach, describe, expect, it, vi } from "vitest";
+import {
+  Database,
+  LocalLocks,
+  NetworkError,
+  OutboxFullError,
+  ProblemError,
+  promisifyRequest,
+} from "@kodama/client";
+import { beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { until } from "../../../../../testing/until";
 import { SELF } from "../../../test/values";
-import { createChatStore } from "../../chat/store/store";
 import { Drafts } from "../drafts/drafts";
+import { QueuedMessages } from "./queuedMessages";
+import { SendQueue } from "./sendQueue";
+import { UploadStorage } from "./uploadStorage";
 import { type UploadContext, Uploads } from "./uploads";
 
 type Send = (roomId: string, file: globalThis.File, options: UploadOptions) => Promise<Attachment>;
 
-const pendingMessage = { content: "look", options: { inRoom: false } };
 const plan = () =>
   new File(["x".repeat(9)], "花見.txt", { type: "text/plain" }) as unknown as globalThis.File;
 
@@ -25,20 +33,34 @@ function page(send: Send, userId = SELF) {
     userId,
     send: vi.fn<(roomId: string, content: string, options: SendOptions) => void>(),
     kept: async () => undefined,
-    api: { files: { send: vi.fn(send), remove: vi.fn(async () => undefined) } },
+    api: {
+      files: {
+        send: vi.fn(send),
+        remove: vi.fn(async () => undefined),
+        giveUp: async () => undefined,
+      },
+    },
   };
-  const self = { userId, username: "self", displayName: "Self" };
   const notify = vi.fn();
   const drafts = new Drafts(userId);
-  const context = {
-    client,
-    store: createChatStore(self),
-    drafts,
-    notify,
-  } as unknown as UploadContext;
+  const queued = new QueuedMessages(drafts.storage);
+  const context = { client, drafts, queued, notify } as unknown as UploadContext;
   const uploads = new Uploads(context);
-  const at = (place: string) => uploads.batches.getState().get(place);
-  return { uploads, client, notify, drafts, at };
+  const queue = new SendQueue(context, uploads);
+  return {
+    ...{ uploads, queue, queued, client, notify, drafts },
+    at: (place: string) => uploads.batches.getState().get(place),
+    post: (threadSeq?: number) => queue.sendWithFiles("r1", "look", { threadSeq }),
+    sent: () => client.send.mock.calls.map(([, content]) => content),
+    states: () => queued.all.map(({ content, state }) => `${content}: ${state}`),
+    start: () => onTestFinished(queue.start()),
+  };
+}
+
+/** A tab whose uploads finish when the test says so. */
+function slowPage() {
+  const finish: ((file: Attachment) => void)[] = [];
+  return { ...page(() => new Promise((resolve) => finish.push(resolve))), finish };
 }
 
 /** An upload that never completes and rejects when aborted. */
@@ -50,6 +72,7 @@ const never: Send = (_, __, { onUpload, signal }) =>
 
 beforeEach(() => {
   localStorage.clear();
+  vi.stubGlobal("indexedDB", new IDBFactory());
   // jsdom's classes cannot be stored in IndexedDB.
   vi.stubGlobal("File", File);
   vi.stubGlobal("Blob", Blob);
@@ -69,62 +92,157 @@ beforeEach(() => {
 describe("Uploads", () => {
   it("keeps the file and its message during a scanner outage, with the reason", async () => {
     const reason = "scanner_unavailable";
-    const { uploads, at } = page(
+    const { uploads, at, post, states } = page(
       () => Promise.reject(Object.assign(new ProblemError(503, "busy", "", 10_000), { reason })),
       "77",
     );
-    uploads.add("5", "5", [plan()]);
-    uploads.post("5", pendingMessage);
+    uploads.add("r1", "r1", [plan()]);
+    post();
 
-    await until(() => expect(at("5")?.uploads[0]?.reason).toBe(reason));
-    expect(at("5")?.uploads[0]?.failure).toBeUndefined();
-    expect(at("5")?.message).toMatchObject(pendingMessage);
-    for (const upload of at("5")?.uploads ?? []) {
-      uploads.remove("5", upload);
-    }
+    await until(() => expect(at("r1")?.uploads[0]?.reason).toBe(reason));
+    expect(at("r1")?.uploads[0]?.failure).toBeUndefined();
+    expect(states()).toEqual(["look: waiting"]);
+    await uploads.clear();
   });
 
-  it("sends the message once its files are uploaded, whichever page is open", async () => {
-    let arrive: (file: Attachment) => void = () => undefined;
-    const { uploads, client, drafts, at } = page(
-      () =>
-        new Promise((resolve) => {
-          arrive = resolve;
-        }),
-    );
-    drafts.put("r1", "look");
-    const shown = vi.fn();
-    drafts.subscribe(() => shown(drafts.get("r1")));
+  it("keeps the order of a conversation, and does not delay the others", async () => {
+    const { uploads, queue, client, finish, post, sent, states, at, drafts } = slowPage();
     uploads.add("r1", "r1", [plan()]);
-    uploads.post("r1", pendingMessage);
-    expect(client.send).not.toHaveBeenCalled();
+    post();
+    uploads.add("r1", "r1", [plan()]);
+    queue.sendWithFiles("r1", "small", {});
+    queue.send("r1", "text");
+    uploads.add("r1", "r1", [plan()]);
+    queue.send("r1", "reply", { threadSeq: 3 });
+    queue.send("r2", "elsewhere");
+    finish[1]?.(attachment("8"));
+    finish[2]?.(attachment("9"));
+    await until(() => expect(drafts.details("r1").files).toEqual([attachment("9")]));
+    expect(sent()).toEqual(["reply", "elsewhere"]);
+    expect(await uploads.countUnfinished()).toBe(3);
 
-    arrive(attachment("7"));
+    finish[0]?.(attachment("7"));
 
-    await until(() => expect(client.send).toHaveBeenCalledOnce());
-    const sent = { files: [attachment("7")], inRoom: false, clientId: expect.any(String) };
-    expect(client.send).toHaveBeenCalledWith("r1", "look", sent);
-    expect(at("r1")).toBeUndefined();
-    expect(drafts.get("r1")).toBe("");
-    expect(shown).toHaveBeenCalledWith("");
+    await until(() => expect(states()).toEqual([]));
+    expect(client.send.mock.calls.slice(2).map(([, text, { files }]) => [text, files])).toEqual([
+      ["look", [attachment("7")]],
+      ["small", [attachment("8")]],
+      ["text", undefined],
+    ]);
+    expect(at("r1")?.uploads).toMatchObject([{ attachment: attachment("9") }]);
+    await uploads.clear();
+  });
+
+  it("queues another tab's message behind an upload, and sends each once", async () => {
+    const here = slowPage();
+    const there = page(never);
+    const deliverEvents = () => dispatchEvent(new StorageEvent("storage"));
+    here.start();
+    there.start();
+    here.uploads.add("r1", "r1", [plan()]);
+    here.post();
+    await here.uploads.saved;
+    deliverEvents();
+    there.queue.send("r1", "text");
+    deliverEvents();
+
+    here.finish[0]?.(attachment("7"));
+    await until(() => expect(here.states()).toEqual([]));
+    deliverEvents();
+
+    expect([here.sent(), there.sent(), there.states()]).toEqual([["look", "text"], [], []]);
+    await Promise.all([here.uploads.clear(), there.uploads.clear()]);
+  });
+
+  it("moves a message back to the draft, with its options and running uploads", async () => {
+    const { uploads, queue, queued, drafts, finish, sent } = slowPage();
+    uploads.add("r1", "r1", [plan(), plan()]);
+    queue.sendWithFiles("r1", "look", { quoteSeq: 4 });
+    finish[0]?.(attachment("7"));
+    await until(() => expect(queued.all[0]?.files[0]?.attachment).toBeDefined());
+
+    queue.restore(queued.all[0]?.clientId ?? "");
+    finish[1]?.(attachment("8"));
+
+    const details = { quoteSeq: 4, files: [attachment("7"), attachment("8")] };
+    await until(() => expect(drafts.details("r1")).toEqual(details));
+    expect([drafts.get("r1"), queued.all, sent()]).toEqual(["look", [], []]);
+    await uploads.clear();
+  });
+
+  it("keeps a message that the outbox does not accept", async () => {
+    const { uploads, client, post, states } = page(async () => attachment("7"));
+    client.send.mockImplementation(() => {
+      throw new OutboxFullError("full");
+    });
+    uploads.add("r1", "r1", [plan()]);
+    post();
+    await until(() => expect(states()).toEqual(["look: failed"]));
+    await uploads.clear();
+  });
+
+  it("sends a message again if the page closed before the outbox had stored it", async () => {
+    // The page also closes before it has stored the result of the upload.
+    const update = vi.spyOn(UploadStorage.prototype, "update").mockResolvedValue();
+    const before = page(async () => attachment("7"));
+    before.client.kept = () => new Promise(() => undefined);
+    before.uploads.add("r1", "r1", [plan()]);
+    before.post();
+    await until(() => expect(before.states()).toEqual(["look: sent"]));
+    await before.uploads.close();
+    update.mockRestore();
+
+    const after = page(never);
+    after.start();
+
+    await until(() => expect(after.states()).toEqual([]));
+    expect(after.client.send.mock.calls).toEqual(before.client.send.mock.calls);
+    expect(after.uploads.inComposer("r1")).toEqual([]);
+    await after.uploads.clear();
+  });
+
+  it("sends a waiting message that 0.5.0 has stored", async () => {
+    const before = page(never);
+    before.drafts.put("r1", "look");
+    before.uploads.add("r1", "r1", [plan()]);
+    await before.uploads.close();
+    const database = new Database(indexedDB, "kodama-files", () => undefined);
+    const transaction = await database.begin(["states", "letters"], "readwrite");
+    const [{ owner }] = await promisifyRequest(transaction.objectStore("states").getAll());
+    const message = { content: "look", options: {}, count: 1, clientId: "c1" };
+    transaction.objectStore("letters").put({ ...message, userId: SELF, owner, place: "r1" });
+
+    const after = page(async () => attachment("8"));
+    after.start();
+
+    await until(() => expect(after.client.send).toHaveBeenCalledOnce());
+    const options = { clientId: "c1", files: [attachment("8")] };
+    expect(after.client.send).toHaveBeenCalledWith("r1", "look", options);
+    expect(after.drafts.keys()).toEqual([]);
+    await after.uploads.clear();
   });
 
   it("resumes an upload after a reload", async () => {
     const before = page(never);
     before.uploads.add("r1/3", "r1", [plan()]);
-    before.uploads.post("r1/3", pendingMessage);
+    before.post(3);
+    before.queue.send("r1", "second", { threadSeq: 3 });
+    before.drafts.put("r1/3", "a draft");
     await until(() => expect(before.at("r1/3")?.uploads[0]?.upload).toBeDefined());
-    const { clientId } = before.at("r1/3")?.message ?? {};
+    const { clientId } = before.queued.all[0] ?? {};
     await before.uploads.close();
 
     const after = page(async () => attachment("8"));
-    after.uploads.resume();
+    after.start();
+    after.queue.send("r1", "third", { threadSeq: 3 });
 
-    await until(() => expect(after.client.send).toHaveBeenCalledOnce());
+    await until(() => expect(after.states()).toEqual([]));
+    expect(after.sent()).toEqual(["look", "second", "third"]);
+    expect(after.drafts.get("r1/3")).toBe("a draft");
     const [roomId, file, options] = after.client.api.files.send.mock.lastCall ?? [];
     expect([roomId, file?.name, file?.size]).toEqual(["r1", "花見.txt", 9]);
     expect(options?.upload).toBe("/rooms/5/uploads/7");
-    const sent = { inRoom: false, clientId, files: [attachment("8")] };
+    const sent = { threadSeq: 3, clientId, files: [attachment("8")] };
     expect(after.client.send).toHaveBeenCalledWith("r1", "look", sent);
     await after.uploads.close();
 
@@ -134,48 +252,33 @@ describe("Uploads", () => {
     expect(last.client.api.files.send).not.toHaveBeenCalled();
   });
 
-  it("does not send a message whose file was lost on reload", async () => {
-    const before = page(never);
-    const video = plan();
-    Object.defineProperty(video, "size", { value: 1e9 });
-    before.uploads.add("r1", "r1", [plan(), video]);
-    before.uploads.post("r1", pendingMessage);
-    await until(() => expect(before.at("r1")?.uploads[1]?.isMemoryOnly).toBe(true));
-    await before.uploads.close();
+  it.each(["too large", "without IndexedDB"])(
+    "keeps the text of a message whose file was lost on reload: %s",
+    async (cause) => {
+      if (cause === "without IndexedDB") {
+        vi.stubGlobal("indexedDB", undefined);
+      }
+      const before = page(never);
+      const video = plan();
+      Object.defineProperty(video, "size", { value: 1e9 });
+      before.uploads.add("r1", "r1", [plan(), video]);
+      before.post();
+      before.queue.send("r1", "second");
+      await before.uploads.close();
 
-    const after = page(async () => attachment("8"));
-    after.uploads.resume();
-    await until(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
-    expect(after.at("r1")).toMatchObject({ message: undefined, uploads: [{}] });
-    expect(after.client.send).not.toHaveBeenCalled();
-    await after.uploads.clear();
-  });
+      const after = page(async () => attachment("8"));
+      after.start();
 
-  it("does not adopt uploads over a different draft", async () => {
-    const before = page(never);
-    before.uploads.add("r1", "r1", [plan()]);
-    before.uploads.post("r1", pendingMessage);
-    await until(() => expect(before.at("r1")?.uploads[0]?.upload).toBeDefined());
-    await before.uploads.close();
-
-    const after = page(async () => attachment("8"));
-    after.drafts.put("r1", "something else");
-    after.uploads.resume();
-    await after.uploads.close();
-    expect(after.client.send).not.toHaveBeenCalled();
-    expect(after.drafts.get("r1")).toBe("something else");
-
-    const next = page(async () => attachment("8"));
-    next.drafts.put("r1", "look");
-    next.uploads.resume();
-    await until(() => expect(next.client.send).toHaveBeenCalledOnce());
-    await next.uploads.clear();
-  });
+      await until(() => expect(after.states()).toEqual(["look: failed"]));
+      expect(after.sent()).toEqual(["second"]);
+      await after.uploads.clear();
+    },
+  );
 
   it("uploads a file again if it expired before the message was sent", async () => {
     vi.useFakeTimers({ toFake: ["Date"] });
     let arrive: (file: Attachment) => void = () => undefined;
-    const { uploads, client } = page(never);
+    const { uploads, client, post } = page(never);
     client.api.files.send
       .mockResolvedValueOnce(attachment("7"))
       .mockImplementationOnce(
@@ -186,7 +289,7 @@ describe("Uploads", () => {
       )
       .mockResolvedValueOnce(attachment("9"));
     uploads.add("r1", "r1", [plan(), plan()]);
-    uploads.post("r1", pendingMessage);
+    post();
     await until(() =>
       expect(uploads.batches.getState().get("r1")?.uploads[0]?.attachment).toBeDefined(),
     );
@@ -251,30 +354,37 @@ describe("Uploads", () => {
     await uploads.clear();
   });
 
-  it("shows a notice when a failed upload blocks a message", async () => {
-    const { uploads, client, notify, at } = page(async () => {
+  it("shows a notice for a failed upload, and keeps its message after a reload", async () => {
+    const { uploads, client, notify, at, post } = page(async () => {
       throw new ProblemError(413, "too_large", "too large", undefined);
     });
     uploads.add("r1", "r1", [plan()]);
-    uploads.post("r1", pendingMessage);
+    post();
     await until(() => expect(notify).toHaveBeenCalledOnce());
-    expect(at("r1")).toMatchObject({ message: undefined, uploads: [{ failure: "tooLarge" }] });
+    expect(at("r1")).toMatchObject({ uploads: [{ failure: "tooLarge" }] });
     expect(client.send).not.toHaveBeenCalled();
+    await uploads.close();
+
+    const after = page(async () => attachment("8"));
+    after.start();
+    await until(() => expect(after.at("r1")?.uploads[0]?.attachment).toBeDefined());
+    expect([after.states(), after.sent()]).toEqual([["look: failed"], []]);
+    await after.uploads.clear();
   });
 
   it.each([
-    { others: [], files: [] },
+    { others: [], files: undefined },
     { others: [plan()], files: [attachment("7")] },
   ])("sends a message without its unreadable file", async ({ others, files }) => {
-    const { uploads, client, notify, at } = page(async () => attachment("7"));
+    const { uploads, client, notify, at, post } = page(async () => attachment("7"));
     client.api.files.send.mockRejectedValueOnce(new DOMException("gone", "NotFoundError"));
     uploads.add("r1", "r1", [plan(), ...others]);
-    uploads.post("r1", pendingMessage);
+    post();
 
     await until(() => expect(client.send).toHaveBeenCalledOnce());
-    expect(client.send).toHaveBeenCalledWith("r1", "look", expect.objectContaining({ files }));
+    expect(client.send).toHaveBeenCalledWith("r1", "look", { clientId: expect.any(String), files });
     expect(notify).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("cannot be read"));
-    expect(at("r1")).toBeUndefined();
+    await until(() => expect(at("r1")).toBeUndefined());
     await uploads.clear();
   });
 

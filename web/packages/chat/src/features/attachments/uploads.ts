@@ -1,18 +1,24 @@
-import { type Attachment, type KodamaClient, OutboxFullError, randomUuid } from "@kodama/client";
+import { type Attachment, type KodamaClient, randomUuid } from "@kodama/client";
+import { plainName } from "@kodama/ui";
 import { clearStorage, readStorage, writeStorage } from "@kodama/ui/browser";
 import { currentTranslator } from "@kodama/ui/i18n";
 import { createStore } from "zustand";
-import { parseDraftKey } from "../drafts/draftKey";
 import type { Drafts } from "../drafts/drafts";
 import {
+  attachmentsOf,
+  messageOfUpload,
+  type QueuedMessage,
+  type QueuedMessages,
+} from "./queuedMessages";
+import {
+  composerFiles,
   MAX_FILES,
-  type PendingMessage,
   type Upload,
   type UploadBatch,
-  withDraftFiles,
+  withoutUploads,
 } from "./uploadBatch";
 import { failureOf, retryDelayOf, retryReasonOf } from "./uploadErrors";
-import type { UploadStorage } from "./uploadStorage";
+import type { StoredMessage, UploadStorage } from "./uploadStorage";
 
 const EMPTY: readonly Upload[] = [];
 
@@ -20,6 +26,7 @@ const EMPTY: readonly Upload[] = [];
 export interface UploadContext {
   readonly client: KodamaClient;
   readonly drafts: Drafts;
+  readonly queued: QueuedMessages;
   notify(text: string): void;
 }
 
@@ -27,9 +34,8 @@ export interface UploadContext {
 const MAX_ATTACHMENT_AGE_MS = 20 * 3_600_000;
 
 /**
- * Manages file uploads and the messages that wait for them. Uploads continue while the user
- * navigates and are retried while offline. They resume after a reload if there was enough storage
- * to persist them.
+ * Manages file uploads. They continue while the user navigates and are retried while offline. They
+ * resume after a reload if there was enough storage to persist them.
  */
 export class Uploads {
   readonly batches = createStore<ReadonlyMap<string, UploadBatch>>(() => new Map());
@@ -37,24 +43,35 @@ export class Uploads {
   readonly #inFlight = new Map<string, AbortController>();
   #storage: Promise<UploadStorage | undefined> | undefined;
   #written: Promise<unknown> = Promise.resolve();
+  #resumed: Promise<readonly string[] | undefined> | undefined;
 
   constructor(context: UploadContext) {
     this.#context = context;
   }
 
-  /** Resumes the uploads left by earlier pages. */
-  resume(): void {
+  /**
+   * Starts to take over the uploads of closed tabs, once there are any. Resolves to the IDs that
+   * were stored at that time.
+   */
+  async resume(): Promise<ReadonlySet<string>> {
     if (readStorage(this.#markerKey) !== null) {
-      void this.#write(async (storage) => {
-        const hasAny = await storage.adopt({
-          hasRoom: (draftKey, content) => this.#hasRoom(draftKey, content),
-          take: (draftKey, batch) => this.#adopt(draftKey, batch),
+      this.#resumed ??= this.#write(async (storage) => {
+        const ids = await storage.adopt({
+          hasRoom: (draftKey, id) => this.#isQueued(id) || !this.#hasDraftUploads(draftKey),
+          take: (draftKey, batch, message) => this.#adopt(draftKey, batch, message),
         });
-        if (!hasAny) {
+        if (ids.length === 0 && this.batches.getState().size === 0) {
           clearStorage(this.#markerKey);
         }
+        return ids;
       });
     }
+    return new Set(await this.#resumed);
+  }
+
+  /** Resolves when the changes so far are persisted. */
+  get saved(): Promise<unknown> {
+    return this.#written;
   }
 
   /** Stops all uploads. Persisted ones resume on the next page load. */
@@ -64,13 +81,15 @@ export class Uploads {
     (await this.#storage)?.close();
   }
 
-  /** Counts the files of all tabs that are not uploaded yet. */
+  /** Counts the queued messages of all tabs, and their other files that are not uploaded yet. */
   async countUnfinished(): Promise<number> {
     const stored = readStorage(this.#markerKey) && (await this.#write((storage) => storage.list()));
     const own = [...this.batches.getState().values()].flatMap(({ uploads }) => uploads);
-    return new Set(
-      [...(stored || []), ...own].flatMap(({ id, attachment }) => (attachment ? [] : id)),
-    ).size;
+    const files = [...(stored || []), ...own].flatMap(({ id, attachment }) =>
+      attachment || this.#isQueued(id) ? [] : id,
+    );
+    const messages = this.#context.queued.all.filter(({ state }) => state !== "sent");
+    return new Set(files).size + messages.length;
   }
 
   /** Stops all uploads and deletes the persisted ones, on sign-out. */
@@ -88,9 +107,8 @@ export class Uploads {
     if (this.#context.drafts.isCleared) {
       return true; // A recording that the sign-out has ended must not be stored.
     }
-    const uploads = this.#all(draftKey);
+    const uploads = this.inComposer(draftKey);
     const taken = files.slice(0, Math.max(0, limit - uploads.length));
-    this.post(draftKey, undefined);
     for (const file of taken) {
       const upload: Upload = { id: randomUuid(), file, sentBytes: 0 };
       this.#change(draftKey, (batch) => ({
@@ -105,11 +123,7 @@ export class Uploads {
 
   remove(draftKey: string, { id, upload, attachment }: Upload): void {
     this.#inFlight.get(id)?.abort();
-    this.post(draftKey, undefined);
-    this.#change(
-      draftKey,
-      (batch) => batch && { ...batch, uploads: batch.uploads.filter((upload) => upload.id !== id) },
-    );
+    this.#change(draftKey, (batch) => batch && withoutUploads(batch, [id]));
     void this.#write((storage) => storage.remove([id]));
     if (attachment) {
       this.#removeFromDraft(draftKey, [attachment]);
@@ -120,44 +134,49 @@ export class Uploads {
     }
   }
 
-  /**
-   * Queues a message to be sent once its files are uploaded. Undefined cancels it, because the user
-   * is editing again.
-   */
-  post(draftKey: string, message: Pick<PendingMessage, "content" | "options"> | undefined): void {
-    const before = this.batches.getState().get(draftKey);
-    if (before && (message || before.message)) {
-      const count = before.uploads.length;
-      const posted = message && { ...message, count, clientId: randomUuid() };
-      this.#change(draftKey, () => ({ ...before, message: posted }));
-      void this.#write((storage) => storage.saveMessage(draftKey, posted));
-      this.#deliver(draftKey);
-    } else if (message) {
-      // All files were uploaded elsewhere.
-      const { files = [] } = this.#context.drafts.details(draftKey);
-      const posted = { ...message, count: 0, clientId: randomUuid() };
-      this.#sendMessage(draftKey, parseDraftKey(draftKey).roomId, posted, files);
+  inComposer(draftKey: string): readonly Upload[] {
+    const { drafts, queued } = this.#context;
+    const batch = this.batches.getState().get(draftKey);
+    return composerFiles(batch, queued.all, drafts.details(draftKey).files);
+  }
+
+  /** Returns an upload of this tab. */
+  find(draftKey: string, id: string): Upload | undefined {
+    return this.#own(draftKey).find((upload) => upload.id === id);
+  }
+
+  /** Moves the composer's files to a new queued message. */
+  queue(message: Omit<QueuedMessage, "files" | "order">): void {
+    const files = this.inComposer(message.draftKey).map(({ id, file, attachment }) => ({
+      id,
+      name: file.name,
+      attachment,
+    }));
+    this.#context.queued.append({ ...message, files });
+    this.#removeFromDraft(message.draftKey, attachmentsOf(files));
+  }
+
+  /** Starts a failed upload again. */
+  retry(draftKey: string, id: string): void {
+    const { file, failure } = this.find(draftKey, id) ?? {};
+    if (file && failure && failure !== "lost") {
+      this.#sendAgain(draftKey, { id, file, sentBytes: 0 });
     }
   }
 
   /** Takes files out of the composer after their message was sent or scheduled. */
-  release(draftKey: string, sent = this.#all(draftKey)): void {
+  release(draftKey: string, sent: readonly Upload[]): void {
+    this.forget(draftKey, sent);
+    this.#removeFromDraft(draftKey, attachmentsOf(sent));
+  }
+
+  /** Deletes this browser's copies of sent files. */
+  forget(draftKey: string, sent: readonly Pick<Upload, "id">[]): void {
     const ids = sent.map(({ id }) => id);
-    this.#change(
-      draftKey,
-      (batch) =>
-        batch && {
-          roomId: batch.roomId,
-          uploads: batch.uploads.filter(({ id }) => !ids.includes(id)),
-        },
-    );
-    this.#removeFromDraft(
-      draftKey,
-      sent.map(({ attachment }) => attachment),
-    );
+    ids.forEach((id) => void this.#inFlight.get(id)?.abort());
+    this.#change(draftKey, (batch) => batch && withoutUploads(batch, ids));
     void this.#write(async (storage) => {
       await this.#context.client.kept(); // persist the message before deleting its files
-      await storage.saveMessage(draftKey, undefined);
       await storage.remove(ids);
     });
   }
@@ -167,8 +186,10 @@ export class Uploads {
     for (const [draftKey, { uploads }] of this.batches.getState()) {
       const { files } = this.#context.drafts.details(draftKey);
       const removed = uploads.filter(
-        ({ isInDraft, attachment }) =>
-          isInDraft && !files?.some(({ fileId }) => fileId === attachment?.fileId),
+        ({ id, isInDraft, attachment }) =>
+          isInDraft &&
+          !this.#isQueued(id) &&
+          !files?.some(({ fileId }) => fileId === attachment?.fileId),
       );
       if (removed.length > 0) {
         this.release(draftKey, removed);
@@ -176,22 +197,30 @@ export class Uploads {
     }
   }
 
-  #all(draftKey: string): readonly Upload[] {
-    const { files } = this.#context.drafts.details(draftKey);
-    return withDraftFiles(this.batches.getState().get(draftKey)?.uploads, files);
+  #own(draftKey: string): readonly Upload[] {
+    return this.batches.getState().get(draftKey)?.uploads ?? EMPTY;
   }
 
-  #removeFromDraft(draftKey: string, removed: readonly (Attachment | undefined)[]): void {
+  #isQueued(id: string): boolean {
+    return messageOfUpload(this.#context.queued.all, id) !== undefined;
+  }
+
+  #hasDraftUploads(draftKey: string): boolean {
+    return this.#own(draftKey).some(({ id }) => !this.#isQueued(id));
+  }
+
+  #removeFromDraft(draftKey: string, removed: readonly Attachment[]): void {
     const { drafts } = this.#context;
     const { files = [] } = drafts.details(draftKey);
-    const kept = files.filter(({ fileId }) => !removed.some((file) => file?.fileId === fileId));
+    const kept = files.filter(({ fileId }) => !removed.some((file) => file.fileId === fileId));
     drafts.update(draftKey, { files: kept });
   }
 
   #addToDraft(draftKey: string, id: string): void {
-    // In the order of selection, not of completion.
-    const files = this.#all(draftKey).flatMap(({ attachment }) => attachment ?? []);
-    this.#context.drafts.update(draftKey, { files });
+    if (!this.#isQueued(id)) {
+      // In the order of selection, not of completion.
+      this.#context.drafts.update(draftKey, { files: attachmentsOf(this.inComposer(draftKey)) });
+    }
     this.#update(draftKey, id, { isInDraft: true });
     void this.#write((storage) => storage.update(id, { isInDraft: true }));
   }
@@ -233,37 +262,22 @@ export class Uploads {
     }
   }
 
-  /** False if the composer already has files or a different draft. */
-  #hasRoom(draftKey: string, content: string | undefined): boolean {
-    const draft = this.#context.drafts.get(draftKey).trim();
-    return (
-      !this.batches.getState().has(draftKey) &&
-      (draft === "" || !content || draft === content.trim())
-    );
-  }
-
-  #adopt(draftKey: string, batch: UploadBatch): void {
-    const here = this.batches.getState().get(draftKey);
-    const { uploads } = batch;
-    const isWhole = !here && batch.message?.count === uploads.length;
-    this.#change(draftKey, () => ({
-      ...batch,
-      uploads: [...(here?.uploads ?? EMPTY), ...uploads],
-      // Do not send automatically if a file was lost or the user has since added others.
-      message: isWhole ? batch.message : undefined,
-    }));
-    if (!isWhole) {
-      void this.#write((storage) => storage.saveMessage(draftKey, undefined));
-    }
+  #adopt(draftKey: string, { roomId, uploads }: UploadBatch, message?: StoredMessage): void {
+    this.#change(draftKey, () => ({ roomId, uploads: [...this.#own(draftKey), ...uploads] }));
     this.dropRemoved();
     for (const upload of uploads) {
-      if (!upload.attachment) {
+      if (!upload.attachment && !upload.failure) {
         void this.#send(draftKey, upload);
-      } else if (!upload.isInDraft) {
+      } else if (upload.attachment && !upload.isInDraft) {
         this.#addToDraft(draftKey, upload.id);
       }
     }
-    this.#deliver(draftKey);
+    if (message) {
+      const { clientId, content, options, count } = message;
+      const state = count === uploads.length ? "waiting" : "failed";
+      this.queue({ clientId, draftKey, content, options, state });
+      this.#context.drafts.sent(draftKey, content);
+    }
   }
 
   #change(
@@ -298,9 +312,10 @@ export class Uploads {
   /** Uploads the files again that the server may have deleted. */
   renew(draftKey: string): void {
     const old = Date.now() - MAX_ATTACHMENT_AGE_MS;
-    for (const { id, file, attachment, arrivedAtMs = old } of this.#all(draftKey)) {
+    for (const { id, file, attachment, arrivedAtMs = old } of this.#own(draftKey)) {
       if (
         attachment &&
+        file.size > 0 && // The content may not have survived a reload.
         arrivedAtMs < old &&
         !this.#context.drafts.isSavedFile(draftKey, attachment.fileId)
       ) {
@@ -311,40 +326,6 @@ export class Uploads {
     }
   }
 
-  /** Sends the message if all its files are uploaded. */
-  #deliver(draftKey: string): void {
-    this.renew(draftKey);
-    const batch = this.batches.getState().get(draftKey);
-    const all = this.#all(draftKey);
-    const files = all.flatMap(({ attachment }) => attachment ?? []);
-    if (batch?.message && files.length === all.length) {
-      this.#sendMessage(draftKey, batch.roomId, batch.message, files);
-    }
-  }
-
-  #sendMessage(
-    draftKey: string,
-    roomId: string,
-    message: PendingMessage,
-    files: readonly Attachment[],
-  ): void {
-    const { client, drafts } = this.#context;
-    const { content, options, clientId } = message;
-    try {
-      client.send(roomId, content, { ...options, clientId, files });
-    } catch (error) {
-      this.post(draftKey, undefined);
-      if (error instanceof OutboxFullError) {
-        this.#context.notify(currentTranslator()("composer.full"));
-        return; // The draft is kept.
-      }
-      throw error;
-    }
-    this.release(draftKey);
-    drafts.sent(draftKey, content);
-  }
-
-  /** Uploads a file again after it has expired on the server. */
   #sendAgain(draftKey: string, upload: Upload): void {
     this.#change(
       draftKey,
@@ -381,7 +362,6 @@ export class Uploads {
         this.#update(draftKey, id, { sentBytes: file.size });
         note({ attachment, arrivedAtMs: Date.now() });
         this.#addToDraft(draftKey, id);
-        this.#deliver(draftKey);
         break;
       } catch (error) {
         const waitMs = await retryDelayOf(error);
@@ -389,7 +369,7 @@ export class Uploads {
           break;
         }
         if (waitMs === undefined) {
-          this.#fail(draftKey, id, file, error);
+          this.#fail(draftKey, id, error);
           break;
         }
         this.#update(draftKey, id, retryReasonOf(error));
@@ -399,32 +379,16 @@ export class Uploads {
     this.#inFlight.delete(id);
   }
 
-  #fail(draftKey: string, id: string, file: File, error: unknown): void {
-    const batch = this.batches.getState().get(draftKey);
-    const upload = batch?.uploads.find((upload) => upload.id === id);
-    if (!batch || !upload) {
-      return;
-    }
-    const { roomId, message } = batch;
-    const notify = (key: "composer.file.unreadable" | "composer.file.stuck") => {
-      const name = file.name.replace(/\p{Bidi_C}/gu, "");
-      this.#context.notify(currentTranslator()(key, { name }));
-    };
-    if (error instanceof DOMException) {
+  #fail(draftKey: string, id: string, error: unknown): void {
+    const upload = this.find(draftKey, id);
+    if (upload && error instanceof DOMException) {
       // A folder, or a file that was deleted or changed. The message is sent without it.
       this.remove(draftKey, upload);
-      notify("composer.file.unreadable");
-      if (this.#all(draftKey).length > 0) {
-        this.post(draftKey, message);
-      } else if (message?.content) {
-        this.#sendMessage(draftKey, roomId, message, []);
-      }
-      return;
-    }
-    this.#update(draftKey, id, failureOf(error));
-    if (message) {
-      this.post(draftKey, undefined);
-      notify("composer.file.stuck");
+      this.#context.queued.removeFile(id);
+      const name = plainName(upload.file.name);
+      this.#context.notify(currentTranslator()("composer.file.unreadable", { name }));
+    } else {
+      this.#update(draftKey, id, failureOf(error));
     }
   }
 }

@@ -1,16 +1,14 @@
 import { useStore } from "zustand";
 import { useChat } from "../../chat/context";
 import { useStoredDraft } from "../drafts/hooks";
-import { uploadsOf } from "./plugin";
-import { withDraftFiles } from "./uploadBatch";
+import { queuedOf, uploadsOf } from "./plugin";
+import { composerFiles } from "./uploadBatch";
 
-/** Returns a composer's uploads, and whether a message is waiting for them. */
+/** Returns the files in a composer. */
 export function useUploads(draftKey: string) {
-  const all = uploadsOf(useChat());
+  const chat = useChat();
+  const all = uploadsOf(chat);
   const batch = useStore(all.batches, (batches) => batches.get(draftKey));
-  return {
-    all,
-    uploads: withDraftFiles(batch?.uploads, useStoredDraft(draftKey).files),
-    isWaiting: batch?.message !== undefined,
-  };
+  const queued = useStore(queuedOf(chat).store);
+  return { all, uploads: composerFiles(batch, queued, useStoredDraft(draftKey).files) };
 }

@@ -19,10 +19,11 @@ import { Markdown } from "../../markdown/Markdown";
 import { Drafts } from "../drafts/drafts";
 import { codePoints } from "../input/content";
 import { Composer } from "./Composer";
+import { ComposerArea } from "./ComposerArea";
 
 const self = { userId: SELF, username: "self", displayName: "Self" };
 
-function setUp(roomId = "r1") {
+function setUp(roomId = "r1", Shown = Composer) {
   const files = {
     send: vi.fn(async (_: string, { name }: File) => file(name)),
     remove: vi.fn(async () => undefined),
@@ -32,6 +33,7 @@ function setUp(roomId = "r1") {
       entry(),
     ),
     typing: vi.fn(),
+    kept: async () => undefined,
     api: { files },
   };
   const store = createChatStore(self);
@@ -43,7 +45,7 @@ function setUp(roomId = "r1") {
   } as unknown as Chat;
   const view = render(
     <ChatProvider value={chat}>
-      <Composer room={room({ roomId })} />
+      <Shown room={room({ roomId })} />
     </ChatProvider>,
   );
   const box = screen.getByRole("textbox", { name: "Message to #general" });
@@ -299,43 +301,55 @@ describe("Composer", () => {
     expect(container).toHaveTextContent("line 80");
   });
 
-  it("sends the message once its files are uploaded", async () => {
-    const { client, files, box } = setUp();
-    let arrive: (file: Attachment) => void = () => undefined;
-    files.send.mockReturnValueOnce(
-      new Promise((resolve) => {
-        arrive = resolve;
-      }),
+  /** Submits a message whose upload is still running, and a second message. */
+  async function sendDuringUpload() {
+    const page = setUp("r1", ComposerArea);
+    const upload = { resolve: (_: Attachment) => {}, reject: (_: Error) => {} };
+    page.files.send.mockReturnValueOnce(
+      new Promise((resolve, reject) => Object.assign(upload, { resolve, reject })),
     );
     const image = new File(["x"], "花見.txt");
-    fireEvent.paste(box, { clipboardData: { files: [image], getData: () => "" } });
-    expect(await screen.findByText("花見.txt")).toBeInTheDocument();
-    await userEvent.type(box, "look{Enter}");
-    expect(screen.getByText("Sends when the upload finishes")).toBeInTheDocument();
-    expect(client.send).not.toHaveBeenCalled();
-    await act(async () => arrive(file("7")));
-    expect(client.send).toHaveBeenCalledExactlyOnceWith(
-      "r1",
-      "look",
-      expect.objectContaining({ files: [file("7")] }),
+    fireEvent.paste(page.box, { clipboardData: { files: [image], getData: () => "" } });
+    await userEvent.type(page.box, "look{Enter}second{Enter}third");
+    await screen.findByText("Sends when the upload finishes");
+    const sent = () =>
+      page.client.send.mock.calls.map(([, text, options]) => [text, options?.files]);
+    return { ...page, upload, sent };
+  }
+
+  it("empties the input during an upload, and sends the messages in order", async () => {
+    const { box, upload, sent } = await sendDuringUpload();
+    expect(box).toHaveValue("third");
+    expect(screen.getByRole("list", { name: "Waiting to be sent" })).toHaveTextContent(
+      /look.*花見.*second/,
     );
+    expect(sent()).toEqual([]);
+
+    await act(async () => upload.resolve(file("7")));
+
+    expect(sent()).toEqual([
+      ["look", [file("7")]],
+      ["second", undefined],
+    ]);
     expect(screen.queryByText("花見.txt")).toBeNull();
+    expect(box).toHaveValue("third");
   });
 
-  it("does not send automatically after the user resumes typing", async () => {
-    const { client, files, box } = setUp();
-    let arrive: (file: Attachment) => void = () => undefined;
-    files.send.mockReturnValueOnce(
-      new Promise((resolve) => {
-        arrive = resolve;
-      }),
-    );
-    const image = new File(["x"], "7.txt");
-    fireEvent.paste(box, { clipboardData: { files: [image], getData: () => "" } });
-    await userEvent.type(box, "look{Enter} here");
-    await act(async () => arrive(file("7")));
-    expect(client.send).not.toHaveBeenCalled();
-    expect(box).toHaveValue("look here");
+  it("returns the text of a cancelled upload to the input", async () => {
+    const { box, sent } = await sendDuringUpload();
+    await userEvent.click(screen.getByRole("button", { name: "Remove 花見.txt" }));
+    expect(box).toHaveValue("third\nlook");
+    expect(box).toHaveFocus();
+    expect(screen.queryByText("花見.txt")).toBeNull();
+    expect(sent()).toEqual([["second", undefined]]);
+  });
+
+  it("keeps a message whose upload has failed, and resends it on request", async () => {
+    const { box, upload, sent } = await sendDuringUpload();
+    upload.reject(new ProblemError(500, "internal", "", undefined));
+    await userEvent.click(await screen.findByRole("button", { name: "Resend" }));
+    await waitFor(() => expect(sent().at(-1)).toEqual(["look", [file("花見.txt")]]));
+    expect(box).toHaveValue("third");
   });
 
   it("accepts files dropped anywhere, up to the per-message limit", async () => {

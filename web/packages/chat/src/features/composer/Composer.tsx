@@ -15,6 +15,7 @@ import {
 import { useChat, useChatState } from "../../chat/context";
 import { useRoomTitle } from "../../chat/store/names";
 import { DropOverlay } from "../attachments/DropOverlay";
+import { sendQueueOf } from "../attachments/plugin";
 import { MAX_FILES } from "../attachments/uploadBatch";
 import { useDroppedFiles } from "../attachments/useDroppedFiles";
 import { useUploads } from "../attachments/useUploads";
@@ -90,7 +91,7 @@ export function Composer({
     }
     shownQuote.current = quoteSeq;
   }, [quoteSeq]);
-  const { uploads, isWaiting, all: allUploads } = useUploads(draftKey);
+  const { uploads, all: allUploads } = useUploads(draftKey);
   const mayBeCommand = /^[/／]/.test(content);
   const commands = useSlashCommands(room, mayBeCommand, {
     isThread: isReply,
@@ -129,7 +130,6 @@ export function Composer({
     lastTyped = field;
     keep(next);
     setFailure(null);
-    allUploads.post(draftKey, undefined);
     type(next !== "");
   };
   const length = codePoints(content);
@@ -143,10 +143,7 @@ export function Composer({
     inRoom: inRoom && mayPost(room),
     ...(confirm && { confirm }),
   };
-  const schedule = () => {
-    allUploads.post(draftKey, undefined);
-    setDialog("schedule");
-  };
+  const schedule = () => setDialog("schedule");
 
   /** Sends the message or runs the slash command. */
   const submit = async () => {
@@ -178,12 +175,12 @@ export function Composer({
     }
     try {
       if (uploads.length > 0) {
-        allUploads.post(draftKey, { content: trimContent(content), options });
+        sendQueueOf(chat).sendWithFiles(roomId, trimContent(content), options);
       } else {
         const isPlain = !quoteSeq && !isReply && !confirm;
-        chat.client.send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
-        sent();
+        sendQueueOf(chat).send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
       }
+      sent();
     } catch (error) {
       if (error instanceof OutboxFullError) {
         setFailure(t("composer.full"));
@@ -316,7 +313,7 @@ export function Composer({
         id={noteId}
         isInBlock={isInBlock}
         error={failure}
-        progress={isWaiting ? t("composer.waiting") : commands.statusOf(content)}
+        progress={commands.statusOf(content)}
         remaining={maxContent - length}
       />
       {over && <DropOverlay over={over} title={isReply ? t("thread.title") : title} />}

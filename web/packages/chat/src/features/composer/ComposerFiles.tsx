@@ -15,7 +15,7 @@ export default function ComposerFiles({
 }: {
   readonly uploads: readonly Upload[];
   /** The recording whose play button takes the focus. */
-  readonly focusedFile: Upload["file"] | undefined;
+  readonly focusedFile?: Upload["file"] | undefined;
   readonly onRemove: (upload: Upload) => void;
 }) {
   return (
@@ -45,7 +45,7 @@ function File({
   const size = useFormatSize();
   const { file, sentBytes, attachment, failure, quota, isMemoryOnly } = upload;
   const reason = attachment ? undefined : policyReasonOf(upload.reason);
-  const part = file.size === 0 ? 1 : sentBytes / file.size;
+  const part = file.size === 0 ? 0 : sentBytes / file.size;
   const isVoice = isRecording(file.name, attachment?.contentType ?? file.type);
   const statusSlot = (
     <>
@@ -61,7 +61,9 @@ function File({
               ? t(`composer.file.${failure}`)
               : attachment
                 ? size(attachment.size)
-                : t("composer.file.sending", { percent: Math.floor(part * 100) })}
+                : file.size === 0
+                  ? t("composer.file.uploading")
+                  : t("composer.file.sending", { percent: Math.floor(part * 100) })}
       </span>
       {reason && !failure && <span className="text-ink-soft">{t("file.policy.retrying")}</span>}
       {isMemoryOnly && !attachment && !failure && (

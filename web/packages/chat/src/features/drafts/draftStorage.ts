@@ -16,7 +16,9 @@ const PARTS = [
 ] as const;
 /** The text for a user with whom there is no room yet, by user ID. It is not synchronized. */
 const FIRST_MESSAGE = "firstMessage";
-type Part = (typeof PARTS)[number] | typeof FIRST_MESSAGE;
+/** A submitted message that waits for an upload, by client ID. It is not synchronized. */
+const QUEUED_MESSAGE = "queuedMessage";
+type Part = (typeof PARTS)[number] | typeof FIRST_MESSAGE | typeof QUEUED_MESSAGE;
 
 /** A user's drafts in `localStorage`, or in memory if that is full or disabled. */
 export class DraftStorage {
@@ -81,6 +83,12 @@ export class DraftStorage {
     return [...new Set(keys)].filter(Boolean).sort();
   }
 
+  keysOf(part: Part): readonly string[] {
+    const prefix = this.name(part);
+    const names = new Set([...storageKeys(prefix), ...this.#unstored.keys()]);
+    return [...names].flatMap((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : []));
+  }
+
   countFirstMessages(): number {
     return storageKeys(this.name(FIRST_MESSAGE)).length;
   }
@@ -88,7 +96,7 @@ export class DraftStorage {
   clear(): void {
     this.#isCleared = true;
     this.#unstored.clear();
-    for (const part of [...PARTS, FIRST_MESSAGE] as const) {
+    for (const part of [...PARTS, FIRST_MESSAGE, QUEUED_MESSAGE] as const) {
       clearStorage(this.name(part));
     }
   }

@@ -2,7 +2,9 @@ import type { Message } from "@kodama/client";
 import { lazyComponent } from "@kodama/ui";
 import { HiddenContext } from "@kodama/ui/browser";
 import { lazy, type ReactNode, Suspense, use, useSyncExternalStore } from "react";
+import { useStore } from "zustand";
 import { useChat } from "../../../chat/context";
+import { queuedOf } from "../../attachments/plugin";
 import { editDraftKey, useEditing } from "../../drafts/editing";
 import { useReplacedTexts } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
@@ -65,6 +67,7 @@ export function LazyUnsentBanner() {
   const { outbox, changes } = client;
   const sources = [
     useReplacedTexts().length > 0,
+    useStore(queuedOf(chat).store, (queued) => queued.some(({ state }) => state === "failed")),
     useSyncExternalStore(drafts.subscribe, () => drafts.keys().length > 0),
     useSyncExternalStore(outbox.subscribe, () => outbox.get().some(isRejected)),
     useSyncExternalStore(changes.pending.subscribe, () => changes.pending.get().some(isRejected)),

@@ -3,9 +3,11 @@ import type { Navigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { describeRefusal, describeRejection } from "@kodama/ui/requests";
 import { useSyncExternalStore } from "react";
+import { useStore } from "zustand";
 import type { Chat } from "../../../chat/chat";
 import { useChat } from "../../../chat/context";
-import { uploadsOf } from "../../attachments/plugin";
+import { queuedOf, sendQueueOf } from "../../attachments/plugin";
+import { textOf } from "../../attachments/queuedMessages";
 import { draftKeyOf, parseDraftKey } from "../../drafts/draftKey";
 import { useReplacedTexts } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
@@ -22,6 +24,8 @@ export interface Unsent {
   readonly reason: string;
   /** Whether it has attachments, which cannot be moved to the composer. */
   readonly hasFiles?: boolean;
+  /** Moves it to its draft, if that takes more than appending the text. */
+  readonly restore?: () => void;
   readonly discard: () => void;
 }
 
@@ -33,6 +37,17 @@ export function useUnsentTexts(): readonly Unsent[] {
   const messages = useSyncExternalStore(outbox.subscribe, outbox.get)
     .filter(({ state }) => state === "refused")
     .map((entry) => ({ ...unsentOf(chat, entry), reason: describeRefusal(entry.refusal, t) }));
+  const queued = useStore(queuedOf(chat).store)
+    .filter(({ state }) => state === "failed")
+    .map((message) => ({
+      key: message.clientId,
+      roomId: parseDraftKey(message.draftKey).roomId,
+      rootSeq: message.options.threadSeq,
+      text: textOf(message.content, message.options),
+      reason: t(message.files.length > 0 ? "composer.file.refused" : "message.refused"),
+      restore: () => sendQueueOf(chat).restore(message.clientId),
+      discard: () => sendQueueOf(chat).discard(message),
+    }));
   const edits = useSyncExternalStore(changes.pending.subscribe, changes.pending.get).flatMap(
     (change) =>
       change.state === "refused" && change.deed.kind === "edit"
@@ -60,7 +75,7 @@ export function useUnsentTexts(): readonly Unsent[] {
     reason: t("unsent.replaced"),
     discard: () => draftsOf(chat).discardReplaced(draftKey, text),
   }));
-  return [...messages, ...edits, ...drafts, ...replaced];
+  return [...messages, ...queued, ...edits, ...drafts, ...replaced];
 }
 
 function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> {
@@ -68,7 +83,7 @@ function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> 
     key: entry.clientId,
     roomId: entry.roomId,
     rootSeq: entry.threadSeq,
-    text: [entry.content, ...(entry.poll?.options ?? [])].join("\n- "),
+    text: textOf(entry.content, entry),
     hasFiles: entry.files !== undefined,
     discard: () => client.discard(entry.clientId),
   };
@@ -89,12 +104,13 @@ export function moveToComposer(
   unsent: Omit<Unsent, "reason">,
 ): void {
   const { roomId, rootSeq, text } = unsent;
-  const draftKey = draftKeyOf(roomId, rootSeq);
-  // A message that waits for its uploads would clear the draft when it is sent.
-  uploadsOf(chat).post(draftKey, undefined);
-  draftsOf(chat).append(draftKey, text);
-  if (!unsent.hasFiles) {
-    unsent.discard();
+  if (unsent.restore) {
+    unsent.restore();
+  } else {
+    draftsOf(chat).append(draftKeyOf(roomId, rootSeq), text);
+    if (!unsent.hasFiles) {
+      unsent.discard();
+    }
   }
   const route = currentRoute();
   const isOpen = route.page === "room" && route.roomId === roomId;

@@ -6,6 +6,7 @@ import { textDirection } from "@kodama/ui/text";
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { useChat, useChatState } from "../../../chat/context";
+import { sendQueueOf } from "../../attachments/plugin";
 import { draftKeyOf } from "../../drafts/draftKey";
 import { NO_OPTIONS } from "../../drafts/drafts";
 import { useStoredDraft } from "../../drafts/hooks";
@@ -68,7 +69,7 @@ export function PollDialog({ room, content, options, onClose }: DraftDialogProps
     drafts.sent(draftKey, question);
   };
   const send = async () => {
-    chat.client.send(room.roomId, text, fields);
+    sendQueueOf(chat).send(room.roomId, text, fields);
     clearDraft();
   };
   const schedule = async (at: Date) => {

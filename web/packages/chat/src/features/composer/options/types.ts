@@ -1,11 +1,10 @@
-import type { Room, WorkingHours } from "@kodama/client";
-import type { PendingMessage } from "../../attachments/uploadBatch";
+import type { Room, SendOptions, WorkingHours } from "@kodama/client";
 
 /** The properties of a dialog that sends the composer's draft. */
 export interface DraftDialogProps {
   readonly room: Room;
   readonly content: string;
-  readonly options: PendingMessage["options"];
+  readonly options: Pick<SendOptions, "quoteSeq" | "threadSeq" | "inRoom" | "confirm">;
   /** The working hours of the other user in a direct room. */
   readonly hours: WorkingHours | null | undefined;
   readonly onClose: () => void;
