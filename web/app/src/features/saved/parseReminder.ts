@@ -1,3 +1,5 @@
+import { leavesTimeInText } from "./timeLeftovers";
+
 /** The parts of a time that the user has written. */
 interface When {
   readonly inMinutes?: number;
@@ -5,6 +7,8 @@ interface When {
   /** 0 is Sunday. */
   readonly weekday?: number;
   readonly isNextWeek?: boolean;
+  /** The word before a weekday. */
+  readonly which?: "this" | "next";
   readonly date?: readonly [year: number | undefined, month: number, day: number];
   readonly clock?: readonly [hour: number, minute: number];
   readonly period?: Period;
@@ -13,7 +17,7 @@ interface When {
 type Period = keyof typeof DEFAULT_HOURS;
 type Phrase = readonly [pattern: string, read: (groups: readonly string[]) => When];
 
-const DEFAULT_HOURS = { am: 9, noon: 12, pm: 15, evening: 18, night: 20 };
+const DEFAULT_HOURS = { am: 9, morning: 9, noon: 12, pm: 15, evening: 18, night: 20 };
 /** Without "am" or "pm", an earlier hour is in the afternoon. */
 const FIRST_MORNING_HOUR = 7;
 
@@ -23,12 +27,13 @@ const MONTH =
   "(jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t|tember)?|oct(?:ober)?|nov(?:ember)?|dec(?:ember)?)";
 const DAY = "(\\d{1,2})(?:st|nd|rd|th)?(?:,? (20\\d\\d))?";
 const PERIODS: Readonly<Record<string, Period>> = {
-  morning: "am",
+  morning: "morning",
   afternoon: "pm",
   evening: "evening",
-  朝: "am",
-  午前: "am",
-  午前中: "am",
+  night: "night",
+  朝: "morning",
+  午前: "morning",
+  午前中: "morning",
   昼: "noon",
   正午: "noon",
   午後: "pm",
@@ -44,8 +49,16 @@ function after(amount: number, unit = ""): When {
 }
 
 const clock = (hour = "", minute = "") => ({ clock: [Number(hour), Number(minute)] as const });
+const digitalClock = ([hour = "", minute]: readonly string[]): When => ({
+  ...clock(hour, minute),
+  ...(/^0\d/.test(hour) && { period: "am" }),
+});
 const date = (year = "", month = 0, day = "") => ({
   date: [year ? Number(year) : undefined, month, Number(day)] as const,
+});
+const weekday = (index: number, which = ""): When => ({
+  weekday: index,
+  ...(which && { which: /this|今/.test(which) ? "this" : "next" }),
 });
 const monthOf = (name = "") => MONTHS.indexOf(name.slice(0, 3)) + 1;
 
@@ -61,8 +74,8 @@ const ENGLISH: readonly Phrase[] = [
   ["tonight", () => ({ inDays: 0, period: "night" })],
   ["next week", () => ({ isNextWeek: true })],
   [
-    "(?:on |next |this )?(sun|mon|tues|wednes|thurs|fri|satur)day",
-    ([name = ""]) => ({ weekday: WEEKDAYS.indexOf(name.slice(0, 3)) }),
+    "(?:on )?(next |this )?(sun|mon|tues|wednes|thurs|fri|satur)day",
+    ([which, name = ""]) => weekday(WEEKDAYS.indexOf(name.slice(0, 3)), which),
   ],
   ["(?:on )?(\\d{4})-(\\d\\d)-(\\d\\d)", ([year, month, day]) => date(year, Number(month), day)],
   [`(?:on )?${MONTH} ${DAY}`, ([month, day, year]) => date(year, monthOf(month), day)],
@@ -71,15 +84,15 @@ const ENGLISH: readonly Phrase[] = [
     ([day, month, year]) => date(year, monthOf(month), day),
   ],
   [
-    "(?:at )?(\\d{1,2})(?::(\\d\\d))? ?([ap]m)",
-    ([hour, minute, period]) => ({ ...clock(hour, minute), period: period as Period }),
+    "(?:at )?(\\d{1,2})(?:[:.](\\d\\d))? ?([ap])(?:m|\\.m\\.)",
+    ([hour, minute, half]) => ({ ...clock(hour, minute), period: half === "a" ? "am" : "pm" }),
   ],
-  ["(?:at )?(0\\d):(\\d\\d)", ([hour, minute]) => ({ ...clock(hour, minute), period: "am" })],
-  ["(?:at )?(\\d{1,2}):(\\d\\d)", ([hour, minute]) => clock(hour, minute)],
-  ["at (\\d{1,2})", ([hour]) => clock(hour)],
+  ["at (\\d{1,2})[:.](\\d\\d)", digitalClock],
+  ["(\\d{1,2}):(\\d\\d)", digitalClock],
+  ["at (\\d{1,2})(?: o['’]clock)?", ([hour]) => clock(hour)],
   ["(?:at )?noon", () => ({ period: "noon" })],
   [
-    "(?:this |in the )?(morning|afternoon|evening)",
+    "(?:this |in the )?(morning|afternoon|evening|night)",
     ([name = ""]) => ({ period: PERIODS[name] ?? "am" }),
   ],
 ];
@@ -96,8 +109,8 @@ const JAPANESE: readonly Phrase[] = [
   ["今[夜晩]", () => ({ inDays: 0, period: "night" })],
   ["来週", () => ({ isNextWeek: true })],
   [
-    "(?:今週の?|次の)?([日月火水木金土])曜日?",
-    ([name = ""]) => ({ weekday: "日月火水木金土".indexOf(name) }),
+    "(?:(今週)の?|次の)?([日月火水木金土])曜日?",
+    ([which, name = ""]) => weekday("日月火水木金土".indexOf(name), which),
   ],
   [
     "(?:(\\d{4})年)?(\\d{1,2})月(\\d{1,2})日",
@@ -109,7 +122,10 @@ const JAPANESE: readonly Phrase[] = [
     "(午前中?|午後|正午|夕方|[朝昼夜](?!\\p{sc=Han}))",
     ([name = ""]) => ({ period: PERIODS[name] ?? "am" }),
   ],
-  ["(\\d{1,2})時(?!間)(半|\\d{1,2}分)?", ([hour, rest = ""]) => clock(hour, `${minutesOf(rest)}`)],
+  [
+    "(\\d{1,2})時(?!間)(半|\\d{1,2}分)?(?:から|頃|ごろ)?",
+    ([hour, rest = ""]) => clock(hour, `${minutesOf(rest)}`),
+  ],
 ];
 
 function minutesOf(text: string): number {
@@ -129,7 +145,7 @@ const PHRASES = [...JAPANESE, ...ENGLISH].map(([pattern, read]) => ({
 
 export interface Reminder {
   readonly text: string;
-  /** Undefined unless the input names exactly one future time. */
+  /** Undefined unless the input names exactly one future time, and all of it was understood. */
   readonly at: Date | undefined;
 }
 
@@ -158,10 +174,21 @@ export function parseReminder(input: string, now: Date): Reminder {
   // After a time at the start, one at the end belongs to the text, as in "tomorrow to book Friday".
   while (range.start === 0 && take("trailing")) {}
 
+  const when: When = Object.assign({}, ...parts);
   const names = parts.flatMap(Object.keys);
   const isUnsupported = new Set(names).size < names.length || /^[@#＠＃]|\bevery\b|毎/i.test(whole);
-  const at =
-    parts.length > 0 && !isUnsupported ? resolve(Object.assign({}, ...parts), now) : undefined;
+  const { inMinutes, clock, period, ...day } = when;
+  const isUnderstood =
+    parts.length > 0 &&
+    !isUnsupported &&
+    !leavesTimeInText({
+      time: ascii.slice(0, range.start) + ascii.slice(range.end),
+      text: ascii.slice(range.start, range.end),
+      isTimeFirst: range.start > 0,
+      hasDay: inMinutes !== undefined || Object.keys(day).length > 0,
+      hasClock: inMinutes !== undefined || clock !== undefined,
+    });
+  const at = isUnderstood ? resolve(when, now) : undefined;
   const text = at ? whole.slice(range.start, range.end) : whole;
   return { text: text.replace(/^(?:to|that|about)\s+/i, "").trim(), at };
 }
@@ -179,36 +206,71 @@ function onCalendar(when: When, now: Date): Date | undefined {
   const { clock, period, date } = when;
   const [written, minute] = clock ?? [DEFAULT_HOURS[period ?? "am"], 0];
   const hour = clock ? hourOf(written, period) : written;
-  if (written > 23 || minute > 59) {
+  if (hour === undefined || written > 23 || minute > 59) {
     return undefined;
-  }
-  if (date) {
-    const [year, month, day] = date;
-    const inYear = (value: number) => new Date(value, month - 1, day, hour, minute);
-    const hasPassed = year === undefined && inYear(now.getFullYear()) <= now;
-    const at = inYear(year ?? now.getFullYear() + Number(hasPassed));
-    return at.getMonth() === month - 1 ? at : undefined;
   }
   const on = (days: number) =>
     new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, hour, minute);
-  const days = daysAhead(when, now);
-  return days === undefined ? on(on(0) > now ? 0 : 1) : on(days);
-}
-
-function hourOf(hour: number, period: Period | undefined): number {
-  if (period === "am") {
-    return hour % 12;
+  const named = daysAhead(when, now, date && daysUntil(date, now, on(0) > now));
+  // For "tonight at 1" shortly after midnight, the night may be the current one.
+  if (hour >= 24 && now.getHours() < FIRST_MORNING_HOUR && !named) {
+    return undefined;
   }
-  const isAfternoon =
-    period && period !== "noon" ? hour < 12 : hour > 0 && hour < FIRST_MORNING_HOUR;
-  return isAfternoon ? hour + 12 : hour;
+  const at = on(named ?? (on(0) > now ? 0 : 1));
+  // Fails for NaN, and for an hour that daylight saving time skips.
+  return at.getHours() === hour % 24 ? at : undefined;
 }
 
-/** Weeks start on Monday. A weekday without a week is its next occurrence after today. */
-function daysAhead({ inDays, weekday, isNextWeek }: When, now: Date): number | undefined {
+/** Returns 24 or more for the hours after midnight, and undefined if the period contradicts the hour. */
+function hourOf(hour: number, period: Period | undefined): number | undefined {
+  switch (period) {
+    case "am":
+      return hour > 12 ? undefined : hour % 12;
+    case "morning":
+      return hour < 12 ? hour : undefined; // 午前12時 can mean noon or midnight.
+    case "pm":
+      return hour < 12 ? hour + 12 : hour;
+    case "evening":
+    case "night": {
+      const isAfterMidnight = hour <= 12 && hour % 12 < (period === "night" ? 5 : 3);
+      return isAfterMidnight ? 24 + (hour % 12) : hour < 12 ? hour + 12 : hour;
+    }
+    default:
+      return hour > 0 && hour < FIRST_MORNING_HOUR ? hour + 12 : hour;
+  }
+}
+
+/** Returns the days until a date, or NaN if it does not exist. */
+function daysUntil([year, month, day]: Required<When>["date"], now: Date, allowsToday: boolean) {
+  const today = Date.UTC(now.getFullYear(), now.getMonth(), now.getDate());
+  const daysIn = (value: number) => {
+    const target = new Date(Date.UTC(value, month - 1, day));
+    return target.getUTCMonth() === month - 1 ? (+target - today) / 86_400_000 : Number.NaN;
+  };
+  const days = daysIn(year ?? now.getFullYear());
+  return year || days >= (allowsToday ? 0 : 1) ? days : daysIn(now.getFullYear() + 1);
+}
+
+/**
+ * Returns undefined if no day is named, and NaN if the parts name different days. Weeks start on
+ * Monday. A weekday without a week is its next occurrence after today.
+ */
+function daysAhead(when: When, now: Date, untilDate: number | undefined): number | undefined {
+  const { inDays, weekday, isNextWeek, which } = when;
   const sinceMonday = (day: number) => (day + 6) % 7;
-  if (isNextWeek) {
-    return 7 - sinceMonday(now.getDay()) + sinceMonday(weekday ?? 1);
+  const inThisWeek = sinceMonday(weekday ?? 1) - sinceMonday(now.getDay());
+  const named = [inDays, untilDate, isNextWeek ? inThisWeek + 7 : undefined];
+  const [days, ...others] = named.filter((value) => value !== undefined);
+  if (days !== undefined) {
+    const isOnWeekday = weekday === undefined || (days - inThisWeek) % 7 === 0;
+    return isOnWeekday && others.every((other) => other === days) ? days : Number.NaN;
   }
-  return weekday === undefined ? inDays : (weekday - now.getDay() + 7) % 7 || 7;
+  // On a Wednesday, users disagree about the week of "next Friday" and of "this Monday".
+  if (which === "next" ? inThisWeek > 0 : which === "this" && inThisWeek < 0) {
+    return Number.NaN;
+  }
+  if (weekday === undefined) {
+    return undefined;
+  }
+  return inThisWeek > 0 || which === "this" ? inThisWeek : inThisWeek + 7;
 }
