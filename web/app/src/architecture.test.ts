@@ -67,7 +67,7 @@ const FEATURES: Dependencies = {
   messages: ["drafts", "emoji", "input", "integrations", "moderation", "users"],
   moderation: ["users"],
   notifications: ["users"],
-  offline: [],
+  offline: ["attachments", "drafts"],
   rooms: [
     "attachments",
     "calls",

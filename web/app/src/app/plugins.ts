@@ -7,6 +7,7 @@ import { clearStorage } from "@kodama/ui/browser";
 import { callsPlugin } from "../features/calls/store";
 import { inboxPlugin } from "../features/inbox/plugin";
 import { applyLargeChannelDefault } from "../features/notifications/largeChannels";
+import { persistencePlugin } from "../features/offline/persistence";
 import { offlinePlugin } from "../features/offline/plugin";
 import { sidebarPlugin } from "../features/rooms/sidebarLayout";
 import { searchPlugin } from "../features/search/plugin";
@@ -26,4 +27,5 @@ export const PLUGINS: readonly ChatPlugin[] = [
   sidebarPlugin,
   earlierSessionPlugin,
   uploadsPlugin,
+  persistencePlugin,
 ];

@@ -3,4 +3,4 @@ export { typedTextOf } from "./draftText";
 export { useDraftCount, useDraftKeys, useHasDraft, useStoredDraft } from "./hooks";
 export { draftsOf, draftsPlugin, fetchDraftsOnce } from "./plugin";
 export { sanitizeText } from "./sanitize";
-export { purgeSavedDrafts } from "./savedDrafts";
+export { isSaved, purgeSavedDrafts } from "./savedDrafts";
