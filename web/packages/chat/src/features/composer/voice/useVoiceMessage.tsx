@@ -7,6 +7,7 @@ import { uploadsOf } from "../../attachments/plugin";
 import { parseDraftKey } from "../../drafts/draftKey";
 import type { RecorderOutcome } from "../../voice/VoiceRecorder";
 import { takeRecordingRequest } from "./recordingRequest";
+import { useHasJoinedCall } from "./useHasJoinedCall";
 import { VoiceButton } from "./VoiceButton";
 
 const VoiceRecorder = lazyComponent(() => import("../../voice/VoiceRecorder"));
@@ -43,6 +44,8 @@ export function useVoiceMessage(composer: Composer) {
       (form.current?.querySelector<HTMLElement>("[type=submit]:enabled") ?? input.current)?.focus();
     }
   }, [state, form, input]);
+
+  const hasJoinedCall = useHasJoinedCall(state === "recording");
 
   const keep = (file: File) => {
     // The limit must not drop a recording. The composer refuses to send too many files.
@@ -82,7 +85,9 @@ export function useVoiceMessage(composer: Composer) {
     recorderSlot: state !== "idle" && (
       <Suspense>
         <VoiceRecorder
-          stopAs={state === "sending" ? "stopped" : isCovered ? "interrupted" : undefined}
+          stopAs={
+            state === "sending" ? "stopped" : isCovered || hasJoinedCall ? "interrupted" : undefined
+          }
           onEnd={onEnd}
           onClose={() => onEnd({})}
         />
