@@ -2,7 +2,7 @@ import type { SentFile } from "@kodama/client";
 import { account, direct } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import { button, composer, messages, NEW_CONTEXT } from "../src/browser.js";
-import { callers, liveTracks } from "../src/calls.js";
+import { answerCall, callers, liveTracks, startCall } from "../src/calls.js";
 import { skipIfMissing } from "../src/executables.js";
 import { Firefox } from "../src/network/firefox.js";
 import { isolatedHost } from "../src/network/isolatedHost.js";
@@ -97,6 +97,33 @@ test("records by keyboard while offline, plays the draft, and sends it later", a
   await button(messages(page), "Play").click();
   await expect.poll(() => page.evaluate(playback)).toMatchObject({ ended: true });
   expect(await violations(page, "voice message")).toEqual([]);
+});
+
+test("stops for a call, and plays the recording in a browser without Opus", async () => {
+  const { ann, ken, path, sent } = await conversation();
+  const [page, caller] = await Promise.all([open(ann, path), open(ken, path)]);
+  await button(page, RECORD).click();
+  await recorded(page, 2);
+  await startCall(caller);
+  await answerCall(page);
+  await button(page.locator("[data-composer]"), "Play").waitFor();
+  await expect(button(page, "Stop recording")).toHaveCount(0);
+  await button(caller, "Leave call").click();
+
+  // Like Safari before 17.4.
+  await caller.evaluate(() => {
+    HTMLMediaElement.prototype.canPlayType = () => "";
+  });
+  await button(page, "Send").click();
+  await expect.poll(sent).toHaveLength(1);
+  const seconds = ((await sent())[0]?.durationMs ?? 0) / 1000;
+  await button(messages(caller), "Play").click();
+  const player = messages(caller).locator("audio");
+  await expect(player).toHaveAttribute("src", /^blob:/);
+  const played = () => player.evaluate((audio: HTMLAudioElement) => audio.played.length);
+  await expect.poll(played).toBe(1);
+  const duration = await player.evaluate((audio: HTMLAudioElement) => audio.duration);
+  expect(duration).toBeCloseTo(seconds, 0);
 });
 
 test("gives long text the full width and at most 40% of the height", async () => {

@@ -8,7 +8,7 @@ import { VoicePlayer } from "../voice/VoicePlayer";
 import { FileAnchor } from "./FileAnchor";
 import { FileCard } from "./FileCard";
 import { displaySize, MAX_WIDTH } from "./imageSize";
-import { useFileSource } from "./useFileSource";
+import { useFileSource, useVoiceFile } from "./useFileSource";
 
 const DEFAULT_SIZE = { width: MAX_WIDTH, height: 203 };
 const AUDIO_HEIGHT = 56;
@@ -35,6 +35,7 @@ export function playerHeight(file: Attachment): number {
 export function MediaPlayer({ file }: { readonly file: Attachment }) {
   const t = useT();
   const source = useFileSource(file.fileId);
+  const voiceFile = useVoiceFile(file);
   const { url, hasFailed } = source;
   /** The playback state to restore after the next load. */
   const saved = useRef<{ time: number; rate: number }>(undefined);
@@ -115,7 +116,7 @@ export function MediaPlayer({ file }: { readonly file: Attachment }) {
         <video {...props} controls className="w-full bg-black" style={{ height: size.height }} />
       ) : isVoice ? (
         <div hidden={hasFailed} className="flex h-12 items-center px-1">
-          <VoicePlayer {...props} durationMs={file.durationMs} />
+          <VoicePlayer {...props} file={voiceFile} durationMs={file.durationMs} />
           <FileAnchor
             file={file}
             className="flex h-9 w-8 shrink-0 items-center justify-center rounded-lg text-ink-faint hover:bg-hover"

@@ -1,4 +1,7 @@
+import type { Attachment } from "@kodama/client";
 import { useEffect, useState } from "react";
+import { useChat } from "../../chat/context";
+import type { VoiceFile } from "../voice/useOpusFallback";
 import { type FileLink, isFresh, useFileLink } from "./fileLinks";
 
 /** The wait before each reload. After the last one, only a renewal of the URL causes another. */
@@ -62,4 +65,10 @@ export function useFileSource(fileId: string): FileSource {
     onError: () =>
       change({ url: undefined, errors: errors + 1, failedLink: link, isBroken: errors > 0 }),
   };
+}
+
+/** Reads through the API, because a file's URL can lead to another origin, which scripts cannot read. */
+export function useVoiceFile({ fileId, contentType }: Attachment): VoiceFile {
+  const { client } = useChat();
+  return { type: contentType, read: (signal) => client.api.files.get(fileId, { signal }) };
 }

@@ -1,9 +1,10 @@
-import { IconButton } from "@kodama/ui";
+import { IconButton, Spinner } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { Pause, Play } from "lucide-react";
 import { type ComponentProps, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { formatClock, formatDuration } from "../../content/voiceMessage";
 import { pausePlayers } from "./exclusivePlayback";
+import { useOpusFallback, type VoiceFile } from "./useOpusFallback";
 
 const SPEEDS = [1, 1.5, 2];
 const KEY_STEPS_S: Readonly<Record<string, number>> = { ArrowLeft: -5, ArrowRight: 5 };
@@ -13,15 +14,19 @@ const EVENTS = ["play", "pause", "emptied", "timeupdate", "durationchange", "rat
 export function VoicePlayer({
   durationMs,
   takesFocus,
+  file,
   ...audioProps
 }: Omit<ComponentProps<"audio">, "ref" | "controls"> & {
   /** Without it, the duration is shown once the browser has read it from the file. */
   readonly durationMs: number | undefined;
   /** Whether the play button gets the focus when it appears. */
   readonly takesFocus?: boolean;
+  /** Needed if the browser cannot play `src`. */
+  readonly file?: VoiceFile;
 }) {
   const t = useT();
   const audio = useRef<HTMLAudioElement>(null);
+  const fallback = useOpusFallback(audio, file);
   const [state, setState] = useState({ isPlaying: false, time: 0, length: 0, speed: 1 });
   const { isPlaying, time, speed } = state;
   const length = durationMs === undefined ? state.length : durationMs / 1000;
@@ -69,16 +74,29 @@ export function VoicePlayer({
   return (
     // Like the controls of other players, it runs from left to right in every language.
     <fieldset aria-label={t("voice.title")} dir="ltr" className="flex min-w-0 flex-1 items-center">
-      <audio preload="metadata" {...audioProps} ref={audio} data-player />
+      <audio preload="metadata" {...audioProps} {...fallback.audioProps} ref={audio} data-player />
       <IconButton
         label={isPlaying ? t("voice.pause") : t("voice.play")}
         autoFocus={takesFocus}
-        onClick={toggle}
+        aria-busy={fallback.status === "decoding" || undefined}
+        onClick={fallback.start ?? toggle}
         className="*:fill-current *:text-ink"
       >
-        {isPlaying ? <Pause size={18} aria-hidden="true" /> : <Play size={18} aria-hidden="true" />}
+        {fallback.status === "decoding" ? (
+          <Spinner label={t("app.loading")} />
+        ) : isPlaying ? (
+          <Pause size={18} aria-hidden="true" />
+        ) : (
+          <Play size={18} aria-hidden="true" />
+        )}
       </IconButton>
+      {fallback.status === "failed" && (
+        <span role="alert" className="min-w-0 flex-1 text-xs text-danger">
+          {t("file.unplayable")}
+        </span>
+      )}
       <input
+        hidden={fallback.status === "failed"}
         type="range"
         aria-label={t("voice.position")}
         aria-valuetext={`${position} / ${duration}`}

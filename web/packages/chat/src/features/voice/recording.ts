@@ -1,11 +1,16 @@
+import { IS_APPLE } from "@kodama/ui";
 import { VOICE_PREFIX } from "../../content/voiceMessage";
 import { capture, preferredDevice } from "../calls/media/devices";
 import { makeSeekable } from "./webm";
 
 /** Five minutes take about 1.3 MB. */
 const BITS_PER_SECOND = 32_000;
-/** Safari before 18.4 records only MP4. */
+/** The AAC encoder of Windows accepts no lower rate. */
+const AAC_BITS_PER_SECOND = IS_APPLE ? BITS_PER_SECOND : 96_000;
+const AAC = "audio/mp4;codecs=mp4a.40.2";
+/** AAC comes first, because older iPhones play Opus only through `useOpusFallback`. */
 const FORMATS = [
+  { mimeType: AAC, type: "audio/mp4", extension: "m4a" },
   { mimeType: "audio/webm;codecs=opus", type: "audio/webm", extension: "weba" },
   { mimeType: "audio/mp4", type: "audio/mp4", extension: "m4a" },
 ] as const;
@@ -35,7 +40,8 @@ export async function startRecording(format: Format): Promise<Recording> {
   const release = () => stream.getTracks().forEach((track) => void track.stop());
   try {
     const { mimeType } = format;
-    const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond: BITS_PER_SECOND });
+    const audioBitsPerSecond = mimeType === AAC ? AAC_BITS_PER_SECOND : BITS_PER_SECOND;
+    const recorder = new MediaRecorder(stream, { mimeType, audioBitsPerSecond });
     const chunks: Blob[] = [];
     recorder.ondataavailable = ({ data }) => chunks.push(data);
     // A recorder also stops after an error, and delivers what it has.

@@ -71,6 +71,13 @@ export function makeSeekable(recording: Bytes): Bytes | undefined {
   return concat([header, segment]);
 }
 
+/** Returns the audio packets of a WebM recording, or none if its codec is not Opus. */
+export function opusPackets(recording: Bytes): Bytes[] {
+  const { tracks, blocks } = parse(recording);
+  const isOpus = new TextDecoder().decode(tracks).includes("A_OPUS");
+  return isOpus ? blocks.map(({ content }) => content.subarray(4)) : [];
+}
+
 /** Reads the elements in file order, up to the first one that is incomplete. */
 function parse(bytes: Bytes) {
   const whole = new Map<number, Bytes>();

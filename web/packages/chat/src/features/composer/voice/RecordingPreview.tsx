@@ -1,8 +1,9 @@
+import type { Attachment } from "@kodama/client";
 import { useT } from "@kodama/ui/i18n";
 import { Download } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { Upload } from "../../attachments/uploadBatch";
-import { useFileSource } from "../../attachments/useFileSource";
+import { useFileSource, useVoiceFile } from "../../attachments/useFileSource";
 import { VoicePlayer } from "../../voice/VoicePlayer";
 
 /** Plays a voice message of a draft. If the server has rejected it, the user can download it. */
@@ -21,12 +22,17 @@ export function RecordingPreview({
     return () => URL.revokeObjectURL(created);
   }, [file]);
   if (attachment && file.size === 0) {
-    return <StoredRecording fileId={attachment.fileId} durationMs={attachment.durationMs} />;
+    return <StoredRecording attachment={attachment} />;
   }
   const save = t("file.save", { name: file.name });
   return (
     <>
-      <VoicePlayer src={url} durationMs={attachment?.durationMs} takesFocus={takesFocus} />
+      <VoicePlayer
+        src={url}
+        file={{ type: file.type, read: async () => file }}
+        durationMs={attachment?.durationMs}
+        takesFocus={takesFocus}
+      />
       {failure && (
         <a
           href={url}
@@ -43,13 +49,8 @@ export function RecordingPreview({
 }
 
 /** A recording from another tab or device. */
-function StoredRecording({
-  fileId,
-  durationMs,
-}: {
-  readonly fileId: string;
-  readonly durationMs: number | undefined;
-}) {
-  const { url, onError } = useFileSource(fileId);
-  return <VoicePlayer src={url} durationMs={durationMs} onError={onError} />;
+function StoredRecording({ attachment }: { readonly attachment: Attachment }) {
+  const { url, onError } = useFileSource(attachment.fileId);
+  const file = useVoiceFile(attachment);
+  return <VoicePlayer src={url} file={file} durationMs={attachment.durationMs} onError={onError} />;
 }
