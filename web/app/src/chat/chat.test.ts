@@ -49,7 +49,7 @@ vi.mock("@kodama/client", async (original) => ({
     api = fake.api;
     userId = "u-self";
     connection = { get: () => ({ status: "online" }), subscribe: () => () => undefined };
-    outbox = { get: () => [] };
+    outbox = { get: () => [], subscribe: () => () => undefined };
     calls = { subscribe: () => () => undefined };
     watchPresence = fake.watchPresence;
     watchProfiles() {}
