@@ -23,7 +23,7 @@
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
-        <version>2.59.7</version>
+        <version>2.61.10</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -62,12 +62,12 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>5.37.1</version>
+      <version>5.39.0</version>
     </dependency>
     <dependency>
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
-      <version>7.7.0.RELEASE</version>
+      <version>7.9.0.RELEASE</version>
     </dependency>
     <!-- store -->
     <dependency>
@@ -78,7 +78,7 @@
     <dependency>
       <groupId>org.checkerframework</groupId>
       <artifactId>checker-qual</artifactId>
-      <version>3.55.1</version>
+      <version>4.5.0</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>
@@ -117,13 +117,13 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.12</version>
+      <version>1.13</version>
     </dependency>
     <!-- bounded caches -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
-      <version>3.2.2</version>
+      <version>3.3.1</version>
       <exclusions>
         <exclusion>
           <groupId>com.google.errorprone</groupId>
@@ -136,12 +136,12 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
-      <version>10.10</version>
+      <version>10.11.2</version>
     </dependency>
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
-      <version>11.39</version>
+      <version>11.39.1</version>
       <exclusions>
         <exclusion>
           <groupId>com.nimbusds</groupId>
@@ -162,7 +162,7 @@
     <dependency>
       <groupId>com.unboundid</groupId>
       <artifactId>unboundid-ldapsdk</artifactId>
-      <version>7.0.6</version>
+      <version>7.0.7</version>
     </dependency>
     <!-- link previews -->
     <dependency>
@@ -195,7 +195,7 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
-      <version>7.1.2</version>
+      <version>7.2.1</version>
     </dependency>
     <!-- image formats that the JDK cannot decode -->
     <dependency>
@@ -217,7 +217,7 @@
     <dependency>
       <groupId>org.apache.pdfbox</groupId>
       <artifactId>jbig2-imageio</artifactId>
-      <version>3.0.4</version>
+      <version>3.0.5</version>
     </dependency>
     <!-- detection of content types, and of the encodings of attachments and web pages -->
     <dependency>
@@ -383,7 +383,7 @@
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-core</artifactId>
-      <version>10.6.0</version>
+      <version>10.6.1</version>
     </dependency>
     <!-- CLDR plural rules and likely regions. deploy/image/assemble removes its other data. -->
     <dependency>
@@ -407,26 +407,26 @@
     <dependency>
       <groupId>net.fellbaum</groupId>
       <artifactId>jemoji</artifactId>
-      <version>1.7.5</version>
+      <version>2.0.0</version>
     </dependency>
     <!-- Checks of the manual -->
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
-      <version>0.29.0</version>
+      <version>0.33.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-gfm-tables</artifactId>
-      <version>0.29.0</version>
+      <version>0.33.0</version>
       <scope>test</scope>
     </dependency>
     <!-- MCP server -->
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
       <artifactId>mcp-core</artifactId>
-      <version>2.2.0</version>
+      <version>2.2.1</version>
       <exclusions>
         <exclusion>
           <groupId>io.projectreactor</groupId>
@@ -441,7 +441,7 @@
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
       <artifactId>mcp-json-jackson2</artifactId>
-      <version>2.2.0</version>
+      <version>2.2.1</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -461,7 +461,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.17.2</version>
+      <version>1.18.1</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -531,7 +531,7 @@
     <dependency>
       <groupId>com.icegreen</groupId>
       <artifactId>greenmail</artifactId>
-      <version>2.1.13</version>
+      <version>2.1.19</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -569,10 +569,10 @@
   </dependencies>
 
   <properties>
-    <flyway.version>13.12.0</flyway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <tika.version>4.2.0</tika.version>
-    <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
+    <flyway.version>13.15.0</flyway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <tika.version>4.3.0</tika.version>
+    <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
   </properties>
 
   <build>
@@ -611,7 +611,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>record-commit</id>
@@ -706,7 +706,7 @@
                 <artifactItem>
                   <groupId>org.webjars</groupId>
                   <artifactId>swagger-ui</artifactId>
-                  <version>5.35.1</version>
+                  <version>5.36.0</version>
                   <includes>**/swagger-ui-bundle.js,**/swagger-ui-bundle.js.gz,**/swagger-ui-bundle.js.LICENSE.txt,**/swagger-ui.css</includes>
                   <outputDirectory>${project.build.outputDirectory}/web/api-docs</outputDirectory>
                   <fileMappers>
@@ -833,7 +833,7 @@
                     <artifactItem>
                       <groupId>org.keycloak</groupId>
                       <artifactId>keycloak-quarkus-dist</artifactId>
-                      <version>26.7.3</version>
+                      <version>26.8.4</version>
                       <type>zip</type>
                       <outputDirectory>${project.build.directory}/keycloak</outputDirectory>
                     </artifactItem>

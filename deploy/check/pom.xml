@@ -47,7 +47,7 @@
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-model-gatewayapi</artifactId>
-      <version>7.4.0</version>
+      <version>8.0.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -57,7 +57,7 @@
   </dependencies>
 
   <properties>
-    <helm.version>0.0.14</helm.version>
+    <helm.version>0.0.21</helm.version>
   </properties>
 
   <build>

@@ -4,7 +4,7 @@ import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.http.impl.VertxHttpRequestDecoder;
+import io.vertx.core.http.impl.http1.VertxHttpRequestDecoder;
 
 /**
  * Rejects a request with too many headers, which Vert.x answers with 431. Netty limits only their
@@ -17,7 +17,7 @@ final class HeaderLimitingDecoder extends VertxHttpRequestDecoder {
   private int headers;
 
   HeaderLimitingDecoder(HttpServerOptions options) {
-    super(options);
+    super(options.getHttp1Config());
   }
 
   @Override
