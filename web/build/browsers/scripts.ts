@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Identifier } from "@mdn/browser-compat-data";
-import { API, type Project } from "typescript/unstable/sync";
+import { API, type Project } from "typescript/sync";
 import { browsersWithout, compatData, type Violation } from "./support.ts";
 
 const STANDARD_LIBRARY = /[\\/]lib\.[\w.]+\.d\.ts$/;
@@ -50,7 +50,7 @@ export function checkSources(tsconfig: string, files: readonly string[]): Violat
   );
   const compiler = new API();
   try {
-    const [project] = compiler.updateSnapshot({ openProjects: [tsconfig] }).getProjects();
+    const [project] = compiler.createSnapshot({ openProjects: [tsconfig] }).getProjects();
     if (!project) {
       throw new Error(`TypeScript cannot open ${tsconfig}.`);
     }

@@ -29,7 +29,9 @@ export async function startOidcProvider(kodamaUrl: string) {
     cookies: { keys: [randomUUID()] },
     claims: { email: ["email", "email_verified"], profile: ["preferred_username"] },
     ttl: { AccessToken: 600, Grant: 3600, IdToken: 600, Interaction: 600, Session: 3600 },
-    httpOptions: () => ({ signal: AbortSignal.timeout(60_000) }),
+    // By default, a back-channel logout has 2.5 seconds and cannot reach a loopback address.
+    fetch: (url, { method = "GET", headers = {}, body = null } = {}) =>
+      fetch(url, { method, headers, body, signal: AbortSignal.timeout(60_000) }),
     features: {
       devInteractions: { enabled: false },
       backchannelLogout: { enabled: true },
