@@ -38,7 +38,7 @@ function scrollUp(page: Page, until: number): Promise<Step> {
       const began = performance.now();
       log.scrollTop = 0;
       // The reading position is preserved, so a prepended page increases `scrollTop`.
-      for (let at = began; log.scrollTop < 100; ) {
+      for (let at = began; log.scrollTop < 100;) {
         await frame();
         const now = performance.now();
         worstFrameMs = Math.max(worstFrameMs, now - at);

@@ -11,13 +11,7 @@ import { expect, onTestFinished } from "./test.js";
 
 /** How the proxy blocks WebSocket, or how it responds to a request without its cookie. */
 export type ProxyRule =
-  | "reject"
-  | "strip"
-  | "hang"
-  | "drop-frames"
-  | "redirect"
-  | "redirect-away"
-  | "deny";
+  "reject" | "strip" | "hang" | "drop-frames" | "redirect" | "redirect-away" | "deny";
 
 export const PROXY_SIGN_IN = "Company sign-in";
 

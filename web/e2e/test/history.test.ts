@@ -72,7 +72,7 @@ function settled(page: Page, name?: string): Promise<Position> {
       return undefined;
     };
     let before = "";
-    for (let same = 0; same < 5; ) {
+    for (let same = 0; same < 5;) {
       await new Promise(requestAnimationFrame);
       const now = JSON.stringify(measure());
       same = now === before ? same + 1 : 0;

@@ -81,7 +81,7 @@ class Traffic {
 
   /** Runs the page's timers until they cause no more requests. Returns all since the last call. */
   async take(): Promise<readonly string[]> {
-    for (let idleRounds = 0; idleRounds < 2; ) {
+    for (let idleRounds = 0; idleRounds < 2;) {
       const count = this.#requests.length;
       await Promise.all(this.#requests.map((request) => request.response()));
       await this.#page.clock.fastForward(BACKGROUND_DELAY_MS);

@@ -115,7 +115,7 @@ export class World {
   async history(): Promise<Message[]> {
     const all: Message[] = [];
     for (const roomId of this.roomIds) {
-      for (let afterSeq: number | undefined = 0; afterSeq !== undefined; ) {
+      for (let afterSeq: number | undefined = 0; afterSeq !== undefined;) {
         const page = await this.users[2].api.messages(roomId, { afterSeq, limit: 200 });
         all.push(...page.messages);
         afterSeq = page.hasMore ? all.at(-1)?.seq : undefined;

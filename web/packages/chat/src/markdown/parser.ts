@@ -393,7 +393,7 @@ class Parser {
     ].sort((a, b) => a.from - b.from);
     let next = 0;
     const write = (from: number, to: number) => {
-      for (let at = from; at < to; ) {
+      for (let at = from; at < to;) {
         while ((steps[next]?.from ?? to) < at) {
           next++; // Skips an address inside a link.
         }

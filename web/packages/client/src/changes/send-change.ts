@@ -53,7 +53,7 @@ async function edit(
   { content, rev, editedAt }: Extract<MessageAction, { kind: "edit" }>,
   signal: AbortSignal,
 ): Promise<Message> {
-  for (let baseRev = rev; ; ) {
+  for (let baseRev = rev; ;) {
     try {
       return await api.edit(roomId, seq, content, baseRev, { signal, messageId });
     } catch (error) {

@@ -61,7 +61,7 @@ export class PollingSocket {
     const { signal } = this.#closed;
     // Otherwise the user would stay online until the heartbeat timeout.
     globalThis.addEventListener?.("pagehide", () => this.#end(lost("page closed")), { signal });
-    for (let position = 0; !signal.aborted; ) {
+    for (let position = 0; !signal.aborted;) {
       let nextAtMs = monotonicMs();
       const reply = await withPollingSlot((mayWait) => {
         nextAtMs += mayWait ? WAIT_INTERVAL_MS : READ_INTERVAL_MS;
@@ -134,7 +134,7 @@ export class PollingSocket {
   /** Repeats a request until the session replies or counts as lost. Never rejects. */
   async #request(command: string, number: number, frames: string[] = []): Promise<Reply> {
     const body = [`${command} ${number} ${this.#session}`, ...frames].join("\n");
-    for (let failures = 0; failures < MAX_ATTEMPTS && !this.#closed.signal.aborted; ) {
+    for (let failures = 0; failures < MAX_ATTEMPTS && !this.#closed.signal.aborted;) {
       const startMs = monotonicMs();
       const { status, text } = await this.#put("session", body, { signal: this.#requestSignal() });
       const reply = REPLY.exec(text);

@@ -235,7 +235,7 @@ export class MessageWindow {
   /** Returns the index of the first message from `seq` on, or else the length. */
   #indexOf(seq: number): number {
     let low = 0;
-    for (let high = this.#messages.length; low < high; ) {
+    for (let high = this.#messages.length; low < high;) {
       const middle = (low + high) >> 1;
       if ((this.#messages[middle]?.seq ?? seq) < seq) {
         low = middle + 1;

@@ -367,7 +367,7 @@ export class Thread implements Readable<ThreadView> {
     const isCurrent = () => generation === this.#generation && !this.#abort.signal.aborted;
     this.#isLoading = true;
     try {
-      for (let tries = 0; isCurrent() && this.#isBehind; ) {
+      for (let tries = 0; isCurrent() && this.#isBehind;) {
         const afterSeq = this.#lastSeq;
         const page = await this.#fetchPage({ afterSeq });
         if (!isCurrent()) {

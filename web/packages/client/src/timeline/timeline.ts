@@ -465,7 +465,7 @@ export class Timeline implements Readable<TimelineView> {
     }
     this.#isFilling = true;
     try {
-      for (let idle = 0; !this.#isClosed && this.#isBehind; ) {
+      for (let idle = 0; !this.#isClosed && this.#isBehind;) {
         const before = this.#window.lastSeq;
         await this.#load();
         idle = this.#window.lastSeq > before ? 0 : idle + 1;

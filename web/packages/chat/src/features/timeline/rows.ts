@@ -215,7 +215,7 @@ class RowBuffer {
   /** Adds the events up to and including those that follow message `seq`. */
   #addEventsBefore(seq: number): void {
     const { events, hasBefore } = this.settings;
-    for (let event = events[this.#now.events]; event && event.afterSeq <= seq; ) {
+    for (let event = events[this.#now.events]; event && event.afterSeq <= seq;) {
       // Events before the first loaded message appear once the older messages load.
       if (this.#now.rows > 0 || !hasBefore) {
         this.#addEvent(event);

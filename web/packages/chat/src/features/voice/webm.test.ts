@@ -21,7 +21,7 @@ function stream(blocks: number, perCluster: number, blockMs = 20): string {
 /** Lists the elements of a byte range, which must fill it exactly. */
 function children(file: Buffer, { from, to }: { from: number; to: number }) {
   const found = [];
-  for (let at = from; at !== to; ) {
+  for (let at = from; at !== to;) {
     const idLength = Math.clz32(file.readUint8(at)) - 23;
     const width = Math.clz32(file.readUint8(at + idLength)) - 23;
     const start = at + idLength + width;

@@ -84,7 +84,7 @@ function parse(bytes: Bytes) {
   const blocks: Block[] = [];
   let msPerTick = 1;
   let clusterTicks = 0;
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const sizeAt = at + numberLength(bytes[at]);
     const contentAt = sizeAt + numberLength(bytes[sizeAt]);
     const id = toNumber(bytes.subarray(at, sizeAt));

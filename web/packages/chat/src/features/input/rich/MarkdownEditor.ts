@@ -20,8 +20,7 @@ import { marks, nodes } from "./schema";
 
 /** The notice about the last paste. */
 export type PasteNotice =
-  | { readonly kind: "formatted"; readonly asText: () => void }
-  | { readonly kind: "tooComplex" };
+  { readonly kind: "formatted"; readonly asText: () => void } | { readonly kind: "tooComplex" };
 
 export interface EditorOwner {
   names(): Names;

@@ -89,7 +89,7 @@ export class InlineWriter {
       }
       return end;
     };
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       let [mark, end] = [undefined as Mark | undefined, at];
       for (const candidate of pending(at)) {
         const reach = endOf(candidate, at);
