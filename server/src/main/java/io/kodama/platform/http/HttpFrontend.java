@@ -16,6 +16,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -212,6 +213,13 @@ public final class HttpFrontend {
     gracePeriod = Duration.ZERO;
   }
 
+  /** With port 0, all event loops share one random port. */
+  private SocketAddress address() {
+    return config.port() == 0
+        ? SocketAddress.sharedRandomPort(1, config.host())
+        : SocketAddress.inetSocketAddress(config.port(), config.host());
+  }
+
   private HttpServerOptions options() {
     HttpServerOptions options = new HttpServerOptions();
     if (certificate != null) {
@@ -221,8 +229,6 @@ public final class HttpFrontend {
           .setKeyCertOptions(KeyCertOptions.wrap(certificate));
     }
     return options
-        .setHost(config.host())
-        .setPort(config.port() == 0 ? -1 : config.port())
         .setHttp2ClearTextEnabled(false)
         .setMaxInitialLineLength(MAX_HEADER_BYTES)
         .setMaxHeaderSize(MAX_HEADER_BYTES)
@@ -351,7 +357,7 @@ public final class HttpFrontend {
       return created
           .connectionHandler(connections::onConnect)
           .requestHandler(request -> handle(request, connections, gate))
-          .listen()
+          .listen(address())
           .onSuccess(listening -> port.set(listening.actualPort()));
     }
 
