@@ -571,7 +571,8 @@
   <properties>
     <flyway.version>13.15.0</flyway.version>
     <opentelemetry.version>1.69.1</opentelemetry.version>
-    <tika.version>4.3.0</tika.version>
+    <!-- 4.3.0 takes short French text in Windows-1252 for Mac Roman; see DetectedTextTest. -->
+    <tika.version>4.2.0</tika.version>
     <twelvemonkeys.version>3.15.3</twelvemonkeys.version>
   </properties>
 
