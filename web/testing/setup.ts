@@ -4,7 +4,6 @@ import { usePreferences } from "@kodama/ui/browser";
 import { cleanup, configure } from "@testing-library/react";
 import { afterAll, afterEach, beforeEach, expect, vi } from "vitest";
 import { watchForBareText } from "./bare-text";
-import { cacheComputedStyles } from "./computed-style";
 
 // APIs that jsdom lacks. They are not Vitest stubs, because tests remove all stubs together with
 // their own.
@@ -30,7 +29,6 @@ Element.prototype.scrollIntoView ??= () => undefined;
 // This file runs again for each test file, usually in the same window.
 if (globalThis.bareText === undefined) {
   watchForBareText();
-  cacheComputedStyles();
 }
 
 // The editor would replace the text area in the middle of a test. Its own tests turn it on.
