@@ -1,6 +1,6 @@
 // Two users each send two messages per second during failures, and the script verifies the delivery
 // guarantee: every message is stored and received by both, once and in the same order. Requires
-// Node 22 or newer.
+// Node.js 26 or newer.
 // The server needs open registration and, if it has no administrator, its key in KODAMA_API_KEY.
 //   node chat.mjs http://localhost:8080 [ROOM COUNT]
 // ROOM and COUNT, as printed by an earlier run, continue that run's room.

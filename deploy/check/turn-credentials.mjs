@@ -1,5 +1,5 @@
 // Starts a call as a new user, and prints the username and password that the server issues for the
-// TURN relay. Requires Node 22 or newer.
+// TURN relay. Requires Node.js 26 or newer.
 //   node turn-credentials.mjs http://localhost:8080
 import assert from 'node:assert';
 import {once} from 'node:events';

@@ -2,7 +2,7 @@
 #   docker build -f deploy/image/Dockerfile -t kodama .
 #   docker run -p 8080:8080 -v kodama:/data kodama
 
-FROM node:24.18.0-bookworm-slim AS nodejs
+FROM node:26-bookworm-slim AS nodejs
 
 FROM nodejs AS web
 WORKDIR /src/web
@@ -26,7 +26,7 @@ RUN npm ci
 COPY . /src/
 RUN npm run build
 
-FROM maven:3.9.16-eclipse-temurin-25 AS server
+FROM maven:3.10-eclipse-temurin-25 AS server
 WORKDIR /src
 COPY . ./
 COPY --from=web /src/web/app/dist web/app/dist

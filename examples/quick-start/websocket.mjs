@@ -1,11 +1,11 @@
 // Sends one message over the WebSocket, prints each frame that it receives, and exits when the
 // message has been acknowledged and delivered. See docs/develop/quick-start.md.
-//   TOKEN=… node --experimental-websocket websocket.mjs SERVER_URL ROOM_ID TEXT
+//   TOKEN=… node websocket.mjs SERVER_URL ROOM_ID TEXT
 import { randomUUID } from "node:crypto";
 
 const [server, roomId, content] = process.argv.slice(2);
 if (!content || !process.env.TOKEN) {
-  console.error("usage: TOKEN=… node --experimental-websocket websocket.mjs SERVER_URL ROOM_ID TEXT");
+  console.error("usage: TOKEN=… node websocket.mjs SERVER_URL ROOM_ID TEXT");
   process.exit(2);
 }
 

@@ -33,7 +33,7 @@ install_tools() {
 explain_missing_tools() {
   local missing titles
   missing=$("$home/scripts/programs" missing $attempted_tools)
-  titles=$(sed 's/ /, /g; s/jdk/JDK 25/; s/maven/Maven 3.8+/; s/node/Node 20.19+ or 22.12+/' <<<"$missing")
+  titles=$(sed 's/ /, /g; s/jdk/JDK 25/; s/maven/Maven 3.10/; s/node/Node.js 26/' <<<"$missing")
   printf 'Not installed: %s. Do this, and then repeat your command:\n\n' "$titles"
   "$home/scripts/programs" hint $missing | sed 's/^/  /'
 }

@@ -14,9 +14,9 @@ apt_can_help() { # apt_can_help NAME: for the selected row
   case "$1 $(distribution)" in
     'java17 debian 11 '* | 'java17 debian 12 '*) ;;
     'java17 debian '* | chromium*ubuntu*) return 1 ;;
-    # These have no JDK 25, or a Maven or Node that is too old.
+    # These have no JDK 25, or a Maven that is too old to download the required one.
     'jdk debian 1'[0-2]* | 'jdk ubuntu 20.'* | 'maven debian 1'[01]* | 'maven ubuntu 2'[0-2].*) return 1 ;;
-    'node debian 1'[0-2]* | 'node ubuntu 2'[0-4].* | 'node ubuntu 25.04'*) return 1 ;;
+    'maven '*) ! find_bootstrap_maven >/dev/null || return 1 ;;
   esac
   # If all packages are installed, they are too old.
   for package in $packages; do

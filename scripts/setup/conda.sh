@@ -12,17 +12,23 @@ find_conda() {
   return 1
 }
 
+needs_java_environment() { # needs_java_environment MISSING_NAME...
+  [[ " $* " == *' jdk '* ]] || { [[ " $* " == *' maven '* ]] && ! find_bootstrap_maven >/dev/null; }
+}
+
+conda_can_help() { needs_java_environment "$@" || [[ " $* " == *' node '* ]]; } # conda_can_help MISSING_NAME...
+
 install_environments() { # install_environments NAME...
   local conda
   has_locks && conda=$(find_conda) || return 0
-  [[ " $* " != *' jdk '* && " $* " != *' maven '* ]] || install_environment java 'JDK 25 and Maven' mvn || return 1
-  [[ " $* " != *' node '* ]] || install_environment node Node node npm npx || return 1
+  ! needs_java_environment "$@" || install_environment java 'JDK 25 and Maven' mvn || return 1
+  [[ " $* " != *' node '* ]] || install_environment node 'Node.js 26' node npm npx || return 1
   [[ " $* " != *' actionlint '* ]] || install_environment actionlint actionlint
 }
 
 # install_environment ENVIRONMENT TITLE COMMAND...
-# An environment cannot be renamed, so it is created in place and marked as complete at the end. The commands get a directory of
-# their own for PATH, because the environment's other programs would hide the system's.
+# An environment cannot be renamed, so it is created in place and marked as complete at the end, with a copy of its lock file.
+# The commands get a directory of their own for PATH, because the environment's other programs would hide the system's.
 install_environment() (
   prefix=$cache/$1 lock=$setup/locks/$1.txt bundle=$(ca_bundle)
   trap 'exit 130' INT # conda would report Ctrl-C as a failure
@@ -31,7 +37,7 @@ install_environment() (
     echo "Waiting for another process that installs $2 …" >&2
     flock 9 || exit
   fi
-  ! is_complete "$1" || exit 0
+  ! cmp -s "$lock" "$prefix/.complete" || exit 0
   echo "Installing $2 from conda-forge into $prefix ($(awk '$2 == "Download:" { print $3 }' "$lock") MB to download) …" >&2
   # After an interruption, only the downloaded archives are kept, because their checksums are verified.
   rm -rf "$prefix" "$prefix.log"
@@ -45,7 +51,7 @@ install_environment() (
     exit 1
   fi
   rm -rf "$prefix.downloads" "$prefix.log"
-  : >"$prefix/.complete"
+  cp "$lock" "$prefix/.complete"
 )
 
 create_environment() { # create_environment ENVIRONMENT COMMAND...

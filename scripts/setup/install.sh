@@ -25,15 +25,16 @@ install() { # install NAME...
   elif is_toolchain "${1:-}" && may_use_sudo "$@"; then
     sudo "$0" install-packages $(missing "$@")
   fi
-  install_environments $(missing "$@")
+  install_environments $(missing "$@") || true # Maven may still be installable
+  [[ " $* " != *' maven '* ]] || install_maven
 }
 
 # Prints manual instructions for when the package manager cannot provide a usable version.
 alternative() {
   case $1 in
     jdk) echo "install JDK 25, for example Temurin, and set JAVA_HOME to its directory" ;;
-    maven) echo "put Maven 3.8 or newer on PATH" ;;
-    node) echo "put Node 20.19+ or 22.12+ and npm on PATH" ;;
+    maven) echo "put Maven 3.10 or newer on PATH" ;;
+    node) echo "put Node.js 26 or newer and npm on PATH" ;;
     chromium) echo "install Chromium or Chrome (on Ubuntu: sudo snap install chromium), or set CHROMIUM to its executable" ;;
     redis) echo "put redis-server 7 or newer on PATH, or set REDIS_SERVER to it (conda-forge has redis-server)" ;;
     rabbitmq) echo "put RabbitMQ 3.10 or newer and its Erlang on PATH, or set RABBITMQ_HOME (conda-forge has rabbitmq-server)" ;;
@@ -60,7 +61,7 @@ hint() { # hint NAME...
     installer='brew install'
   fi
   # One instruction is enough for the whole toolchain.
-  if is_toolchain "$@" && has_locks && ! find_conda >/dev/null && ! apt_provides "$@"; then
+  if conda_can_help "$@" && has_locks && ! find_conda >/dev/null && ! apt_provides "$@"; then
     ! has_apt || type -P curl >/dev/null || printf '%s ca-certificates curl && ' "$installer"
     # shellcheck disable=SC2016  # the user's shell expands it
     echo 'bash -c "$(curl -fsSL https://micro.mamba.pm/install.sh)"   # installs micromamba, with which ./kodama installs the rest'

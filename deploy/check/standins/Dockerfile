@@ -8,13 +8,13 @@ RUN apt-get -q update
 COPY --from=machine trusted /usr/local/share/ca-certificates/
 RUN update-ca-certificates
 
-# npm, Maven and the JDK come from the host. Debian's would add hundreds of packages, and libraries that the real image
-# lacks.
+# Node, npm, Maven and the JDK come from the host. Debian's are too old, or would add libraries that the real image lacks.
 FROM base AS node
 ENV NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt
-RUN apt-get -qy install --no-install-recommends nodejs
+RUN apt-get -qy install --no-install-recommends libatomic1 libstdc++6
+COPY --from=machine node /opt/node/
 COPY --from=machine npm /usr/lib/node_modules/npm/
-RUN ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/bin/npm
+RUN ln -s /opt/node/bin/node /usr/bin/node && ln -s ../lib/node_modules/npm/bin/npm-cli.js /usr/bin/npm
 
 FROM base AS maven
 RUN apt-get -qy install --no-install-recommends binutils

@@ -49,17 +49,32 @@ class ToolchainTest {
     system.fakeProgram("sudo", "echo sudo >>calls; \"$@\"");
     system.fakeProgram("apt-cache", "shift; printf '%s:\\n  Candidate: 1\\n' \"$@\"");
     system.fakeProgram(
-        "apt-get", "echo \"apt-get $*\" >>calls; [ $1 = update ] || unpack usr/lib/jvm/25 bin");
+        "apt-get",
+        """
+        echo "apt-get $*" >>calls
+        [ $1 = update ] || { unpack usr/lib/jvm/25 maven/bin 3.9.9; ln -sf ../maven/bin/mvn bin; }
+        """);
+    system.fakeProgram(
+        "maven",
+        """
+        case $* in
+          *:unpack*) echo 'download maven' >>~/calls; unpack jdk apache-maven-$(echo "$4" | cut -d: -f3)/bin ;;
+          *) touch server/target/kodama.jar ;;
+        esac
+        [ ! -e ~/broken-mvn ]
+        """);
+    // Arguments: the JDK's directory, the directory of the other commands, and Maven's version.
     system.fakeProgram(
         "unpack",
         """
         program() { printf '#!/bin/sh\\n%s\\n' "$2" >"$1" && chmod +x "$1"; }
-        mkdir -p "$1/bin" "$2"
+        mkdir -p "$1/bin" "$2" "$2/../lib"
+        touch "$2/../lib/maven-core-${3:-3.10.0}.jar"
         echo 'JAVA_VERSION="25.0.1"' >"$1/release"
         program "$1/bin/java" 'echo "$0 $*"'
         program "$1/bin/javac" ''
-        program "$2/mvn" 'touch server/target/kodama.jar; [ ! -e broken-mvn ]'
-        program "$2/node" 'echo v24.0.0'
+        program "$2/mvn" 'maven "$@"'
+        program "$2/node" 'echo v26.0.0'
         program "$2/npm" 'mkdir -p web/app/dist; echo app >web/app/dist/index.html; [ $1 = ci ] || [ ! -e broken-npm ]'
         """);
   }
@@ -133,7 +148,9 @@ class ToolchainTest {
     assertThat(calls())
         .containsExactly(
             "apt-get update",
-            "apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven nodejs npm");
+            "apt-get install -y --no-install-recommends openjdk-25-jdk-headless maven",
+            "conda node.txt",
+            "download maven");
   }
 
   @ParameterizedTest
@@ -146,7 +163,7 @@ class ToolchainTest {
         .contains("into " + system.root() + "/.cache/kodama/programs/java", "MB to download")
         .contains("Building the web app", STARTED);
     assertThat(run("./kodama run")).hasLineCount(1);
-    assertThat(calls()).containsExactly("conda java.txt", "conda node.txt");
+    assertThat(calls()).containsExactly("conda java.txt", "conda node.txt", "download maven");
   }
 
   @ParameterizedTest
@@ -165,17 +182,25 @@ class ToolchainTest {
   @CsvSource({
     "12, root, installs micromamba",
     "12, user, curl && bash -c",
-    "13, user, sudo apt-get install --no-install-recommends openjdk-25-jdk-headless maven nodejs npm"
+    "13, user, installs micromamba"
   })
   void shouldOtherwisePrintOneInstruction(int debian, String user, String instruction)
       throws Exception {
     setDebian(debian, user);
 
     assertThat(run("! ./kodama test"))
-        .startsWith("Not installed: JDK 25, Maven 3.8+, Node")
+        .startsWith("Not installed: JDK 25, Maven 3.10, Node.js 26")
         .contains(instruction)
         .hasLineCount(3);
     assertThat(calls()).isEmpty();
+  }
+
+  @Test
+  void shouldSuggestAptIfItProvidesEverythingThatIsMissing() throws Exception {
+    setDebian(13, "user");
+
+    assertThat(run("scripts/programs hint jdk maven"))
+        .endsWith("sudo apt-get install --no-install-recommends openjdk-25-jdk-headless maven");
   }
 
   @ParameterizedTest
@@ -233,11 +258,8 @@ class ToolchainTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "v18.20.8, false", "v20.18.3, false", "v20.19.0, true", "v21.7.3, false",
-    "v22.11.0, false", "v22.12.0, true", "v24.0.0, true", "'', false"
-  })
-  void shouldBuildTheWebAppOnlyWithANodeThatViteSupports(String version, boolean isSupported)
+  @CsvSource({"v8.17.0, false", "v25.9.0, false", "v26.0.0, true", "v30.1.0, true", "'', false"})
+  void shouldBuildTheWebAppOnlyWithASupportedNode(String version, boolean isSupported)
       throws Exception {
     run("unpack .jdks/25 bin");
     system.fakeProgram("node", "echo " + version);
@@ -249,13 +271,50 @@ class ToolchainTest {
   @Test
   void shouldReplaceOnlyTheToolThatIsTooOld() throws Exception {
     run("unpack .jdks/25 bin");
-    system.fakeProgram("node", "echo v18.20.8");
+    system.fakeProgram("node", "echo v24.16.0");
     addConda("micromamba", "");
 
     assertThat(run("./kodama run")).contains("Building the web app", ".jdks/25/bin/java");
     assertThat(calls()).containsExactly("conda node.txt");
-    assertThat(run("mkdir lib; touch lib/maven-core-3.6.3.jar; scripts/programs missing maven"))
-        .isEqualTo("maven");
+  }
+
+  @Test
+  void shouldReplaceACachedNodeThatIsTooOld() throws Exception {
+    addConda("micromamba", "");
+    run("scripts/programs install node");
+    run("cd .cache/kodama/programs/node; sed -i s/v26/v24/ bin/node; : >.complete");
+
+    assertThat(run("scripts/programs install node; \"$(scripts/programs path node)\""))
+        .endsWith("v26.0.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3.8.7", "3.9.16"})
+  void shouldUseAnOlderMavenOnlyToDownloadTheRequiredOne(String version) throws Exception {
+    setDebian(13, "root");
+    addConda("micromamba", "");
+    run("unpack .jdks/25 bin " + version);
+
+    assertThat(run("./kodama run")).contains("Installing Maven 3.10", STARTED);
+    assertThat(run("scripts/with-toolchain sh -c 'command -v mvn'"))
+        .startsWith(system.root() + "/.cache/kodama/programs/apache-maven-3.10");
+    assertThat(calls()).containsExactly("download maven");
+  }
+
+  @Test
+  void shouldNotRunAMavenThatIsTooOldForTheJdk() throws Exception {
+    assertThat(run("unpack .jdks/25 bin 3.6.3; ! ./kodama run"))
+        .startsWith("Not installed: Maven 3.10.");
+    assertThat(calls()).isEmpty();
+  }
+
+  @Test
+  void shouldRepeatAFailedDownloadOfMaven() throws Exception {
+    assertThat(run("unpack .jdks/25 bin 3.9.16; touch broken-mvn; ! ./kodama run"))
+        .contains("could not download Maven", "put Maven 3.10 or newer on PATH");
+    assertThat(system.root().resolve(".cache/kodama/programs")).isEmptyDirectory();
+
+    assertThat(run("rm broken-mvn; ./kodama run")).contains(STARTED);
   }
 
   @Test
@@ -297,7 +356,7 @@ class ToolchainTest {
         """
         [ "$5 $6 $7" = '--override-channels --channel conda-forge' ] || exit 2
         echo "conda ${9##*/}" >>calls
-        unpack "$4/lib/jvm" "$4/bin"
+        unpack "$4/lib/jvm" "$4/bin" 3.9.16
         """
             + ending);
   }
