@@ -15,22 +15,22 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
-    container: node:24-bookworm
+    container: node:26-bookworm
     permissions:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm ci --prefix site
       - run: npm run build --prefix site
         env:
           MANUAL_BASE: ${{ steps.pages.outputs.base_path }}/
           MANUAL_SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.sha }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site/target/dist
 
@@ -46,4 +46,4 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
