@@ -1,3 +1,5 @@
+// Tests run in Node.js. The build rejects APIs that a supported browser lacks.
+/// <reference lib="es2024.promise" />
 import "@testing-library/jest-dom/vitest";
 import "./preload";
 import { usePreferences } from "@kodama/ui/browser";

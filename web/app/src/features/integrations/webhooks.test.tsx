@@ -3,7 +3,6 @@ import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
 import { act, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { deferred } from "../../../../testing/deferred";
 
 import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
@@ -100,7 +99,7 @@ test("a member sees that the room has outgoing webhooks", async () => {
 });
 
 test("a double click deletes a webhook once, and another row's click is not lost", async () => {
-  const response = deferred();
+  const response = Promise.withResolvers<void>();
   const endWebhook = vi.fn(() => response.promise);
   show({ webhooks: async () => [CI, { ...CI, webhookId: "9" }], endWebhook }, IncomingWebhooks);
 

@@ -2,7 +2,6 @@ import type { Chat } from "@kodama/chat";
 import { click, fill, room, showInChat } from "@kodama/chat/testing";
 import { act, screen } from "@testing-library/react";
 import { afterEach, expect, test, vi } from "vitest";
-import { deferred } from "../../../../testing/deferred";
 import { KeywordSetting } from "./KeywordSetting";
 import { applyLargeChannelDefault } from "./largeChannels";
 import NotificationSettings from "./NotificationSettings";
@@ -68,7 +67,7 @@ test("requests the default for large channels once, when the user is in one", ()
 });
 
 test("a keyword that is removed during a request does not restore the previous one", async () => {
-  const response = deferred();
+  const response = Promise.withResolvers<void>();
   const save = vi.fn(() => response.promise);
   showKeywords(["a", "b", "c"], save);
 
@@ -80,7 +79,7 @@ test("a keyword that is removed during a request does not restore the previous o
 });
 
 test("changes during a request build on each other, and a failure restores the saved ones", async () => {
-  const [first, second] = [deferred(), deferred()];
+  const [first, second] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const save = vi.fn().mockReturnValueOnce(first.promise).mockReturnValue(second.promise);
   const api = { setNotificationSettings: save, emailNotificationSettings: async () => ({}) };
   const { store } = showInChat(<NotificationSettings />, api, STATE);

@@ -1,7 +1,6 @@
 import { act, render, screen } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
-import { deferred } from "../../../../testing/deferred";
 import { Button } from "../ui/Button";
 import { FormDialog } from "./FormDialog";
 import { useAction } from "./useAction";
@@ -24,7 +23,7 @@ function Form({ onSubmit }: { readonly onSubmit: () => Promise<void> }) {
 }
 
 test("a busy button keeps the focus, and ignores clicks and Enter", async () => {
-  const response = deferred();
+  const response = Promise.withResolvers<void>();
   const onSubmit = vi.fn(() => response.promise);
   render(<Form onSubmit={onSubmit} />);
   const button = screen.getByRole("button");
@@ -43,7 +42,7 @@ test("a busy button keeps the focus, and ignores clicks and Enter", async () => 
 });
 
 test("a dialog is submitted once, also by a field that bypasses its button", async () => {
-  const response = deferred();
+  const response = Promise.withResolvers<void>();
   const onSubmit = vi.fn(() => response.promise);
   render(
     <FormDialog title="Forward" action="Send" isValid onSubmit={onSubmit} onClose={vi.fn()}>

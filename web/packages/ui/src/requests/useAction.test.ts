@@ -1,11 +1,10 @@
 import { act, renderHook } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
-import { deferred } from "../../../../testing/deferred";
 import { useAction } from "./useAction";
 
 test("runs tasks one at a time and in order, and is busy until the last has ended", async () => {
   const { result } = renderHook(() => useAction());
-  const [first, second] = [deferred(), deferred()];
+  const [first, second] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const next = vi.fn(() => second.promise);
 
   act(() => {
@@ -23,7 +22,7 @@ test("runs tasks one at a time and in order, and is busy until the last has ende
 test("a call with the key of an unfinished task gets the outcome of that task", async () => {
   const { result } = renderHook(() => useAction());
   const { run } = result.current;
-  const response = deferred();
+  const response = Promise.withResolvers<void>();
   const task = vi.fn(() => response.promise);
   const outcomes: Promise<boolean>[] = [];
 
