@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import type * as Romaji from "@kodama/ui/text/romaji";
-import { type Plugin, runnerImport } from "vite";
+import { toRomaji } from "@kodama/ui/text/romaji";
+import type { Plugin } from "vite";
 import { READINGS } from "./readings.ts";
 import { TAGS } from "./texts/catalogs.ts";
 
@@ -49,13 +49,13 @@ export function emoji(): Plugin {
   return {
     name: "kodama-emoji",
     resolveId: (id) => (id.startsWith(MODULE_ID) ? `\0${id}` : undefined),
-    async load(id) {
+    load(id) {
       if (id === `\0${MODULE_ID}`) {
         // With this name, the service worker caches only the user's language.
         const loaders = TAGS.filter(localeOf).map(
           (tag) => `"${tag}": () => import("${MODULE_ID}/texts-${tag}-emoji")`,
         );
-        return `export default ${JSON.stringify(await lines())}; export const keywords = {${loaders}};`;
+        return `export default ${JSON.stringify(lines())}; export const keywords = {${loaders}};`;
       }
       const tag = /:emoji\/texts-(.+)-emoji$/.exec(id)?.[1];
       return tag && `export default ${JSON.stringify(keywordLines(tag))};`;
@@ -82,9 +82,7 @@ function keywordLines(tag: string): string {
     .join("\n");
 }
 
-async function lines(): Promise<string> {
-  // Node.js loads the packages that a Vite configuration imports, and cannot read TypeScript.
-  const { module } = await runnerImport<typeof Romaji>(read.resolve("@kodama/ui/text/romaji"));
+function lines(): string {
   const english = new Map(data<Emoji[]>("en/compact").map((emoji) => [emoji.hexcode, emoji]));
   const names = ["en/shortcodes/github", "en/shortcodes/emojibase"].map(data<Shortcodes>);
   const sounds = data<Shortcodes>("ja/shortcodes/cldr");
@@ -95,7 +93,7 @@ async function lines(): Promise<string> {
       const own = [label, ...tags, ...more];
       const text = own.map((word) => READINGS.get(word) ?? "");
       const words = [...own, ...text, other?.label ?? "", ...(other?.tags ?? [])];
-      const sound = module.toRomaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
+      const sound = toRomaji([sounds[hexcode] ?? ""].flat().join(" ").replaceAll("_", " "));
       return [
         unicode,
         [...new Set(names.flatMap((codes) => codes[hexcode] ?? []))].join(" "),
