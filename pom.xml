@@ -313,7 +313,7 @@
                 <include>src/*/java/**/*.java</include>
               </includes>
               <googleJavaFormat>
-                <version>1.37.0</version>
+                <version>1.36.1</version>
               </googleJavaFormat>
             </java>
           </configuration>
