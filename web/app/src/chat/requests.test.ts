@@ -297,6 +297,19 @@ describe("threads", () => {
     expect(await server.settle()).toContain("/rooms/r1/messages/1/thread/unread");
   });
 
+  it("keep the missed replies unread if the user replies after the list has caught up, but before the thread", async () => {
+    await server.connect();
+    await changeThreads(thread("r1", 1, 2));
+    const missed = message(2, { threadSeq: 1, userId: OTHER });
+    server.bodies["/rooms/r1/messages"] = { messages: [missed], hasMore: false, rev: 0 };
+    await server.connect();
+    const { clientId } = server.chat.client.send("r1", "answer", { threadSeq: 1 });
+    await server.settle();
+    server.send({ type: "message", ...missed });
+    server.send({ type: "message", ...message(3, { threadSeq: 1, userId: SELF, clientId }) });
+    expect(await server.settle()).toContain("/rooms/r1/messages/1/thread/unread");
+  });
+
   it("that the user does not follow cause no request, until they are listed", async () => {
     await server.connect();
     server.send({ type: "message", ...message(2, { threadSeq: 1 }) });

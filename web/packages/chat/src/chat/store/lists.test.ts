@@ -15,7 +15,7 @@ const manual = () =>
   );
 const seqs = (list: { readonly items: readonly Message[] }) => list.items.map(({ seq }) => seq);
 
-function openSaved() {
+function openSaved(refresher = manual()) {
   const pending: Pick<PendingChange, "roomId" | "seq" | "deed">[] = [];
   const changes = {
     save: vi.fn(),
@@ -23,7 +23,7 @@ function openSaved() {
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
   const api = { myState: vi.fn(), savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
-  return { api, changes, pending, saved: new SavedMessageStore(api, changes as never, manual()) };
+  return { api, changes, pending, saved: new SavedMessageStore(api, changes as never, refresher) };
 }
 
 test("a saved message appears immediately at the top", async () => {
@@ -35,6 +35,16 @@ test("a saved message appears immediately at the top", async () => {
   saved.toggle(message(1));
   expect(changes.unsave).toHaveBeenCalledWith(message(1));
   expect(seqs(saved.list)).toEqual([2]);
+});
+
+test("waiting for a list does not supersede a load in flight", async () => {
+  const refresher = manual();
+  const { api, saved } = openSaved(refresher);
+  saved.list.loadSoon();
+  refresher.flush();
+  await saved.list.loadIfMissing();
+  expect(seqs(saved.list)).toEqual([1]);
+  expect(api.savedMessages).toHaveBeenCalledOnce();
 });
 
 test("pending saves and removals survive a reload of the list", async () => {

@@ -177,12 +177,17 @@ export class ReadTracker {
     }
   }
 
-  /** Call when a reply is queued. Right after a connect, it can also follow replies that the page lacks. */
+  /**
+   * Call when a reply is queued. It can follow replies that the page lacks: while the thread list dates
+   * from before the connection, or while the list counts unread replies that the thread has not loaded.
+   */
   replying(roomId: string, rootSeq: number): void {
     const { list } = this.#chat.threads;
     const thread = findThread(list.items, roomId, rootSeq);
-    if (thread && list.reloads === this.#reloadsAtConnect) {
-      this.#delayedMarkers.set(`${roomId} ${rootSeq}`, thread.readSeq);
+    const key = `${roomId} ${rootSeq}`;
+    const isOutdated = list.reloads === this.#reloadsAtConnect;
+    if (thread && (isOutdated || (thread.unread > 0 && !this.#keptMarkers.has(key)))) {
+      this.#delayedMarkers.set(key, thread.readSeq);
     }
   }
 

@@ -59,13 +59,15 @@ export class ServerList<T> {
   /** Fetches the loaded pages again, and with `more` the next one too. */
   load(more = false): Promise<unknown> {
     this.#pages += Number(more);
-    this.#latestLoad = this.#refresher.runNow(this.#key, this.#fetch);
-    return this.#latestLoad;
+    return this.#refresher.runNow(this.#key, this.#fetch);
   }
 
   /** Waits for a load in flight, whose response another would discard, and loads if the list is still missing. */
   async loadIfMissing(): Promise<void> {
-    await this.#latestLoad?.catch(() => undefined);
+    for (let awaited: unknown; awaited !== this.#latestLoad; ) {
+      awaited = this.#latestLoad;
+      await this.#latestLoad?.catch(() => undefined);
+    }
     if (!this.store.getState().list) {
       await this.load();
     }
@@ -130,7 +132,12 @@ export class ServerList<T> {
     this.store.setState({ list: { ...list, items } });
   }
 
-  readonly #fetch = async (isLatest: () => boolean): Promise<void> => {
+  readonly #fetch = (isLatest: () => boolean): Promise<unknown> => {
+    this.#latestLoad = this.#fetchPages(isLatest);
+    return this.#latestLoad;
+  };
+
+  async #fetchPages(isLatest: () => boolean): Promise<void> {
     const missed: Update<T>[] = [];
     this.#missed.add(missed);
     this.#started++;
@@ -151,7 +158,7 @@ export class ServerList<T> {
       this.#missed.delete(missed);
       this.#ended++;
     }
-  };
+  }
 }
 
 /** Selects a value from the loaded items and re-renders when it changes. */

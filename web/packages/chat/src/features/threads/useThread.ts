@@ -34,7 +34,9 @@ export function useThread(
   const isListed = useStore(threads.list.store, ({ list }) => list !== null);
   const [hasMarkers, setHasMarkers] = useState(isListed);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a failure while offline does not count once online
-  const markers = useLoad(() => threads.list.load(), [threads, online], { enabled: !hasMarkers });
+  const markers = useLoad(() => threads.list.loadIfMissing(), [threads, online], {
+    enabled: !hasMarkers,
+  });
   const hasFailed = !hasMarkers && !markers.loading && markers.failure !== null;
   // Offline, it waits for the connection. Any other failure must not keep the thread from opening.
   if (!hasMarkers && (isListed || (hasFailed && online))) {
