@@ -21,13 +21,10 @@ export const RoomItem = memo(function RoomItem({
   room,
   open,
   rail = false,
-  how,
 }: {
   readonly room: Room;
   readonly open: boolean;
   readonly rail?: boolean;
-  /** Use `replace` when the current page should not stay in the history. */
-  readonly how?: "push" | "replace";
 }) {
   const t = useT();
   const name = useRoomName(room);
@@ -72,7 +69,6 @@ export const RoomItem = memo(function RoomItem({
       data-room={room.roomId}
       draggable={false}
       to={routeTo(room)}
-      {...(how && { how })}
       aria-current={open ? "page" : undefined}
       title={rail ? name : undefined}
       className={cx(

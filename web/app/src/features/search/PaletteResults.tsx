@@ -46,7 +46,6 @@ export default function PaletteResults({ Room, ...props }: Props & { readonly Ro
       <RoomResults
         query={query}
         Room={Room}
-        how="push"
         exactSlot={best === MATCH.exact && commandsSlot}
         toleratesTypo={best === MATCH.typo && !registry.loading}
       >

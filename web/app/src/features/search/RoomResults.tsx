@@ -23,7 +23,6 @@ import { useSimilarRooms } from "./useSimilarRooms";
 export type RoomSlot = ComponentType<{
   readonly room: Room;
   readonly open: boolean;
-  readonly how: "push" | "replace";
 }>;
 
 export const ROW_CLASSES =
@@ -33,21 +32,16 @@ export const ROW_CLASSES =
 const COLLAPSED_COUNT = 5;
 const MAX_ROOMS = 20;
 
-/**
- * Matches by name: the user's own rooms immediately, then users and channels from the server.
- * By default, opening one replaces the page in the history, so Back returns to the previous page.
- */
+/** Matches by name: the user's own rooms immediately, then users and channels from the server. */
 export function RoomResults({
   query,
   Room,
-  how = "replace",
   exactSlot,
   toleratesTypo = false,
   children,
 }: {
   readonly query: string;
   readonly Room: RoomSlot;
-  readonly how?: "push" | "replace";
   /** Results that are named exactly like the query. Only a room of that name precedes them. */
   readonly exactSlot?: ReactNode;
   /** Whether to list the rooms with similar names if nothing matches. */
@@ -96,11 +90,11 @@ export function RoomResults({
 
   const roomRow = (room: Room) => (
     <li key={room.roomId}>
-      <Room room={room} open={false} how={how} />
+      <Room room={room} open={false} />
     </li>
   );
   const message = (user: User) =>
-    void opening.run(() => openDirect(chat, navigate, user, how), user.userId);
+    void opening.run(() => openDirect(chat, navigate, user), user.userId);
 
   return (
     <section
@@ -129,7 +123,7 @@ export function RoomResults({
             <button
               {...LIST_ITEM}
               type="button"
-              onClick={() => navigate({ page: "room", roomId }, how)}
+              onClick={() => navigate({ page: "room", roomId })}
               className={ROW_CLASSES}
             >
               <span aria-hidden="true" className="flex w-7 shrink-0 justify-center md:w-5">

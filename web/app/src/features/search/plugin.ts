@@ -1,4 +1,5 @@
 import { type ChatPlugin, perChat } from "@kodama/chat";
+import { hideLeftRooms } from "./leftRooms";
 import { MessageSearch } from "./messageSearch";
 
 export const searchOf = perChat(
@@ -9,6 +10,7 @@ export const searchPlugin: ChatPlugin = {
   start: (chat) => [
     chat.client.on("welcome", () => searchOf(chat).retry()),
     chat.client.on("changed", (message) => searchOf(chat).changed(message)),
+    ...hideLeftRooms(chat, searchOf(chat)),
   ],
   signOut: (chat) => searchOf(chat).recent.clear(),
 };

@@ -1,6 +1,6 @@
 import { parseRoute, pathOf } from "@kodama/ui/browser";
 import { useCallback, useEffectEvent, useLayoutEffect, useRef } from "react";
-import { currentAddress, onLocationChange } from "../../browser/history";
+import { currentAddress, onBeforePush, onLocationChange } from "../../browser/history";
 import type { MessageSearch } from "./messageSearch";
 import { formatView, parseView } from "./view";
 
@@ -13,8 +13,9 @@ function currentRoute() {
 }
 
 /**
- * Keeps the view of a search and the URL equal. Typed text is written after a pause, or by the
- * returned function. `onStart` is called when the URL starts a search without an open conversation.
+ * Keeps the view of a search and the URL equal. Typed text is written after a pause, before a
+ * navigation, or by the returned function.
+ * `onStart` is called when the URL starts a search without an open conversation.
  */
 export function useViewInUrl(search: MessageSearch, onStart: () => void): () => void {
   /** The parameters that were last read or written. */
@@ -42,6 +43,7 @@ export function useViewInUrl(search: MessageSearch, onStart: () => void): () => 
     let timer: ReturnType<typeof setTimeout> | undefined;
     load();
     const stopLoading = onLocationChange(() => load());
+    const stopSavingOnLeave = onBeforePush(save);
     const stopSaving = search.store.subscribe(({ text, sort, tab, type }, before) => {
       if (text !== before.text) {
         clearTimeout(timer);
@@ -53,6 +55,7 @@ export function useViewInUrl(search: MessageSearch, onStart: () => void): () => 
     return () => {
       clearTimeout(timer);
       stopLoading();
+      stopSavingOnLeave();
       stopSaving();
     };
   }, [search, save]);

@@ -16,12 +16,11 @@ export async function openDirect(
   chat: Chat,
   navigate: Navigation["navigate"],
   user: User,
-  how?: Parameters<typeof navigate>[1],
 ): Promise<void> {
   const state = chat.store.getState();
   const { userId, bot } = user;
   const room =
     directRoomWith(state, userId) ??
     (bot || userId === state.self.userId ? await chat.rooms.direct(user) : undefined);
-  navigate(room ? { page: "room", roomId: room.roomId } : { page: "direct", userId }, how);
+  navigate(room ? { page: "room", roomId: room.roomId } : { page: "direct", userId });
 }
