@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 
 /**
- * A notice that floats over the middle of the page header, so that it moves nothing. On phones it is
- * below the header. Only its buttons take clicks.
+ * A notice that floats over the middle of the page header, so that it moves nothing. Only its buttons
+ * take clicks. A phone has no free space there, so it gets a row above the page.
  */
 export function HeaderNotice({
   role,
@@ -15,7 +15,7 @@ export function HeaderNotice({
     <div className="pointer-events-none relative z-40 print:hidden">
       <div
         role={role}
-        className="rise absolute inset-x-2 top-14 mx-auto flex min-h-9 w-fit items-center gap-2.5 rounded-2xl bg-raise px-3 py-1 text-xs text-ink-soft shadow-lift md:top-4 md:inset-s-[45%] md:inset-e-52 [&_button]:pointer-events-auto"
+        className="rise flex min-h-9 items-center justify-center gap-2.5 bg-raise px-3 py-1 text-xs text-ink-soft max-md:border-b max-md:border-line md:absolute md:top-4 md:inset-s-[45%] md:inset-e-52 md:mx-auto md:w-fit md:rounded-2xl md:shadow-lift [&_button]:pointer-events-auto"
       >
         {children}
       </div>
