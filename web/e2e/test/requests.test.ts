@@ -8,6 +8,7 @@ import {
   composer,
   countNow,
   delivery,
+  jump,
   message,
   messageToolsReady,
   NEW_CONTEXT,
@@ -151,6 +152,8 @@ test("makes the requests that the workday benchmark simulates", async () => {
       const loaded = page.waitForResponse(/before_seq/);
       await page.getByRole("log").evaluate((log) => log.scrollTo(0, 0));
       await loaded;
+      await jump(page).click(); // The room reopens where it is left.
+      await message(page, "Archive 600.").waitFor();
     },
     "reopen a room with unread messages": async () => {
       await kenSends("The roses are out");

@@ -1,5 +1,5 @@
 import type { Chat } from "@kodama/chat";
-import { setReminder } from "@kodama/chat/messages";
+import { restoreReminder, setReminder } from "@kodama/chat/messages";
 import type { Message, Room } from "@kodama/client";
 import { changeRoomSettings } from "../notifications/roomSettings";
 
@@ -16,7 +16,7 @@ export async function snooze(chat: Chat, message: Message, at: Date): Promise<Ch
   await setReminder(chat, message, at);
   return async () => {
     if (saved) {
-      await setReminder(chat, message, saved.remindAt ? new Date(saved.remindAt) : null);
+      await restoreReminder(chat, saved);
     } else if (chat.saved.has(message.messageId)) {
       chat.saved.toggle(message);
     }

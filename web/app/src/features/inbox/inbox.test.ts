@@ -1,10 +1,11 @@
-import { markRoomsRead, undoLast } from "@kodama/chat";
+import { markRead, markRoomsRead, rememberUnread, undoLast } from "@kodama/chat";
 import { message, OTHER, room } from "@kodama/chat/testing";
 import { NetworkError, type Room } from "@kodama/client";
 import { describe, expect, it, vi } from "vitest";
 import { until } from "../../../../testing/until";
 import { FakeServer } from "../../../test/fake-server";
 import { inboxCount } from "../notifications/badge";
+import { snooze } from "./actions";
 import { type Entry, positionsOf, unreadEntries } from "./entries";
 import { entryAt, placeOf } from "./held";
 import { arrange } from "./order";
@@ -108,6 +109,36 @@ it("loads the messages of rows that appear together with one request", async () 
   expect(await server.settle()).toEqual(["/inbox/messages?messages=r1.7,r1.8"]);
 });
 
+describe("a due reminder", () => {
+  const due = { ...message(2), remindedAt: "2026-01-15T12:00:00.000Z" };
+  const saved = [message(1), due, message(3)];
+
+  async function connectWithSaved() {
+    const server = new FakeServer();
+    server.bodies["saved"] = { messages: saved };
+    await server.connect();
+    return server;
+  }
+
+  it("returns to its place after a removal, without a change on the server", async () => {
+    const server = await connectWithSaved();
+    const putBack = server.chat.saved.remove(due);
+    expect(server.chat.saved.has(due.messageId)).toBe(false);
+    expect(await server.settle()).toEqual([]);
+    expect(putBack()).toBe(true);
+    expect(server.chat.saved.list.items).toEqual(saved);
+    expect(server.chat.client.changes.pending.get()).toEqual([]);
+  });
+
+  it("is set again when its snooze is undone", async () => {
+    const { chat } = await connectWithSaved();
+    const set = vi.spyOn(chat.client.api, "setReminder").mockResolvedValue();
+    const undo = await snooze(chat, due, new Date("2999-01-01"));
+    await undo();
+    expect(set).toHaveBeenLastCalledWith(due.messageId, expect.stringMatching(/^20/));
+  });
+});
+
 describe("marking as read", () => {
   it("keeps a message that arrives meanwhile, and is undone with one request", async () => {
     const { server, current } = await connect(unread("r1", MENTION));
@@ -117,6 +148,33 @@ describe("marking as read", () => {
     await undoLast(server.chat);
     expect(current()).toMatchObject({ readSeq: 1, unread: 9, ...MENTION });
     expect(await server.settle()).toEqual(["/inbox/read", "/inbox/unread"]);
+  });
+
+  it("is undone in reverse order, even before the server has responded", async () => {
+    const { server } = await connect(unread("r1"));
+    const reverted: number[] = [];
+    for (const seq of [3, 5, 7]) {
+      void markRead(server.chat, [{ roomId: "r1", seq }], { onRevert: () => reverted.push(seq) });
+    }
+    await Promise.all([1, 2, 3].map(() => undoLast(server.chat)));
+    expect(reverted).toEqual([7, 5, 3]);
+    expect(server.chat.store.getState().rooms.get("r1")).toMatchObject({ readSeq: 1, unread: 8 });
+  });
+
+  it("by viewing is reverted after the reads that are still pending", async () => {
+    const { server, current } = await connect(unread("r1", MENTION));
+    const { api } = server.chat.client;
+    const [seen, restored] = [vi.spyOn(api, "markMentionsRead"), vi.spyOn(api.inbox, "markUnread")];
+    const restore = rememberUnread(server.chat, { roomId: "r1" });
+    server.chat.reads.room("r1", 8);
+    server.chat.reads.mention(message(8));
+    restore();
+    expect(current()).toMatchObject({ readSeq: 1, unread: 8, ...MENTION });
+    await until(() => expect(restored).toHaveBeenCalled());
+    await server.settle();
+    expect(restored).toHaveBeenCalledWith({ rooms: [{ roomId: "r1", seq: 1, mentions: [8] }] });
+    expect(seen).toHaveBeenCalledOnce();
+    expect(seen).toHaveBeenCalledBefore(restored);
   });
 
   it("is reverted if the request fails", async () => {

@@ -1,4 +1,4 @@
-import { knownPositions, markRead, nameOfRoom, useChat } from "@kodama/chat";
+import { allUnreadPositions, markRead, nameOfRoom, useChat } from "@kodama/chat";
 import type { Message } from "@kodama/client";
 import { useDates, useT } from "@kodama/ui/i18n";
 import { useState } from "react";
@@ -35,22 +35,16 @@ export function useActions(filter: Filter, rows: Rows, selection: Selection<Entr
     clear: (entries: readonly Entry[]) => clear(entries),
     /** Includes muted rooms, and mentions and threads that the list has not loaded. */
     clearAll() {
-      const rooms = [...chat.store.getState().rooms.values()].filter(
-        (room) => room.role && (room.unread || room.unreadMentions || room.unreadThreads),
-      );
+      const all = allUnreadPositions(chat);
       if (filter === "mentions") {
-        const positions = rooms.flatMap(({ roomId, mentions = [] }) =>
-          mentions.length > 0 ? { roomId, mentions: mentions.map(({ seq }) => seq) } : [],
+        const positions = all.flatMap(({ roomId, mentions }) =>
+          mentions ? { roomId, mentions } : [],
         );
         void markRead(chat, positions);
       } else if (filter === "threads") {
         void markRead(chat, positionsOf(rows.entries));
-      } else if (rooms.length > 0 || rows.entries.length > 0) {
-        clear(
-          rows.entries,
-          undefined,
-          rooms.map((room) => knownPositions(room, true)),
-        );
+      } else if (all.length > 0 || rows.entries.length > 0) {
+        clear(rows.entries, undefined, all);
       }
     },
     mute(entry: Entry) {

@@ -1,3 +1,4 @@
+import { rememberUnread, rememberView, resumeReading, useChat } from "@kodama/chat";
 import {
   contextOf,
   isNavigating,
@@ -82,7 +83,7 @@ export interface Selection<T extends Item = Item> {
   move(step: 1 | -1): void;
   /**
    * Call this before rows are removed. If one of them is selected, the selection advances. Returns a
-   * function that selects it again.
+   * function that restores the view, and what was unread in the conversation that opened instead.
    */
   leave(removed: readonly T[]): () => void;
 }
@@ -96,6 +97,7 @@ export function useSelection<T extends Item>(
   context: RoomRoute | undefined,
   { isExact = false } = {},
 ): Selection<T> {
+  const chat = useChat();
   const isNarrow = useWidth() === "narrow";
   const [chosen, setChosen] = useState<string>();
   const selected = context && findSelected(items, context, chosen, isExact);
@@ -134,11 +136,15 @@ export function useSelection<T extends Item>(
     lastKey.current = key;
   }, [key]);
 
-  const select = (item: T) => {
-    setChosen(item.key);
+  const open = (key: string, to: RoomRoute) => {
+    setChosen(key);
     // All selections share one history entry, so Back returns to the list.
     const isOpen = contextOf(parseRoute(location.pathname)) !== undefined;
-    navigate(withContext(item.to), isOpen ? "replace" : "push");
+    navigate(withContext(to), isOpen ? "replace" : "push");
+  };
+  const select = (item: T) => {
+    resumeReading(chat);
+    open(item.key, item.to);
   };
   return {
     context,
@@ -155,17 +161,25 @@ export function useSelection<T extends Item>(
       rowElement(item?.key)?.focus({ preventScroll: true });
     },
     leave(removed) {
-      if (!selected || !removed.some((item) => item.key === key)) {
+      if (!context || !selected || !removed.some((item) => item.key === key)) {
         return () => undefined;
       }
       // Opening a conversation marks it as read, so clearing a whole group opens none.
       const next = removed.length === 1 && !isNarrow && (items[index + 1] ?? items[index - 1]);
+      const restoreView = rememberView(chat, context);
+      const restoreUnread = next ? rememberUnread(chat, next.to) : undefined;
       if (next) {
         select(next);
       } else {
         closeContext();
       }
-      return () => isMounted.current && removed.length === 1 && select(selected);
+      return () => {
+        restoreUnread?.();
+        if (isMounted.current) {
+          restoreView();
+          open(selected.key, context);
+        }
+      };
     },
   };
 }

@@ -1,5 +1,5 @@
 import { offerUndo, useChat, useChatState } from "@kodama/chat";
-import { routeOf, setReminder, showMessageDialog } from "@kodama/chat/messages";
+import { restoreReminder, routeOf, showMessageDialog } from "@kodama/chat/messages";
 import type { SavedMessage } from "@kodama/client";
 import { Button, cx, Empty } from "@kodama/ui";
 import type { RoomRoute } from "@kodama/ui/browser";
@@ -51,16 +51,16 @@ export default function SavedPage({
   const remove = (item: SavedItem) => {
     const { message } = item;
     const reselect = selection.leave([item]);
-    saved.toggle(message);
+    const putBack = saved.remove(message);
     offerUndo(chat, t("saved.removed"), async () => {
-      if (!saved.has(message.messageId)) {
+      const isRemoved = !putBack() && !saved.has(message.messageId);
+      if (isRemoved) {
         saved.toggle(message);
       }
       reselect();
-      const at = new Date(message.remindAt ?? 0);
-      if (at > new Date()) {
+      if (isRemoved && (message.remindAt ?? message.remindedAt)) {
         await chat.client.changes.flush();
-        await chat.attempt(() => setReminder(chat, message, at));
+        await chat.attempt(() => restoreReminder(chat, message));
       }
     });
   };

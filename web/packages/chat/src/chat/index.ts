@@ -12,7 +12,7 @@ export {
 export type { Extensions } from "./extensions";
 export { openingPage, STORED_MESSAGES } from "./openingPage";
 export { perChat } from "./perChat";
-export { knownPositions, markRead, markRoomsRead } from "./store/markAsRead";
+export { allUnreadPositions, markRead, markRoomsRead, rememberUnread } from "./store/markAsRead";
 export { matchRooms } from "./store/matchRooms";
 export { byName, byRank, INCLUDED_MEMBERS, NO_MEMBERS, ReadCounter } from "./store/members";
 export { hasGroupMention, isUnreadMention, mentionsUser } from "./store/mentions";
@@ -45,3 +45,4 @@ export { findThread } from "./store/threads";
 export { offerUndo, undoLast } from "./store/undo";
 export { useCachedMessage } from "./store/useCachedMessage";
 export { useUsers } from "./store/useUsers";
+export { rememberView, resumeReading } from "./store/viewpoints";

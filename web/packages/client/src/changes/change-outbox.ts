@@ -40,7 +40,8 @@ export interface LocalChanges {
   unpin(message: MessageRef): PendingChange;
   /** Adds a message to the user's private list of saved messages. */
   save(message: SavedMessageRef): PendingChange;
-  unsave(message: SavedMessageRef): PendingChange;
+  /** Removes a message and its reminder from that list. `discard` can undo this for `undoMs`. */
+  unsave(message: SavedMessageRef, undoMs?: number): PendingChange;
   /** Follows the thread of a root message. */
   follow(message: MessageRef): PendingChange;
   unfollow(message: MessageRef): PendingChange;
@@ -148,8 +149,8 @@ export class ChangeOutbox implements LocalChanges {
     return this.#add(message, { kind: "save", messageId: message.messageId });
   }
 
-  unsave(message: SavedMessageRef): PendingChange {
-    return this.#add(message, { kind: "unsave", messageId: message.messageId });
+  unsave(message: SavedMessageRef, undoMs = 0): PendingChange {
+    return this.#add(message, { kind: "unsave", messageId: message.messageId }, undoMs);
   }
 
   follow(message: MessageRef): PendingChange {

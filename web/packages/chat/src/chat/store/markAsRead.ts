@@ -2,9 +2,11 @@ import type { FollowedThread, ReadPositions, Room } from "@kodama/client";
 import { currentTranslator } from "@kodama/ui/i18n";
 import type { Chat } from "../chat";
 import { perChat } from "../perChat";
-import { readUpTo, withMentions } from "./rooms";
+import { isUnreadMention } from "./mentions";
+import { type Rooms, readUpTo, withMentions } from "./rooms";
 import { findThread } from "./threads";
 import { offerUndo } from "./undo";
+import type { ConversationRef } from "./viewpoints";
 
 const historyOf = perChat(() => ({
   /** Requests run in order, so that an undo cannot overtake or follow the wrong one. */
@@ -18,7 +20,7 @@ function enqueue(chat: Chat, request: () => Promise<unknown>): Promise<boolean> 
 }
 
 /** Returns the positions of everything that the page knows in a room. */
-export function knownPositions(room: Room, withThreads: boolean): ReadPositions {
+function knownPositions(room: Room, withThreads: boolean): ReadPositions {
   const { roomId, lastSeq, mentions = [], unreadThreads } = room;
   return {
     roomId,
@@ -35,6 +37,13 @@ export function markRoomsRead(chat: Chat, rooms: readonly Room[]): Promise<void>
     chat,
     rooms.map((room) => knownPositions(room, false)),
   );
+}
+
+/** Returns the positions of everything unread, including muted rooms and threads that are not loaded. */
+export function allUnreadPositions(chat: Chat): ReadPositions[] {
+  return [...chat.store.getState().rooms.values()]
+    .filter((room) => room.role && (room.unread || room.unreadMentions || room.unreadThreads))
+    .map((room) => knownPositions(room, true));
 }
 
 interface MarkOptions {
@@ -57,26 +66,36 @@ export async function markRead(
 ): Promise<void> {
   const t = currentTranslator();
   const { inbox } = chat.client.api;
-  const restore = applyLocally(chat, rooms);
+  const before = snapshotOf(chat);
+  applyLocally(chat, rooms);
+  let isReverted = false;
   const revert = () => {
-    restore();
-    options.onRevert?.();
+    if (!isReverted) {
+      isReverted = true;
+      restoreLocally(chat, rooms, before);
+      options.onRevert?.();
+    }
   };
   let previous: readonly ReadPositions[] = [];
   const marked =
     rooms.length === 0 ||
     enqueue(chat, async () => {
+      // The response must contain what the user had read before.
+      await Promise.all(rooms.map(({ roomId }) => chat.reads.flush(roomId)));
       previous = (await inbox.markRead({ rooms })).rooms;
     });
+  // Nothing is awaited before the last request is queued, so that quick steps keep their order.
   const undo = async () => {
-    if (options.undo) {
-      await enqueue(chat, options.undo);
-    }
-    if (!(await marked)) {
-      return;
-    }
     revert();
-    if (rooms.length > 0 && !(await enqueue(chat, () => inbox.markUnread({ rooms: previous })))) {
+    if (options.undo) {
+      void enqueue(chat, async () => {
+        await options.undo?.();
+        restoreLocally(chat, rooms, before); // A thread has a marker only while it is followed.
+      });
+    }
+    const markUnread = async () => previous.length > 0 && inbox.markUnread({ rooms: previous });
+    if (!(await enqueue(chat, markUnread))) {
+      isReverted = false;
       applyLocally(chat, rooms);
       offerUndo(chat, t("inbox.undoFailed"), undo);
     }
@@ -88,47 +107,87 @@ export async function markRead(
   }
 }
 
-/** Returns a function that reverts the change, and keeps what has arrived since. */
-function applyLocally(chat: Chat, list: readonly ReadPositions[]): () => void {
-  const before = chat.store.getState().rooms;
-  const byRoom = new Map(list.map((positions) => [positions.roomId, positions]));
-  const updateRooms = (update: (room: Room, positions: ReadPositions) => Room) => {
-    const rooms = new Map(chat.store.getState().rooms);
-    for (const [roomId, positions] of byRoom) {
-      const room = rooms.get(roomId);
-      if (room) {
-        chat.rooms.touch(roomId);
-        rooms.set(roomId, update(room, positions));
-      }
+/** Returns a function that makes unread again what the user reads in a conversation from now on. */
+export function rememberUnread(chat: Chat, { roomId, root }: ConversationRef): () => void {
+  const before = snapshotOf(chat);
+  const markerIn = ({ rooms, threads }: Snapshot) =>
+    (root ? findThread(threads, roomId, root) : rooms.get(roomId))?.readSeq;
+  return () => {
+    const now = snapshotOf(chat);
+    const mentions = (before.rooms.get(roomId)?.mentions ?? [])
+      .map(({ seq }) => seq)
+      .filter((seq) => !isUnreadMention(now.rooms.get(roomId), seq));
+    const seq = markerIn(before);
+    const hasMoved = seq !== undefined && seq < (markerIn(now) ?? 0);
+    if (hasMoved || mentions.length > 0) {
+      const marker = hasMoved && (root ? { threads: [{ threadSeq: root, seq }] } : { seq });
+      const rooms = [{ roomId, mentions, ...marker }];
+      restoreLocally(chat, rooms, before);
+      void enqueue(chat, async () => {
+        await chat.reads.flush(roomId);
+        await chat.client.api.inbox.markUnread({ rooms });
+      });
     }
-    chat.store.setState({ rooms });
   };
+}
 
-  const readThreads: FollowedThread[] = [];
-  for (const thread of chat.threads.list.items) {
-    const { roomId, seq: rootSeq } = thread.message;
-    const seq = threadMarker(byRoom.get(roomId), rootSeq);
-    if (seq && thread.unread > 0) {
-      readThreads.push(thread);
-      chat.threads.read(roomId, rootSeq, seq);
+interface Snapshot {
+  readonly rooms: Rooms;
+  readonly threads: readonly FollowedThread[];
+}
+
+function snapshotOf(chat: Chat): Snapshot {
+  return { rooms: chat.store.getState().rooms, threads: chat.threads.list.items };
+}
+
+function updateRooms(
+  chat: Chat,
+  list: readonly ReadPositions[],
+  update: (room: Room, positions: ReadPositions) => Room,
+): void {
+  const rooms = new Map(chat.store.getState().rooms);
+  for (const positions of list) {
+    const room = rooms.get(positions.roomId);
+    if (room) {
+      chat.rooms.touch(room.roomId);
+      rooms.set(room.roomId, update(room, positions));
     }
   }
-  updateRooms(withPositionsRead);
+  chat.store.setState({ rooms });
+}
 
-  return () => {
-    chat.threads.list.change((threads) =>
-      threads.map((thread) => {
-        const { readSeq, unread } =
-          findThread(readThreads, thread.message.roomId, thread.message.seq) ?? thread;
-        return readSeq < thread.readSeq
-          ? { ...thread, readSeq, unread: unread + thread.unread }
-          : thread;
-      }),
-    );
-    updateRooms((room, positions) =>
-      withPositionsUnread(room, positions, before.get(room.roomId) ?? room),
-    );
-  };
+/** Returns the threads that have unread replies and a marker in the list, each with that marker. */
+function markedThreads(list: readonly ReadPositions[], threads: readonly FollowedThread[]) {
+  const byRoom = new Map(list.map((positions) => [positions.roomId, positions]));
+  return threads.flatMap((thread) => {
+    const seq = threadMarker(byRoom.get(thread.message.roomId), thread.message.seq);
+    return seq !== undefined && thread.unread > 0 ? { ...thread, seq } : [];
+  });
+}
+
+function applyLocally(chat: Chat, list: readonly ReadPositions[]): void {
+  for (const { message, seq } of markedThreads(list, chat.threads.list.items)) {
+    chat.threads.read(message.roomId, message.seq, seq);
+  }
+  updateRooms(chat, list, withPositionsRead);
+}
+
+/** Reverts the listed positions to a snapshot, and keeps what has arrived since. */
+function restoreLocally(chat: Chat, list: readonly ReadPositions[], before: Snapshot): void {
+  const marked = markedThreads(list, before.threads);
+  const countOf = ({ message }: FollowedThread) => message.replies?.count ?? 0;
+  chat.threads.list.change((threads) =>
+    threads.map((thread) => {
+      const old = findThread(marked, thread.message.roomId, thread.message.seq) ?? thread;
+      const arrived = Math.min(thread.unread, Math.max(0, countOf(thread) - countOf(old)));
+      return old.readSeq < thread.readSeq
+        ? { ...thread, readSeq: old.readSeq, unread: old.unread + arrived }
+        : thread;
+    }),
+  );
+  updateRooms(chat, list, (room, positions) =>
+    withPositionsUnread(room, positions, before.rooms.get(room.roomId) ?? room),
+  );
 }
 
 function threadMarker(positions: ReadPositions | undefined, rootSeq: number): number | undefined {
@@ -165,7 +224,7 @@ function withPositionsUnread(
     ...(seq !== undefined &&
       before.readSeq < room.readSeq && {
         readSeq: before.readSeq,
-        unread: before.unread + room.unread,
+        unread: before.unread + Math.min(room.unread, room.lastSeq - before.lastSeq),
       }),
     ...((threads || allThreads) && { unreadThreads: before.unreadThreads ?? 0 }),
   };

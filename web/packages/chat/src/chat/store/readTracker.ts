@@ -36,6 +36,10 @@ interface Pending {
   mentions: Record<string, boolean>;
 }
 
+function needsRequest({ threads, unreadReplies, mentions }: Pending): boolean {
+  return Object.keys({ ...threads, ...unreadReplies, ...mentions }).length > 0;
+}
+
 /**
  * Reports what the user has seen: room markers, thread markers and mentions, each independent of the
  * others. A read shows at once, and is kept over outages and reloads until the server has it.
@@ -241,6 +245,20 @@ export class ReadTracker {
     }
   }
 
+  /** Sends a room's pending reads now, so that they cannot overtake a request that follows. */
+  async flush(roomId: string): Promise<void> {
+    const { client, refresher } = this.#chat;
+    const pending = this.#pending.get(roomId);
+    const seq = pending?.seq;
+    if (seq) {
+      await client.api.markRead(roomId, seq).catch(unlessRejected);
+      this.confirm(roomId, seq);
+    }
+    if (pending && needsRequest(pending)) {
+      await refresher.runNow(`reads ${roomId}`, () => this.#send(roomId));
+    }
+  }
+
   /** The server's marker of the room has reached `seq`. */
   confirm(roomId: string, seq: number): void {
     const pending = this.#pending.get(roomId);
@@ -325,12 +343,10 @@ export class ReadTracker {
 
   /** Stores a room's entry beside those of other tabs. Returns whether it needs an HTTP request. */
   #persist(roomId: string, pending: Pending): boolean {
-    const needsRequest =
-      Object.keys({ ...pending.threads, ...pending.unreadReplies, ...pending.mentions }).length > 0;
     this.#pending.set(roomId, pending);
-    const entry = needsRequest || pending.seq > 0 ? pending : undefined;
+    const entry = needsRequest(pending) || pending.seq > 0 ? pending : undefined;
     writeStorage(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));
-    return needsRequest;
+    return needsRequest(pending);
   }
 
   #stored(): Record<string, Pending> {

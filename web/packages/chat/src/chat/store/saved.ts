@@ -7,14 +7,19 @@ import { fetchState } from "./stateBatch";
 /** The page size. Further saved messages are loaded from the list page. */
 const PAGE_SIZE = 200;
 
+/** The server cannot restore a due reminder or a position in the list, so a removal waits this long. */
+const UNDO_MS = 10_000;
+
+type SavedChanges = Pick<LocalChanges, "save" | "unsave" | "discard" | "pending">;
+
 /** The user's saved messages, most recently saved first. */
 export class SavedMessageStore {
-  readonly #changes: Pick<LocalChanges, "save" | "unsave" | "pending">;
+  readonly #changes: SavedChanges;
   readonly list: ServerList<SavedMessage>;
 
   constructor(
     api: Pick<KodamaApi, "savedMessages" | "myState">,
-    changes: Pick<LocalChanges, "save" | "unsave" | "pending">,
+    changes: SavedChanges,
     refresher: Refresher,
   ) {
     this.#changes = changes;
@@ -37,6 +42,28 @@ export class SavedMessageStore {
     const isSaved = this.has(message.messageId);
     this.#changes[isSaved ? "unsave" : "save"](message);
     this.#put(message, !isSaved);
+  }
+
+  /** Removes a message from the list. Returns a function that puts it back, or returns false if it is too late. */
+  remove(message: SavedMessage): () => boolean {
+    const index = this.list.items.findIndex(({ messageId }) => messageId === message.messageId);
+    this.#changes.unsave(message, UNDO_MS);
+    this.#put(message, false);
+    return () => {
+      const isKept = this.cancelRemoval(message.messageId);
+      if (isKept) {
+        this.#put(message, true, index);
+      }
+      return isKept;
+    };
+  }
+
+  /** Discards the removal of a message. Returns false if there is none that is still unsent. */
+  cancelRemoval(messageId: string): boolean {
+    const removal = this.#changes.pending
+      .get()
+      .findLast(({ deed }) => deed.kind === "unsave" && deed.messageId === messageId);
+    return !!removal && this.#changes.discard(removal.clientId);
   }
 
   /** Applies an edit or a deletion. */
@@ -72,10 +99,10 @@ export class SavedMessageStore {
     return list;
   }
 
-  #put(message: Message, isSaved: boolean): void {
+  #put(message: Message, isSaved: boolean, index = 0): void {
     this.list.change((messages) => {
       const others = messages.filter(({ messageId }) => messageId !== message.messageId);
-      return isSaved ? [message, ...others] : others;
+      return isSaved ? others.toSpliced(index, 0, message) : others;
     });
   }
 }

@@ -3,5 +3,5 @@ export { showMessageDialog } from "./dialogs/openDialog";
 export { Excerpt } from "./Excerpt";
 export { routeOf } from "./navigation";
 export { canPost } from "./permissions";
-export { setReminder } from "./reminders";
+export { restoreReminder, setReminder } from "./reminders";
 export { useDestinations } from "./useDestinations";

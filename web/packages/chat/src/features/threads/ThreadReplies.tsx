@@ -1,5 +1,6 @@
 import type { Message, Room, Thread, ThreadView } from "@kodama/client";
 import { Button } from "@kodama/ui";
+import { CoveredContext } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { ArrowDown } from "lucide-react";
 import { Suspense, useMemo, useState } from "react";
@@ -46,7 +47,7 @@ export function ThreadReplies({
   const followed = useServerList(useChat().threads.list, (all) =>
     findThread(all, room.roomId, thread.rootSeq),
   );
-  const { list, atEnd, skipsUnread, goTo, goToUnread, goToEnd } = useThreadPosition({
+  const { list, atEnd, isReadable, skipsUnread, goTo, goToUnread, goToEnd } = useThreadPosition({
     thread,
     view,
     seq,
@@ -117,7 +118,7 @@ export function ThreadReplies({
         <div className="px-2 pb-3 md:px-3">
           <GoToMessageContext value={go}>
             <BubbleSizerContext value={layout === "column" ? null : sizer}>
-              {root.map(show)}
+              <CoveredContext value={!isReadable}>{root.map(show)}</CoveredContext>
               {!view.root && <p className="p-2 text-sm text-ink-faint">{t("thread.expired")}</p>}
               {count > 0 && (
                 <p className="flex items-center gap-3 px-2 py-2 text-fine font-semibold text-ink-faint after:h-px after:flex-1 after:bg-line">
@@ -135,7 +136,7 @@ export function ThreadReplies({
                   </Button>
                 </p>
               )}
-              {replies.map(show)}
+              <CoveredContext value={!isReadable}>{replies.map(show)}</CoveredContext>
               {view.hasAfter && (
                 <p className="flex justify-center py-1">
                   <Button

@@ -44,10 +44,19 @@ export class ThreadScroll {
     this.#measure();
   }
 
-  /** Scrolls an element to the top, or to the middle if it fits on the screen. */
-  to(element: HTMLElement, where: "top" | "middle"): void {
+  /** The reply in the middle of those on screen, and its distance from the top of the screen. */
+  get middle(): { readonly seq: number; readonly top: number } | undefined {
+    const replies = this.#repliesOnScreen();
+    const reply = replies[replies.length >> 1];
+    return (
+      reply && { seq: Number(reply.dataset["seq"]), top: this.#topOf(reply) - this.#list.scrollTop }
+    );
+  }
+
+  /** Scrolls an element to a distance from the top, by default to the middle if it fits on the screen. */
+  to(element: HTMLElement, top?: number): void {
     const space = this.#list.clientHeight - element.offsetHeight;
-    this.#list.scrollTop = this.#topOf(element) - (where === "top" ? 0 : Math.max(0, space / 2));
+    this.#list.scrollTop = this.#topOf(element) - (top ?? Math.max(0, space / 2));
     this.#anchor = element;
     this.#measure();
   }

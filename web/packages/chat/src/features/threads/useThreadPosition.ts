@@ -3,7 +3,9 @@ import { usePageActive } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from "react";
 import { useChat } from "../../chat/context";
+import { conversationKey, recordViewpoint } from "../../chat/store/viewpoints";
 import { ReadProgress } from "../timeline/scroll/readProgress";
+import { useMayRead } from "../timeline/scroll/useMayRead";
 import {
   highlight,
   type ScrollTarget,
@@ -15,9 +17,9 @@ import { ThreadScroll } from "./threadScroll";
 const END = Number.POSITIVE_INFINITY;
 
 /**
- * Positions a thread's list. It opens at the reply `seq`, else at the first unread reply, else at
- * the end. It jumps to requested replies, loads newer ones near the bottom, and reports how far the
- * user has seen them without a gap.
+ * Positions a thread's list. It opens at the reply `seq`, else where the user left it, else at the
+ * first unread reply, else at the end. It jumps to requested replies, loads newer ones near the
+ * bottom, and reports how far the user has seen them without a gap.
  */
 export function useThreadPosition({
   thread,
@@ -38,7 +40,10 @@ export function useThreadPosition({
   const list = useRef<HTMLDivElement>(null);
   const scroll = useRef<ThreadScroll>(null);
   const [atEnd, setAtEnd] = useState(true);
-  const [scrollTarget, setScrollTarget] = useScrollTarget(seq);
+  const conversation = { roomId: thread.roomId, root: thread.rootSeq };
+  const key = conversationKey(conversation);
+  const [scrollTarget, setScrollTarget] = useScrollTarget(conversation, seq);
+  const mayRead = useMayRead(key, list, true, seq);
   /** The last jump target whose window was requested, loaded and scrolled to, respectively. */
   const requested = useRef<ScrollTarget>(null);
   const [loaded, setLoaded] = useState<ScrollTarget | null>(null);
@@ -72,7 +77,7 @@ export function useThreadPosition({
   const open = (position: ThreadScroll) => {
     const line = list.current?.querySelector<HTMLElement>("[data-testid=new-line]");
     if (line) {
-      position.to(line, "top");
+      position.to(line, 0);
     } else if (!view.hasAfter) {
       position.toEnd();
     }
@@ -94,10 +99,15 @@ export function useThreadPosition({
     }
     reached.current = target;
     if (message) {
-      position.to(message, "middle");
-      highlight(message);
+      position.to(message, target.top);
     } else if (isEnd) {
       position.toEnd();
+    }
+    if (target.top !== undefined) {
+      return;
+    }
+    if (message) {
+      highlight(message);
     }
     if (!isHere) {
       chat.notify(t(view.error ? "history.failed" : "message.gone"));
@@ -107,9 +117,12 @@ export function useThreadPosition({
   const report = useEffectEvent(() => {
     const seen = (reached.current === scrollTarget && scroll.current?.seen) || [];
     const [oldest, newest] = [seen[0], seen.at(-1)];
-    if (!oldest || !newest) {
+    const middle = scroll.current?.middle;
+    if (!oldest || !newest || !middle) {
       return;
     }
+    const isAtEnd = !!scroll.current?.atEnd;
+    recordViewpoint(chat, key, { ...middle, newest, isAtEnd, readSeq: followed?.readSeq ?? 0 });
     passedSeq.current = Math.max(passedSeq.current, attended ? newest : (followed?.readSeq ?? 0));
     const selfId = chat.client.userId;
     const jump = scrollTarget;
@@ -119,8 +132,8 @@ export function useThreadPosition({
       : { readSeq: newest, skipsUnread: false, isReading: false };
     isReading.current = now.isReading;
     setSkipsUnread(now.skipsUnread && !!followed?.unread);
-    setHasUnseen(!!followed?.unread && (now.skipsUnread || !scroll.current?.atEnd));
-    if (attended && now.readSeq !== reported.current) {
+    setHasUnseen(!!followed?.unread && (now.skipsUnread || !isAtEnd));
+    if (attended && mayRead && now.readSeq !== reported.current) {
       reported.current = now.readSeq;
       onRead(now.readSeq);
     }
@@ -183,6 +196,7 @@ export function useThreadPosition({
     /** For the scrolling element, which has one child. */
     list,
     atEnd,
+    isReadable: attended && mayRead,
     goTo: (to: number) => setScrollTarget({ seq: to }),
     skipsUnread,
     goToUnread: async () => {

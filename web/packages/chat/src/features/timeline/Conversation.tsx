@@ -113,7 +113,7 @@ function Conversation({
   const { roomId } = room;
   const { navigate } = useNavigation();
   const isShown = !use(HiddenContext);
-  const [scrollTarget, setScrollTarget] = useScrollTarget(seq, roomId, threadSeq);
+  const [scrollTarget, setScrollTarget] = useScrollTarget({ roomId }, seq, threadSeq);
   const { timeline, view, opening } = useTimeline(room, scrollTarget?.seq);
   const isPreview = room.role === null;
   const isDenied =
@@ -155,7 +155,7 @@ function Conversation({
     async (target: ScrollTarget) => {
       const to = target.seq;
       await timeline?.loadAround(to);
-      if (target.isContext || !isShownNow.current) {
+      if (target.isContext || target.top !== undefined || !isShownNow.current) {
         return;
       }
       const { messages, error } = timeline?.get() ?? {};

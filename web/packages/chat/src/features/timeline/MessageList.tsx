@@ -16,6 +16,7 @@ import { type Row, RowBuilder, type TimelineEvent, UNREAD_KEY } from "./rows";
 import { useAnchorOnResize, useIsWhole, useScrollOnSend, useScrollToLatest } from "./scroll/useEnd";
 import { useInitialScroll, useScrollToUnread, useSkipReplies } from "./scroll/useInitialScroll";
 import { useInView } from "./scroll/useInView";
+import { useMayRead } from "./scroll/useMayRead";
 import { useSavePosition } from "./scroll/useSavePosition";
 import { useScrollListener } from "./scroll/useScrollListener";
 import { keyOf, type ScrollTarget, useScrollToMessage } from "./scroll/useScrollToMessage";
@@ -88,11 +89,13 @@ function List(props: MessageListProps) {
   );
   const isPositioned = useInitialScroll(ready ? rows : null, props.scrollTarget, scrollState);
   const opened = isPositioned && !isHidden;
+  const mayRead = useMayRead(room.roomId, scroller, opened, props.scrollTarget?.seq);
   const { inView, scheduleCheck } = useInView({
     ...props,
     scrollState,
     opened,
     attended,
+    mayRead,
     onStop: moveLine,
   });
   const isAtEnd = useStore(inView, (state) => state.atEnd);
@@ -202,7 +205,7 @@ function List(props: MessageListProps) {
               <LoadingIndicator view={view} onLoad={onLoadAfter} />
             </div>
           )}
-          <CoveredContext value={!opened || !attended}>
+          <CoveredContext value={!mayRead || !attended}>
             <VisibleRows
               room={room}
               view={view}

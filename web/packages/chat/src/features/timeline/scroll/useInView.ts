@@ -2,7 +2,8 @@ import type { Room, TimelineView } from "@kodama/client";
 import { useCallback, useLayoutEffect, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { createStore, type StoreApi } from "zustand/vanilla";
-import { useChatState } from "../../../chat/context";
+import { useChat, useChatState } from "../../../chat/context";
+import { recordViewpoint } from "../../../chat/store/viewpoints";
 import { ReadProgress } from "./readProgress";
 import { newestInView, type ScrollPosition, shouldLoadAfter, shouldLoadBefore } from "./scroll";
 import type { ScrollState } from "./useVirtualRows";
@@ -31,6 +32,8 @@ interface InViewOptions {
   readonly opened: boolean;
   /** Whether the page is in the foreground. */
   readonly attended: boolean;
+  /** See `useMayRead`. */
+  readonly mayRead: boolean;
   readonly onLoadBefore: () => void;
   readonly onLoadAfter: () => void;
   readonly onView: (seq: number) => void;
@@ -48,7 +51,8 @@ export function useInView(options: InViewOptions): {
   /** Call on every scroll event. */
   readonly scheduleCheck: () => void;
 } {
-  const { room, view, scrollState, opened, attended } = options;
+  const { room, view, scrollState, opened, attended, mayRead } = options;
+  const chat = useChat();
   const { anchor } = scrollState;
   const [inView] = useState(() =>
     createStore<InView>(() => ({ atEnd: true, newest: 0, skipsUnread: false, isReading: false })),
@@ -78,6 +82,16 @@ export function useInView(options: InViewOptions): {
     }
     const { rows, offset } = list;
     const oldest = rows.find((row) => row.seq && row.end > offset)?.seq ?? newest;
+    // The unread divider will have moved when the room reopens, which shifts the rows at the edges.
+    const middle = rows.find((row) => row.seq && row.end > offset + list.viewport / 2);
+    const { seq, start } = middle ?? rows.findLast((row) => row.seq) ?? {};
+    recordViewpoint(chat, room.roomId, {
+      seq: seq ?? newest,
+      top: (start ?? offset) - offset,
+      newest,
+      isAtEnd: anchor.atEnd,
+      readSeq: room.readSeq,
+    });
     anchor.pass(attended ? newest : room.readSeq);
     const jump = anchor.jumps;
     return {
@@ -126,7 +140,7 @@ export function useInView(options: InViewOptions): {
     }
     if (seen) {
       options.onView(newest);
-      if (seen.readSeq > room.readSeq && attended && room.role !== null) {
+      if (seen.readSeq > room.readSeq && attended && mayRead && room.role !== null) {
         options.onRead(seen.readSeq);
       }
     }
@@ -140,7 +154,7 @@ export function useInView(options: InViewOptions): {
   useLayoutEffect(() => {
     const frame = requestAnimationFrame(() => latest.current.check());
     return () => cancelAnimationFrame(frame);
-  }, [opened, attended, view, room.readSeq, room.unread, room.role]);
+  }, [opened, attended, mayRead, view, room.readSeq, room.unread, room.role]);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   // Only a painted frame counts as seen. After unmounting there is no list, so nothing is recorded.
   const scheduleCheck = useCallback(() => {

@@ -1,6 +1,14 @@
 import { isWorkingInList } from "@kodama/ui";
 import { HiddenContext, useNavigation } from "@kodama/ui/browser";
 import { use, useEffect, useLayoutEffect, useRef, useState } from "react";
+import { useChat } from "../../../chat/context";
+import {
+  type ConversationRef,
+  conversationKey,
+  leftViewpoint,
+  undoneViewpoint,
+  type Viewpoint,
+} from "../../../chat/store/viewpoints";
 import type { Row } from "../rows";
 import type { ScrollView } from "./scrollAnchor";
 import type { ScrollState } from "./useVirtualRows";
@@ -20,14 +28,22 @@ const HIGHLIGHT_MS = 2_500;
 const HIGHLIGHT_COLOR = "color-mix(in oklab, var(--moss) 18%, transparent)";
 
 /**
- * Returns the jump target and its setter. Each navigation to a message's URL also sets it. The reading
- * position of `roomId` in the history entry takes precedence. Without a `seq`, the target is the first
- * message of the open thread.
+ * Returns the jump target and its setter. Each navigation to a message's URL also sets it. The first
+ * of these applies: the view that Undo restores, the reading position in the history entry, `seq`, the
+ * first message of the thread that is open beside the room, and where the user left the conversation.
  */
-export function useScrollTarget(seq: number | undefined, roomId = "", threadSeq?: number) {
-  const { savedPosition, onRevisit } = useNavigation();
+export function useScrollTarget(
+  conversation: ConversationRef,
+  seq: number | undefined,
+  threadSeq?: number,
+) {
+  const chat = useChat();
+  const { savedPosition, onRevisit, currentRoute } = useNavigation();
   const isHidden = use(HiddenContext);
-  const saved = () => (isHidden ? undefined : savedPosition(roomId));
+  const key = conversationKey(conversation);
+  const saved = () => (isHidden ? undefined : savedPosition(key));
+  const undone = () => targetAt(isHidden ? undefined : undoneViewpoint(chat, key));
+  const left = () => targetAt(leftViewpoint(chat, conversation, currentRoute().page === "inbox"));
   const linked = (): ScrollTarget | null => {
     if (seq !== undefined) {
       return { seq };
@@ -39,14 +55,15 @@ export function useScrollTarget(seq: number | undefined, roomId = "", threadSeq?
     return position ? { seq: Number(position.key), top: position.top } : linked();
   };
   // A room that was read to its end opens at the messages that have arrived since.
-  const initial = () => (seq === undefined && saved()?.isAtNewest ? null : requested());
+  const initial = () =>
+    undone() ?? (seq === undefined && saved()?.isAtNewest ? null : (requested() ?? left()));
   const [target, setTarget] = useState(initial);
   const [last, setLast] = useState({ seq, threadSeq, isHidden });
   let current = target;
   if (last.isHidden !== isHidden) {
     current = initial();
   } else if (last.seq !== seq) {
-    current = requested() ?? target;
+    current = undone() ?? requested() ?? target;
   } else if (last.threadSeq !== threadSeq && !saved()) {
     current = linked() ?? target;
   }
@@ -59,6 +76,10 @@ export function useScrollTarget(seq: number | undefined, roomId = "", threadSeq?
     [seq, isHidden, onRevisit],
   );
   return [current, setTarget] as const;
+}
+
+function targetAt(viewpoint: Viewpoint | undefined): ScrollTarget | null {
+  return viewpoint ? { seq: viewpoint.seq, top: viewpoint.top } : null;
 }
 
 export function keyOf(target: ScrollTarget | null, rows: readonly Row[]): string | undefined {
