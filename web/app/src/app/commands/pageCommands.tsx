@@ -1,5 +1,7 @@
+import { allUnreadPositions, isNotes, markRead } from "@kodama/chat";
 import type { Command } from "@kodama/chat/commands";
 import { plainEmojiSlot } from "@kodama/chat/conversation";
+import { openDirect } from "@kodama/chat/users";
 import { type GlobalShortcut, lazyComponent, runShortcut } from "@kodama/ui";
 import type { Route } from "@kodama/ui/browser";
 import type { PlainKey } from "@kodama/ui/i18n";
@@ -8,10 +10,12 @@ import {
   BellOff,
   Bookmark,
   BookOpen,
+  CheckCheck,
   ChevronsDown,
   Inbox,
   Keyboard,
   MessagesSquare,
+  NotebookPen,
   Pencil,
   Search,
   SlidersHorizontal,
@@ -86,6 +90,24 @@ export const PAGE_COMMANDS: readonly Command[] = [
     Icon: Search,
     slash: { names: ["search"], usage: (t) => t("slash.usage.text") },
     run: ({ navigate }, query) => navigate(searchRoute({ text: query })),
+  },
+  {
+    title: (t) => t("room.notes"),
+    Icon: NotebookPen,
+    // Once the conversation exists, the palette lists it among the rooms.
+    isAvailable: ({ chat }) => {
+      const { self, rooms } = chat.store.getState();
+      return !self.managed && ![...rooms.values()].some(isNotes);
+    },
+    run: ({ chat, navigate }) => openDirect(chat, navigate, chat.store.getState().self),
+  },
+  {
+    title: (t) => t("inbox.markRead.all"),
+    Icon: CheckCheck,
+    run: ({ chat, t }) => {
+      const unread = allUnreadPositions(chat);
+      return unread.length > 0 ? markRead(chat, unread) : chat.notify(t("inbox.all.none"));
+    },
   },
   shortcut("nextUnread", "keys.unread", ChevronsDown),
   { ...shortcut("shortcuts", "keys.title", Keyboard), slash: { names: ["shortcuts"] } },

@@ -52,6 +52,10 @@ test.each([
   ["new channel", "New channel"],
   ["new chanel", "New channel"],
   ["/remind", "Set reminder"],
+  ["job title", "Job title"],
+  ["department", "Department"],
+  ["mark all as read", "Mark all as read"],
+  ["notes to self", "Notes to self"],
   ["2fa", "Two-factor authentication"],
 ])("%s finds %s first", async (query, title) => {
   expect((await registryOf({ admin: true })).find(query)[0]?.title(en)).toBe(title);

@@ -34,6 +34,9 @@ export const DIALOG_SETTINGS: readonly (readonly [Entry, ...Entry[]])[] = [
   [
     ["profile.edit", "profile", "avatar", "photo"],
     ["auth.displayName"],
+    ["profile.field.jobTitle"],
+    ["profile.field.department"],
+    ["profile.field.phone", "phone number"],
     ["profile.hours", "time zone"],
   ],
   [["account.title"], ["auth.username"], ["account.email"]],

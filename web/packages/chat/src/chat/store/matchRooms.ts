@@ -5,11 +5,13 @@ import { nameOfRoom } from "./names";
 import type { ChatState } from "./store";
 
 /** Follows all results of `matchRank`. */
-const SERVER_RANK = 3;
+const LAST_RANK = 3;
 
 /**
  * Filters rooms by their title and, for direct messages, by the other members' names. Prefix matches
  * come first, and group messages last, so that a user's name never selects a larger audience.
+ *
+ * A group message also matches the names of several of its members, in any order.
  *
  * @param found the server's results for the query
  */
@@ -23,6 +25,7 @@ export function matchRooms(
   if (query === "") {
     return rooms;
   }
+  const words = query.split(/[\s,、，]+/u).filter(Boolean);
   return rooms
     .map((room) => {
       const users = isGroupMessage(room)
@@ -34,10 +37,13 @@ export function matchRooms(
       const ranks = [nameOfRoom(room, state, t), ...names].flatMap(
         (name) => matchRank(name, query) ?? [],
       );
-      const isFound = found.some(({ roomId }) => roomId === room.roomId);
-      return { room, rank: Math.min(...ranks, isFound ? SERVER_RANK : Infinity) };
+      const isName = (word: string) => names.some((name) => matchRank(name, word) !== undefined);
+      const isFound =
+        found.some(({ roomId }) => roomId === room.roomId) ||
+        (isGroupMessage(room) && words.length > 1 && words.every(isName));
+      return { room, rank: Math.min(...ranks, isFound ? LAST_RANK : Infinity) };
     })
-    .filter(({ rank }) => rank <= SERVER_RANK)
+    .filter(({ rank }) => rank <= LAST_RANK)
     .sort(
       (a, b) => Number(isGroupMessage(a.room)) - Number(isGroupMessage(b.room)) || a.rank - b.rank,
     )

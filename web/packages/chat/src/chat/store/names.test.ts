@@ -2,6 +2,7 @@ import { translator } from "@kodama/ui/i18n";
 import { initials } from "@kodama/ui/text";
 import { expect, test } from "vitest";
 import { member, room, SELF } from "../../../test/values";
+import { matchRooms } from "./matchRooms";
 import { NO_MEMBERS, withMembers } from "./members";
 import { isMuted } from "./muted";
 import { nameOf, roomName } from "./names";
@@ -18,6 +19,23 @@ test.each([
 ])("an unnamed group of %i is named after the other members", (count, others, en, ja) => {
   expect(roomName(group(count), translator("en"), others)).toBe(en);
   expect(roomName(group(count), translator("ja"), others)).toBe(ja);
+});
+
+test.each([
+  ["mei ken", 1],
+  ["Ken, Mei", 1],
+  ["ken ann", 0],
+])("the query %s matches %i group messages", (query, count) => {
+  const users = ["Ken Mori", "Mei Sato"].map((displayName) => ({
+    ...member(displayName),
+    displayName,
+  }));
+  const state = {
+    ...createChatStore(member(SELF)).getState(),
+    users: new Map(users.map((user) => [user.userId, user])),
+    groupMembers: new Map([["r1", users.map(({ userId }) => userId)]]),
+  };
+  expect(matchRooms([group(3)], query, [], state, translator("en"))).toHaveLength(count);
 });
 
 test("a room is muted permanently or until a given time", () => {
