@@ -1,9 +1,9 @@
-import { type Attachment, NetworkError } from "@kodama/client";
+import { type Attachment, NetworkError, type RoomCall } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
 import { act, fireEvent, render, screen } from "@testing-library/react";
 import { type ReactNode, useState } from "react";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { SELF } from "../../../test/values";
+import { OTHER, SELF } from "../../../test/values";
 import type { Chat } from "../../chat/chat";
 import { ChatProvider } from "../../chat/context";
 import { createChatStore } from "../../chat/store/store";
@@ -175,6 +175,25 @@ test("continues paused audio at its position with the renewed URL", async () => 
   fireEvent.loadedMetadata(audio);
   expect(audio.currentTime).toBe(42);
   expect(play).toHaveBeenCalledOnce();
+});
+
+test("pauses a voice message when the user joins a call, but not when others do", async () => {
+  const { store } = show(<Attachments files={[{ ...AUDIO, name: "voice-message.ogg" }]} />);
+  await advance();
+  const audio = document.querySelector("audio") as HTMLAudioElement;
+  vi.spyOn(audio, "paused", "get").mockReturnValue(false);
+  const pause = vi.spyOn(audio, "pause").mockReturnValue();
+  const setParticipants = (...userIds: string[]) => {
+    const call = { callId: "c", participants: userIds.map((userId) => ({ userId })) } as RoomCall;
+    store.setState({ calls: new Map([["r1", call]]) });
+  };
+
+  setParticipants(OTHER);
+  expect(pause).not.toHaveBeenCalled();
+  setParticipants(OTHER, SELF);
+  expect(pause).toHaveBeenCalledOnce();
+  setParticipants(SELF);
+  expect(pause).toHaveBeenCalledOnce();
 });
 
 function Row() {
