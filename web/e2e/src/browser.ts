@@ -283,9 +283,13 @@ export async function chooseFromMenu(page: Page, menu: string, item: string): Pr
 
 /** Clicks a dialog's button, and waits until the dialog and its history entry are gone. */
 export async function closeDialog(page: Page, name = "Close"): Promise<void> {
-  const dialog = page.getByRole("dialog");
-  await button(dialog, name).last().click();
-  await dialog.waitFor({ state: "detached" });
+  await button(page.getByRole("dialog"), name).last().click();
+  await dialogClosed(page);
+}
+
+/** A closed dialog goes back in the history, which would cancel a navigation that starts earlier. */
+export async function dialogClosed(page: Page): Promise<void> {
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await page.waitForFunction(() => !history.state?.layers);
 }
 

@@ -3,6 +3,7 @@ import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
   details,
+  dialogClosed,
   message,
   openDetails,
   openMenu,
@@ -43,11 +44,8 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
     await dialog.waitFor();
   };
   const giveUp = async () => {
-    const layers: number = await page.evaluate(() => history.state?.layers ?? 0);
     await page.keyboard.press("Escape");
-    await dialog.waitFor({ state: "detached" });
-    // The dialog's back navigation is asynchronous and would undo a navigation started before it.
-    await page.waitForFunction((n) => n === 0 || (history.state?.layers ?? 0) < n, layers);
+    await dialogClosed(page);
   };
 
   await page.goto("/");
@@ -124,8 +122,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   await page.getByText("@").first().click();
   await dialog.getByText("Username").waitFor();
   yield "profile card";
-  await page.keyboard.press("Escape");
-  await dialog.waitFor({ state: "detached" });
+  await giveUp();
   await page.getByRole("button", { name: "Invite" }).click();
   await dialog.waitFor();
   yield "invite people";
@@ -170,8 +167,7 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
     yield name;
     await giveUp();
   }
-  // Closing a dialog navigates back, which may still be in progress and cancel this navigation.
-  await page.goto("/r/1").catch(() => page.goto("/r/1"));
+  await page.goto("/r/1");
   await page.getByText("does not exist").waitFor();
   yield "a room that is not there";
 }
