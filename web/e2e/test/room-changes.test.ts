@@ -54,7 +54,7 @@ test("nodes and listeners do not grow over 200 room changes", { tag: "@long" }, 
   await expect.poll(async () => (await size()).listeners).toBeLessThanOrEqual(before.listeners);
 });
 
-test("a hidden room reads and announces nothing, and reopens like a new visit", async () => {
+test("a hidden room reads and announces nothing, and reopens where the user left it", async () => {
   const { reader, writer, roomIds } = await createReadRooms(url, 2);
   const [kept = "", other = ""] = roomIds;
   const page = await visit(reader, `/r/${kept}`, WINDOW);
@@ -78,7 +78,7 @@ test("a hidden room reads and announces nothing, and reopens like a new visit", 
   await expect.poll(() => textIn(composer(page))).toBe("A draft");
   await expect.poll(unread).toBe(0);
 
-  // Back restores the reading position. A click opens the end, without the old divider.
+  // Back and a click restore the reading position. The end reopens without the old divider.
   await page.getByRole("log").evaluate((log) => log.scrollBy(0, -900));
   await jump(page).waitFor();
   const topOfNote = async () => (await message(page, "Note 25 ").boundingBox())?.y;
@@ -87,6 +87,11 @@ test("a hidden room reads and announces nothing, and reopens like a new visit", 
   await page.goBack();
   await jump(page).waitFor();
   await expect.poll(topOfNote).toBe(top);
+  await open(other);
+  await open(kept);
+  await expect.poll(topOfNote).toBe(top);
+  await jump(page).click();
+  await jump(page).waitFor({ state: "detached" });
   await open(other);
   await open(kept);
   await message(page, "While hidden").waitFor();

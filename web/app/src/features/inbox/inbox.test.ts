@@ -161,6 +161,22 @@ describe("marking as read", () => {
     expect(server.chat.store.getState().rooms.get("r1")).toMatchObject({ readSeq: 1, unread: 8 });
   });
 
+  it("holds the room from the Undo on, but not again when the server reports it", async () => {
+    const { server, current } = await connect(unread("r1"));
+    const { client, reads } = server.chat;
+    const previous = { rooms: [{ roomId: "r1", seq: 1 }] };
+    vi.spyOn(client.api.inbox, "markRead").mockResolvedValue(previous);
+    await markRoomsRead(server.chat, [current()]);
+    await undoLast(server.chat);
+    expect(reads.held.delete("r1")).toBe(true); // As when the user opens it.
+
+    const report = () => server.send({ type: "unread", roomId: "r1", readSeq: 1, unread: 8 });
+    report();
+    expect(reads.held.has("r1")).toBe(false);
+    report(); // The user marks it as unread on another device.
+    expect(reads.held.has("r1")).toBe(true);
+  });
+
   it("by viewing is reverted after the reads that are still pending", async () => {
     const { server, current } = await connect(unread("r1", MENTION));
     const { api } = server.chat.client;

@@ -86,6 +86,7 @@ export async function markRead(
     });
   // Nothing is awaited before the last request is queued, so that quick steps keep their order.
   const undo = async () => {
+    holdRooms(chat, rooms, before);
     revert();
     if (options.undo) {
       void enqueue(chat, async () => {
@@ -93,8 +94,7 @@ export async function markRead(
         restoreLocally(chat, rooms, before); // A thread has a marker only while it is followed.
       });
     }
-    const markUnread = async () => previous.length > 0 && inbox.markUnread({ rooms: previous });
-    if (!(await enqueue(chat, markUnread))) {
+    if (!(await enqueue(chat, () => markUnread(chat, previous)))) {
       isReverted = false;
       applyLocally(chat, rooms);
       offerUndo(chat, t("inbox.undoFailed"), undo);
@@ -125,10 +125,30 @@ export function rememberUnread(chat: Chat, { roomId, root }: ConversationRef): (
       restoreLocally(chat, rooms, before);
       void enqueue(chat, async () => {
         await chat.reads.flush(roomId);
-        await chat.client.api.inbox.markUnread({ rooms });
+        await markUnread(chat, rooms);
       });
     }
   };
+}
+
+async function markUnread(chat: Chat, rooms: readonly ReadPositions[]): Promise<void> {
+  for (const { roomId, seq } of rooms) {
+    if (seq !== undefined) {
+      chat.reads.expectUndo(roomId, seq);
+    }
+  }
+  if (rooms.length > 0) {
+    await chat.client.api.inbox.markUnread({ rooms });
+  }
+}
+
+/** Keeps an open room from being read again when its marker moves back to the snapshot. */
+function holdRooms(chat: Chat, list: readonly ReadPositions[], before: Snapshot): void {
+  for (const { roomId, seq = 0 } of list) {
+    if ((before.rooms.get(roomId)?.readSeq ?? seq) < seq) {
+      chat.reads.held.add(roomId);
+    }
+  }
 }
 
 interface Snapshot {

@@ -5,7 +5,8 @@ import {
   type Message,
   type Room,
 } from "@kodama/client";
-import { clearStorage, readStorage, writeStorage } from "@kodama/ui/browser";
+import { clearStorage } from "@kodama/ui/browser";
+import { loadPending, needsRequest, type Pending, storePending } from "./pendingReads";
 import { type Refresher, unlessRejected } from "./refresher";
 import type { RoomList } from "./roomList";
 import { readUpTo, withMentions, withUpdate } from "./rooms";
@@ -22,22 +23,6 @@ export interface ChatParts {
   readonly refresher: Refresher;
   readonly rooms: RoomList;
   readonly threads: ThreadStore;
-}
-
-/** What the user has read in one room and the server has not confirmed. */
-interface Pending {
-  /** The room's read marker, or 0. */
-  seq: number;
-  /** Read markers by the `seq` of the thread's first message. */
-  threads: Record<string, number>;
-  /** By the same key: the reply that the user marked as unread, before any read in `threads`. */
-  unreadReplies?: Record<string, number>;
-  /** By the `seq` of a seen mention: whether the room itself shows the message. */
-  mentions: Record<string, boolean>;
-}
-
-function needsRequest({ threads, unreadReplies, mentions }: Pending): boolean {
-  return Object.keys({ ...threads, ...unreadReplies, ...mentions }).length > 0;
 }
 
 /**
@@ -58,6 +43,8 @@ export class ReadTracker {
   readonly #keptMarkers = new Map<string, number>();
   /** The markers of threads with an own reply that was written before the page had caught up. */
   readonly #delayedMarkers = new Map<string, number>();
+  /** The room markers that an Undo has restored, until the server reports them. */
+  readonly #undone = new Set<string>();
   /** Until the thread list has been loaded more often than this, it dates from before the connection. */
   #reloadsAtConnect = -1;
 
@@ -68,7 +55,7 @@ export class ReadTracker {
 
   /** Sends the reads that an earlier page left pending. */
   resume(): void {
-    for (const [roomId, pending] of Object.entries(this.#stored())) {
+    for (const [roomId, pending] of Object.entries(loadPending(this.#key))) {
       this.#change(roomId, (own) => Object.assign(own, pending));
       this.#chat.client.read(roomId, pending.seq);
     }
@@ -174,6 +161,7 @@ export class ReadTracker {
   connected(): void {
     const { client, threads } = this.#chat;
     this.#reloadsAtConnect = threads.list.reloads;
+    this.#undone.clear();
     for (const { roomId, threadSeq = 0, state } of client.outbox.get()) {
       if (state !== "refused") {
         this.replying(roomId, threadSeq);
@@ -268,9 +256,16 @@ export class ReadTracker {
     }
   }
 
+  /** The server reports an Undo like "mark unread". That must not hold a room that the user reads again by then. */
+  expectUndo(roomId: string, readSeq: number): void {
+    this.#undone.add(`${roomId} ${readSeq}`);
+  }
+
   /** Drops the unsent reads that would undo "mark unread". */
   markedUnread({ roomId, readSeq }: MarkedUnread): void {
-    this.held.add(roomId);
+    if (!this.#undone.delete(`${roomId} ${readSeq}`)) {
+      this.held.add(roomId);
+    }
     this.#change(roomId, (pending) => {
       const isOnline = this.#chat.client.connection.get().status === "online";
       pending.seq = isOnline ? 0 : Math.min(pending.seq, readSeq);
@@ -298,7 +293,8 @@ export class ReadTracker {
     const { store, refresher } = this.#chat;
     const pending = this.#pending.get(roomId) ?? { seq: 0, threads: {}, mentions: {} };
     change(pending);
-    if (this.#persist(roomId, pending)) {
+    this.#persist(roomId, pending);
+    if (needsRequest(pending)) {
       refresher.enqueue(`reads ${roomId}`, () => this.#send(roomId));
     }
     store.setState(({ rooms }) => ({
@@ -341,19 +337,8 @@ export class ReadTracker {
     rooms.invalidate(roomId);
   }
 
-  /** Stores a room's entry beside those of other tabs. Returns whether it needs an HTTP request. */
-  #persist(roomId: string, pending: Pending): boolean {
+  #persist(roomId: string, pending: Pending): void {
     this.#pending.set(roomId, pending);
-    const entry = needsRequest(pending) || pending.seq > 0 ? pending : undefined;
-    writeStorage(this.#key, JSON.stringify({ ...this.#stored(), [roomId]: entry }));
-    return needsRequest(pending);
-  }
-
-  #stored(): Record<string, Pending> {
-    try {
-      return { ...JSON.parse(readStorage(this.#key) ?? "{}") };
-    } catch {
-      return {};
-    }
+    storePending(this.#key, roomId, pending);
   }
 }

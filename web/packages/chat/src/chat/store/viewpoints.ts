@@ -98,7 +98,7 @@ export function rememberView(chat: Chat, conversation: ConversationRef): () => v
 export function resumeReading(chat: Chat): void {
   const pause = pauseOf(chat).getState();
   if (pause) {
-    chat.reads.held.delete(pause.key); // The server reports an Undo like "mark as unread".
+    chat.reads.held.delete(pause.key);
     pauseOf(chat).setState(null);
   }
 }

@@ -43,7 +43,7 @@ export function useThreadPosition({
   const conversation = { roomId: thread.roomId, root: thread.rootSeq };
   const key = conversationKey(conversation);
   const [scrollTarget, setScrollTarget] = useScrollTarget(conversation, seq);
-  const mayRead = useMayRead(key, list, true, seq);
+  const mayRead = useMayRead(key, list, { isOpened: true, hasUnread: true, linkedSeq: seq });
   /** The last jump target whose window was requested, loaded and scrolled to, respectively. */
   const requested = useRef<ScrollTarget>(null);
   const [loaded, setLoaded] = useState<ScrollTarget | null>(null);

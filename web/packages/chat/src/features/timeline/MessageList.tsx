@@ -89,7 +89,11 @@ function List(props: MessageListProps) {
   );
   const isPositioned = useInitialScroll(ready ? rows : null, props.scrollTarget, scrollState);
   const opened = isPositioned && !isHidden;
-  const mayRead = useMayRead(room.roomId, scroller, opened, props.scrollTarget?.seq);
+  const mayRead = useMayRead(room.roomId, scroller, {
+    isOpened: opened,
+    hasUnread: (view.messages.at(-1)?.seq ?? 0) > room.readSeq || !!room.mentions?.length,
+    linkedSeq: props.scrollTarget?.seq,
+  });
   const { inView, scheduleCheck } = useInView({
     ...props,
     scrollState,

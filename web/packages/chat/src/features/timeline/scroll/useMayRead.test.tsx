@@ -11,7 +11,7 @@ afterEach(() => void vi.useRealTimers());
 
 function List({ isOpened }: { readonly isOpened: boolean }) {
   const list = useRef<HTMLDivElement>(null);
-  const mayRead = useMayRead("r1", list, isOpened, undefined);
+  const mayRead = useMayRead("r1", list, { isOpened, hasUnread: true, linkedSeq: undefined });
   return (
     <div ref={list} role="log" data-conversation>
       {mayRead ? "reading" : "waiting"}

@@ -1,11 +1,20 @@
 import { HiddenContext } from "@kodama/ui/browser";
 import { type RefObject, use, useEffect, useState } from "react";
-import { useStore } from "zustand";
+import { createStore, useStore } from "zustand";
 import { useChat } from "../../../chat/context";
 import { leaveViewpoint, pauseOf, resumeReading } from "../../../chat/store/viewpoints";
 
 /** A conversation that is on screen for less than this has only flashed by. */
 const DWELL_MS = 500;
+
+interface ListState {
+  /** Whether the list is shown and has reached its initial position. */
+  readonly isOpened: boolean;
+  /** If false, there is nothing to wait for, and the end of the wait does not render the list. */
+  readonly hasUnread: boolean;
+  /** The message to which the list has jumped. Each jump starts a new wait. */
+  readonly linkedSeq: number | undefined;
+}
 
 /** A key with a modifier can be a shortcut that leaves the conversation. */
 function isShortcut(event: Event): boolean {
@@ -20,27 +29,26 @@ function isShortcut(event: Event): boolean {
  * scrolled, clicked or typed in its conversation. After an Undo, only such input counts.
  *
  * @param key see `conversationKey`
- * @param linkedSeq the message to which the list has jumped. Each jump starts a new wait.
  */
 export function useMayRead(
   key: string,
   list: RefObject<HTMLElement | null>,
-  isOpened: boolean,
-  linkedSeq: number | undefined,
+  { isOpened, hasUnread, linkedSeq }: ListState,
 ): boolean {
   const chat = useChat();
   const isHidden = use(HiddenContext);
   const isPaused = useStore(pauseOf(chat), (pause) => pause?.key === key);
-  const [hasStayed, setStayed] = useState(false);
+  const [hasStayed] = useState(() => createStore(() => false));
+  const isWaiting = useStore(hasStayed, (stayed) => hasUnread && !stayed);
   // biome-ignore lint/correctness/useExhaustiveDependencies: see `linkedSeq`
   useEffect(() => {
     if (!isOpened) {
       return;
     }
-    const timer = setTimeout(setStayed, DWELL_MS, true);
+    const timer = setTimeout(() => hasStayed.setState(true), DWELL_MS);
     const onInput = (event: Event) => {
       if (!isShortcut(event)) {
-        setStayed(true);
+        hasStayed.setState(true);
         resumeReading(chat);
       }
     };
@@ -51,12 +59,12 @@ export function useMayRead(
     }
     return () => {
       clearTimeout(timer);
-      setStayed(false);
+      hasStayed.setState(false);
       for (const type of types) {
         root?.removeEventListener(type, onInput);
       }
     };
-  }, [chat, list, isOpened, linkedSeq]);
+  }, [chat, list, hasStayed, isOpened, linkedSeq]);
   useEffect(() => (isHidden ? undefined : () => leaveViewpoint(chat, key)), [chat, key, isHidden]);
-  return isOpened && hasStayed && !isPaused;
+  return isOpened && !isWaiting && !isPaused;
 }
