@@ -64,7 +64,7 @@ export class ServerList<T> {
 
   /** Waits for a load in flight, whose response another would discard, and loads if the list is still missing. */
   async loadIfMissing(): Promise<void> {
-    for (let awaited: unknown; awaited !== this.#latestLoad; ) {
+    for (let awaited: unknown; awaited !== this.#latestLoad;) {
       awaited = this.#latestLoad;
       await this.#latestLoad?.catch(() => undefined);
     }

@@ -184,7 +184,8 @@ test("pauses a voice message when the user joins a call, but not when others do"
   vi.spyOn(audio, "paused", "get").mockReturnValue(false);
   const pause = vi.spyOn(audio, "pause").mockReturnValue();
   const setParticipants = (...userIds: string[]) => {
-    const call = { callId: "c", participants: userIds.map((userId) => ({ userId })) } as RoomCall;
+    const participants = userIds.map((userId) => ({ userId }));
+    const call = { callId: "c", participants } as unknown as RoomCall;
     store.setState({ calls: new Map([["r1", call]]) });
   };
 
