@@ -72,7 +72,7 @@
       -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitIncompatibleType:OFF
       -Xep:RestrictedApi:OFF -Xep:IncompatibleArgumentType:OFF -Xep:CompileTimeConstant:OFF
       -Xep:LenientFormatStringValidation:OFF -Xep:ExpensiveLenientFormatString:OFF -Xep:FormatStringShouldUsePlaceholders:OFF
-      -Xep:CheckNotNullMultipleTimes:OFF
+      -Xep:CheckNotNullMultipleTimes:OFF -Xep:MixedMutabilityReturnType:OFF
     </errorprone.unused>
     <!-- Tests start dozens of JVMs that live for seconds. The optimizing compiler would take most of two cores, and bytecode
          verification an eighth of each startup. Verification stays on for the package check. -->
