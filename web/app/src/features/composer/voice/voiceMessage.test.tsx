@@ -31,7 +31,7 @@ function openMicrophone() {
 }
 
 class FakeRecorder {
-  static isTypeSupported = () => true;
+  static isTypeSupported = (type: string) => type.startsWith("audio/webm");
   state = "inactive";
   ondataavailable = (_: { data: Blob }) => {};
   onstop = () => {};
