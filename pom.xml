@@ -497,8 +497,8 @@
         </plugins>
       </build>
     </profile>
-    <!-- Quality gates, active unless -Dquick is given: formatting, dependency convergence, and javac, Error Prone and NullAway
-         warnings as errors. -Dquick also skips the tests. -->
+    <!-- Quality gates, active unless -Dquick is given: formatting, Maven's version, dependency convergence, and javac, Error Prone
+         and NullAway warnings as errors. -Dquick also skips the tests. -->
     <profile>
       <id>gates</id>
       <activation>
@@ -525,13 +525,17 @@
             <artifactId>maven-enforcer-plugin</artifactId>
             <executions>
               <execution>
-                <id>convergence</id>
+                <id>rules</id>
                 <phase>validate</phase>
                 <goals>
                   <goal>enforce</goal>
                 </goals>
                 <configuration>
                   <rules>
+                    <requireMavenVersion>
+                      <version>[3.10,)</version>
+                      <message>Kodama needs Maven 3.10 or newer, but this is ${maven.version}. Run it as: scripts/with-toolchain mvn …</message>
+                    </requireMavenVersion>
                     <dependencyConvergence/>
                   </rules>
                 </configuration>
