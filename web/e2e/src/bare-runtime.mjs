@@ -1,7 +1,6 @@
 // Runs the client that a server provides with only the globals of React Native.
 // Usage: node --experimental-vm-modules bare-runtime.mjs URL TOKEN ROOM_ID [no-crypto]
 import { createContext, runInContext, SourceTextModule } from "node:vm";
-import WebSocket from "ws";
 
 const [baseUrl, token, roomId, noCrypto] = process.argv.slice(2);
 

@@ -1,6 +1,5 @@
 import { randomUUID } from "node:crypto";
 import { type ClientOptions, KodamaClient, TokenSession } from "@kodama/client";
-import WebSocket from "ws";
 import type { Account } from "./accounts.js";
 import { onTestFinished } from "./test.js";
 
@@ -15,7 +14,6 @@ export async function recordingClient(
   const client = new KodamaClient({
     session,
     deviceId: randomUUID(),
-    webSocket: WebSocket as never,
     ...options,
   });
   onTestFinished(() => client.close());

@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import { type CallSignal, KodamaClient, TokenSession } from "@kodama/client";
 import type { Browser } from "@playwright/test";
-import WebSocket from "ws";
 import { type Account, account, direct } from "../src/accounts.js";
 import { Visitor } from "../src/browser.js";
 import { CALL_ARGS, expectMedia } from "../src/calls.js";
@@ -30,7 +29,6 @@ async function connect({ token }: Account) {
   const client = new KodamaClient({
     session: await TokenSession.open({ baseUrl, token: async () => token }),
     features: ["calls"],
-    webSocket: WebSocket as never,
   });
   onTestFinished(() => client.close());
   const sessionId = await new Promise<string>((resolve) => {

@@ -2,7 +2,6 @@
 
 import { randomUUID } from "node:crypto";
 import { KodamaClient, TokenSession } from "@kodama/client";
-import WebSocket from "ws";
 import { account } from "../src/accounts.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
@@ -15,7 +14,6 @@ async function connectedRoom() {
   const client = new KodamaClient({
     session: await TokenSession.open({ baseUrl, token: async () => bob.token }),
     features: ["sidebar"],
-    webSocket: WebSocket as never,
   });
   onTestFinished(() => client.close());
   await new Promise((resolve) => {

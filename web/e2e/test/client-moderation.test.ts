@@ -6,7 +6,6 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { KodamaClient, TokenSession } from "@kodama/client";
-import WebSocket from "ws";
 import { type Account, account, direct } from "../src/accounts.js";
 import { API_KEY, KodamaServer } from "../src/server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
@@ -112,7 +111,6 @@ test("the outbox reports slow mode, blocked words and blocks, and keeps sending"
   await ann.api.admin.changeSettings({ blockedWords: ["casino"] });
   const client = new KodamaClient({
     session: await sessionOf(bob.token),
-    webSocket: WebSocket as unknown as typeof globalThis.WebSocket,
   });
   onTestFinished(() => client.close());
   client.start();

@@ -1,5 +1,4 @@
 import { randomUUID } from "node:crypto";
-import WebSocket from "ws";
 import { marketplace } from "../../../server/src/test/resources/releases/5/programs/marketplace.js";
 import { registeredInBrowser } from "../src/accounts.js";
 import { sharedServer } from "../src/shared-server.js";
@@ -8,11 +7,7 @@ import { expect, test } from "../src/test.js";
 test("runs a client program written for release 5", async () => {
   const admin = await registeredInBrowser(sharedServer.url, sharedServer.admin);
 
-  const data = await marketplace(
-    admin.api,
-    WebSocket as unknown as typeof globalThis.WebSocket,
-    randomUUID().slice(0, 8),
-  );
+  const data = await marketplace(admin.api, WebSocket, randomUUID().slice(0, 8));
 
   expect(data).toEqual([{ price_cents: 4200 }]);
 });

@@ -25,7 +25,7 @@ type ScriptResult =
 
 /**
  * One tab of Firefox ESR, controlled by WebDriver BiDi. Playwright sends commands that Firefox ESR
- * does not know, and Puppeteer requires Node 22.
+ * does not know.
  */
 export class Firefox extends Engine {
   readonly #socket: WebSocket;
