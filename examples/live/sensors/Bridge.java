@@ -45,7 +45,7 @@ public final class Bridge {
         MqttClient client = new MqttClient(url, "bridge", new MemoryPersistence());
         client.connect();
         return client;
-      } catch (MqttException e) {
+      } catch (MqttException _) {
         Thread.sleep(200); // the broker is still starting
       }
     }

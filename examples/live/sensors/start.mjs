@@ -1,5 +1,5 @@
 // MQTT sensors with a live chart, and a message when one is too hot.
-//   node examples/live/sensors/start.mjs    requires Mosquitto, Maven and a JDK
+//   node examples/live/sensors/start.mjs    requires Mosquitto, Maven 3.10 and JDK 25
 import { existsSync } from "node:fs";
 import { freePort, kodama, run, serve } from "../kodama.mjs";
 
