@@ -3,7 +3,7 @@
 # therefore uses the mirrors and proxies in the user's Maven settings.
 
 maven_version=3.10.3
-maven_unpack_goal=org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack
+maven_unpack_goal=org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack # must run on Maven 3.8
 
 # Prints a Maven that can download the required one. Versions before 3.8 may not start on the JDK.
 find_bootstrap_maven() {
