@@ -13,6 +13,7 @@ const STORAGE_KEY = "kodama:device";
  * Claims the tab's device id. The id is stored in `sessionStorage` to survive reloads. Browsers
  * copy that storage to a duplicated tab, and two connections with one id would keep replacing each
  * other. A tab therefore has to hold the id's lock, and generates a new id if it cannot acquire it.
+ * Node.js has no window, so its clients do not use the `sessionStorage` that the process shares.
  */
 export async function claimDevice(locks: Locks, userId: string, waitMs: number): Promise<Device> {
   const storedId = loadDeviceId();
@@ -43,7 +44,7 @@ export function deviceLock(userId: string, deviceId: string): string {
 
 function loadDeviceId(): string | undefined {
   try {
-    return globalThis.sessionStorage?.getItem(STORAGE_KEY) ?? undefined;
+    return globalThis.window?.sessionStorage.getItem(STORAGE_KEY) ?? undefined;
   } catch {
     // `sessionStorage` is unavailable, so the id lasts only as long as the page.
     return undefined;
@@ -52,7 +53,7 @@ function loadDeviceId(): string | undefined {
 
 function saveDeviceId(id: string): void {
   try {
-    globalThis.sessionStorage?.setItem(STORAGE_KEY, id);
+    globalThis.window?.sessionStorage.setItem(STORAGE_KEY, id);
   } catch {
     // `sessionStorage` is unavailable, so the id lasts only as long as the page.
   }

@@ -20,7 +20,7 @@ beforeEach(async () => {
 });
 
 afterEach(() => {
-  Reflect.deleteProperty(globalThis, "sessionStorage");
+  Reflect.deleteProperty(globalThis, "window");
 });
 
 const contents = () => server.messages("r1").map((message) => message.content);
@@ -39,15 +39,13 @@ function browser(wrap: (store: OutboxStore) => OutboxStore = (store) => store) {
 
 /** Stubs a tab's `sessionStorage`. A duplicated tab gets a copy. */
 function tabStorage(items: Record<string, string> = {}): Record<string, string> {
-  Object.defineProperty(globalThis, "sessionStorage", {
-    configurable: true,
-    value: {
-      getItem: (key: string) => items[key] ?? null,
-      setItem: (key: string, value: string) => {
-        items[key] = value;
-      },
+  const sessionStorage = {
+    getItem: (key: string) => items[key] ?? null,
+    setItem: (key: string, value: string) => {
+      items[key] = value;
     },
-  });
+  };
+  Object.assign(globalThis, { window: { sessionStorage } });
   return items;
 }
 
