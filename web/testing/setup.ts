@@ -22,6 +22,13 @@ Object.assign(globalThis, {
     disconnect(): void {}
   },
 });
+// jsdom runs no more frames after one was requested under fake timers, and the window is shared.
+const { setTimeout: realTimeout, clearTimeout: cancelAnimationFrame } = globalThis;
+Object.assign(globalThis, {
+  requestAnimationFrame: (run: FrameRequestCallback) =>
+    realTimeout(() => run(performance.now()), 16),
+  cancelAnimationFrame,
+});
 // Dates follow the browser's region. The browser tests use the same one.
 Object.defineProperty(navigator, "language", { value: "en-GB", configurable: true });
 Element.prototype.scrollTo ??= () => undefined;

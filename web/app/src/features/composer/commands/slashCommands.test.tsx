@@ -58,7 +58,7 @@ function setUp(
     store,
     notify: vi.fn(),
     rooms: { direct: async () => room({ roomId: "notes" }) },
-    saved: { list: { load: vi.fn() } },
+    saved: { list: { load: vi.fn() }, cancelRemoval: vi.fn() },
     attempt: (call: () => unknown) => call(),
   } as unknown as Chat;
   render(

@@ -4,7 +4,7 @@ import { uploadsOf } from "@kodama/chat/attachments";
 import { Composer } from "@kodama/chat/composer";
 import { draftsOf } from "@kodama/chat/drafts";
 import { click, member, OTHER, room, SELF } from "@kodama/chat/testing";
-import { type Attachment, ProblemError, type Room } from "@kodama/client";
+import type { Attachment, Room } from "@kodama/client";
 import { CoveredContext } from "@kodama/ui/browser";
 import { useLanguage } from "@kodama/ui/i18n";
 import { act, fireEvent, render, screen, waitFor } from "@testing-library/react";
@@ -63,6 +63,7 @@ beforeEach(() => {
       close() {}
     },
   );
+  vi.spyOn(HTMLMediaElement.prototype, "canPlayType").mockReturnValue("probably");
   vi.spyOn(URL, "createObjectURL").mockReturnValue("blob:recording");
   vi.useFakeTimers({ toFake: ["performance"] });
 });
@@ -261,22 +262,6 @@ test.each<[string, () => unknown]>([
 function refuseToStart(): never {
   throw new DOMException("", "NotSupportedError");
 }
-
-test.each([
-  ["Exceeds the file size limit", new ProblemError(413, "too_large", "", undefined)],
-  [
-    "This file type is not allowed.",
-    Object.assign(new ProblemError(422, "invalid", "", undefined), { reason: "file_type" }),
-  ],
-])("offers a rejected recording for download: %s", async (text, error) => {
-  const { client, files } = setUp();
-  files.send.mockRejectedValue(error);
-  await record();
-  click("Send");
-  await screen.findByText(text);
-  expect(await screen.findByRole("link", { name: /^Download voice-message/ })).toBeVisible();
-  expect(client.send).not.toHaveBeenCalled();
-});
 
 test("keeps a recording that is one file too many", async () => {
   const { chat, client, draftFiles } = setUp();

@@ -302,14 +302,13 @@ describe("Composer", () => {
   });
 
   /** Submits a message whose upload is still running, and a second message. */
-  async function sendDuringUpload() {
+  async function sendDuringUpload(pasted = new File(["x"], "花見.txt")) {
     const page = setUp("r1", ComposerArea);
     const upload = { resolve: (_: Attachment) => {}, reject: (_: Error) => {} };
     page.files.send.mockReturnValueOnce(
       new Promise((resolve, reject) => Object.assign(upload, { resolve, reject })),
     );
-    const image = new File(["x"], "花見.txt");
-    fireEvent.paste(page.box, { clipboardData: { files: [image], getData: () => "" } });
+    fireEvent.paste(page.box, { clipboardData: { files: [pasted], getData: () => "" } });
     await userEvent.type(page.box, "look{Enter}second{Enter}third");
     await screen.findByText("Sends when the upload finishes");
     const sent = () =>
@@ -333,6 +332,24 @@ describe("Composer", () => {
     ]);
     expect(screen.queryByText("花見.txt")).toBeNull();
     expect(box).toHaveValue("third");
+  });
+
+  it.each([
+    ["Exceeds the file size limit", new ProblemError(413, "too_large", "", undefined)],
+    [
+      "This file type is not allowed.",
+      Object.assign(new ProblemError(422, "invalid", "", undefined), { reason: "file_type" }),
+    ],
+  ])("offers a sent recording for download if it is rejected: %s", async (text, error) => {
+    vi.spyOn(URL, "createObjectURL").mockReturnValue("blob:recording");
+    const recording = new File(["x"], "voice-message-1.weba", { type: "audio/webm" });
+    const { upload, sent } = await sendDuringUpload(recording);
+
+    await act(async () => upload.reject(error));
+
+    await screen.findByText(text);
+    expect(await screen.findByRole("link", { name: /^Download voice-message/ })).toBeVisible();
+    expect(sent()).toEqual([["second", undefined]]);
   });
 
   it("returns the text of a cancelled upload to the input", async () => {

@@ -32,12 +32,13 @@ test("shows the duration, and seeks within it by slider and by arrow keys", () =
   expect(audio().currentTime).toBe(0);
 });
 
-test("cycles through the playback speeds", () => {
+test("cycles through the playback speeds", async () => {
   render(<VoicePlayer src="/a" durationMs={1000} />);
-  const speeds = ["1×", "1.5×", "2×"].map((shown) => {
-    click(`Playback speed: ${shown}`);
-    return audio().playbackRate;
-  });
+  const speeds = [];
+  for (const shown of ["1×", "1.5×", "2×"]) {
+    fireEvent.click(await screen.findByRole("button", { name: `Playback speed: ${shown}` }));
+    speeds.push(audio().playbackRate);
+  }
   expect(speeds).toEqual([1.5, 2, 1]);
 });
 
