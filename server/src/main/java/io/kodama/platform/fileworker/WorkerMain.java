@@ -67,16 +67,15 @@ final class WorkerMain {
     }
     try {
       while (true) {
-        int request = in.readByte();
-        if (request == TEXT) {
-          extractText(DocumentFormat.valueOf(in.readUTF()), Path.of(in.readUTF()), out);
-        } else if (request == ICON) {
-          IconConverter.respond(in, out);
-        } else if (request == REENCODE) {
-          out.writeBoolean(renderer.reencode(Path.of(in.readUTF()), Path.of(in.readUTF())));
-          out.flush();
-        } else {
-          renderThumbnails(renderer, in, out);
+        switch (in.readByte()) {
+          case TEXT ->
+              extractText(DocumentFormat.valueOf(in.readUTF()), Path.of(in.readUTF()), out);
+          case ICON -> IconConverter.respond(in, out);
+          case REENCODE -> {
+            out.writeBoolean(renderer.reencode(Path.of(in.readUTF()), Path.of(in.readUTF())));
+            out.flush();
+          }
+          default -> renderThumbnails(renderer, in, out);
         }
       }
     } catch (EOFException e) {

@@ -2,9 +2,9 @@ package io.kodama.platform.redis;
 
 import io.kodama.platform.config.ServiceUrl;
 import io.lettuce.core.ClientOptions;
+import io.lettuce.core.CredentialsProvider.ImmediateCredentialsProvider;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCredentials;
-import io.lettuce.core.RedisCredentialsProvider.ImmediateRedisCredentialsProvider;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -17,7 +17,6 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.ClientResources;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -56,7 +55,7 @@ public final class RedisCluster implements RedisShards, AutoCloseable {
     credentials = credentialsOf(seeds);
     for (RedisURI seed : seeds) {
       seed.setTimeout(main.commandTimeout());
-      seed.setCredentialsProvider((ImmediateRedisCredentialsProvider) () -> credentials);
+      seed.setCredentialsProvider((ImmediateCredentialsProvider) () -> credentials);
     }
     ClientOptions options = main.options(seeds.getFirst().isSsl());
     resources = RedisResources.create(ioThread::onConnection);
@@ -130,8 +129,12 @@ public final class RedisCluster implements RedisShards, AutoCloseable {
   }
 
   private static RedisCredentials credentialsOf(List<RedisURI> seeds) {
-    return Objects.requireNonNull(
-        seeds.getFirst().getCredentialsProvider().resolveCredentials().block());
+    return seeds
+        .getFirst()
+        .getCredentialsProviderAsync()
+        .resolveCredentialsAsync()
+        .toCompletableFuture()
+        .join();
   }
 
   private static ClusterClientOptions clusterOptions(ClientOptions options) {

@@ -2,6 +2,7 @@ package io.kodama.platform.redis;
 
 import io.kodama.platform.config.ConfigException;
 import io.kodama.platform.config.ServiceCredentials;
+import io.lettuce.core.CredentialsProvider;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.resource.ClientResources;
@@ -97,10 +98,13 @@ final class RedisEndpoint {
   RedisClient createClient(ClientResources resources) {
     RedisURI initial = read();
     // Lettuce requests the address before the credentials, so both are from the same reload.
-    initial.setCredentialsProvider(() -> current.getCredentialsProvider().resolveCredentials());
+    CredentialsProvider latest =
+        () -> current.getCredentialsProviderAsync().resolveCredentialsAsync();
+    initial.setCredentialsProvider(latest);
     return new RedisClient(resources, initial) {
       @Override
-      @SuppressWarnings("ReferenceEquality") // any other instance is the URI of a Sentinel
+      // Lettuce 7 has no successor to this method. Any other instance is the URI of a Sentinel.
+      @SuppressWarnings({"deprecation", "ReferenceEquality"})
       protected Mono<SocketAddress> getSocketAddress(RedisURI uri) {
         return uri == initial
             ? Mono.fromCompletionStage(RedisEndpoint.this::reload).flatMap(super::getSocketAddress)

@@ -206,6 +206,7 @@ public final class FakePushServer implements AutoCloseable {
   }
 
   /** Sends GOAWAY on every connection, and waits until the client has read it. */
+  @SuppressWarnings("deprecation") // its successor, shutdown, closes the connection before the ping
   public void goAway() {
     for (HttpConnection connection : connections) {
       // The client keeps the connection until its idle timeout, so a ping serves as the marker.
