@@ -280,7 +280,7 @@ paths:
             schema: {$ref: "#/components/schemas/FirstAccount"}
             examples:
               full:
-                value: {username: sakura, password: correct horse battery, display_name: さくら, device_id: phone-1, name: Hanami, registration: invite}
+                value: {username: sakura, password: correct horse battery, display_name: さくら, device_id: phone-1, name: Hanami, registration: invite, email: sakura@example.com}
               short:
                 value: {username: sakura, password: correct horse battery}
       responses:
@@ -347,6 +347,41 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/claim:
+    post:
+      operationId: claimAccount
+      x-permission: public
+      tags: [accounts]
+      summary: Claim an imported account
+      description: |
+        Sets the first password of the imported account that has the address of an email invitation, and signs the user in. The user
+        joins the invitation's rooms, and the invitation is used up. Returns 403 `invite_invalid` unless `GET /invites/{invite}` reports
+        the account as `claimable`. The audit log records `account_claimed`.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/AccountClaim"}
+            examples:
+              claim:
+                value: {invite: 4bxl0k3w8qk1t9z5, password: staple in the rain, device_id: phone-1}
+      responses:
+        "201":
+          description: The password is set and the user is signed in.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+              examples:
+                session: {$ref: "#/components/examples/Session"}
+        "401": {$ref: "#/components/responses/WrongCredentials"}
+        "403": {$ref: "#/components/responses/NotAdmitted"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /auth/login:
     post:
       operationId: login
@@ -360,7 +395,8 @@ paths:
         An unknown username and a wrong password produce the same response and take the same time. A device that reuses its `device_id`
         can still sign in during a password-guessing attack, while other clients receive 429.
 
-        With LDAP, `username` can also be the directory login name, the email address or `DOMAIN\name`. If the directory is unreachable,
+        `username` can also be the user's email address, unless several accounts with a password share it.
+        With LDAP, it can also be the directory login name or `DOMAIN\name`. If the directory is unreachable,
         its users receive 503 `busy`.
       security: [{}, {api_key: []}]
       requestBody:
@@ -7586,7 +7622,10 @@ paths:
         - A user list (CSV)
 
         Imports run in the background, one at a time. An import that is waiting for another has the state `running`. Importing the same
-        file again adds only new data. To map users, or to download files that an export only references, use `./kodama import`.
+        file again adds only new data. To download files that an export only references, use `./kodama import`.
+
+        If a dry run reports users with `candidates`, the import fails and stores nothing until a mapping decides each of them. Store it
+        with `PUT /admin/imports/{import_id}/mapping`, and pass the dry run's ID as `mapping_from`.
 
         The body has no size limit, but it must fit into the server's temporary directory with 64 MiB to spare. Otherwise, the response
         is 413 `too_large`.
@@ -7595,6 +7634,7 @@ paths:
         - {name: name, in: query, description: The file name., schema: {type: string, maxLength: 256}}
         - {name: dry_run, in: query, description: Reports what would be imported without changing anything., schema: {type: boolean, default: false}}
         - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
+        - {name: mapping_from, in: query, description: The import whose user mapping applies., schema: {$ref: "#/components/schemas/Id"}}
         - name: encoding
           in: query
           description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
@@ -7640,6 +7680,41 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/imports/{import_id}/mapping:
+    parameters:
+      - name: import_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    put:
+      operationId: setImportMapping
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Set the user mapping of an import
+      description: |
+        Stores which users of a dry run already have an account, for an import with `mapping_from`. That import gives each account the
+        user's messages, private rooms and direct messages, which cannot be undone, and audits it as `import_user_matched`. It fails
+        without storing anything if an account does not exist, or is a bot and the user is not.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportMapping"}
+            examples:
+              typical:
+                value: {users: [{id: "slack:U01", account: hinata}, {id: "slack:U02"}]}
+      responses:
+        "204": {description: The mapping is stored. It replaces an earlier one.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -10175,6 +10250,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
         registration:
           oneOf: [{$ref: "#/components/schemas/Registration"}, {type: "null"}]
+        email: {type: [string, "null"], maxLength: 254, description: The administrator's email address. It applies without verification.}
         setup_code:
           oneOf: [{$ref: "#/components/schemas/SetupCode"}, {type: "null"}]
     SetupCode:
@@ -10279,6 +10355,15 @@ components:
         new_password: {$ref: "#/components/schemas/Password"}
         ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
+    AccountClaim:
+      type: object
+      description: The first password of an imported account, with the code of an email invitation.
+      required: [invite, password]
+      properties:
+        invite: {type: string}
+        password: {$ref: "#/components/schemas/Password"}
+        device_id:
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
     PasswordReset:
       type: object
       description: A new password, with the reset code from an administrator.
@@ -10953,6 +11038,17 @@ components:
         expires_at: {$ref: "#/components/schemas/Timestamp"}
         guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
         guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
+        account:
+          type: object
+          description: The active account that has the address of an email invitation. The invitation cannot create another.
+          required: [username, claimable]
+          properties:
+            username: {type: string}
+            claimable:
+              type: boolean
+              description: |
+                Whether `POST /auth/claim` can set its password: the account is imported, has no sign-in method or second factor, is neither
+                an administrator nor a user manager, and shares its address with no active account.
     PeoplePreview:
       type: object
       description: The parsed entries of a user list, before any invitation is sent.
@@ -13102,7 +13198,7 @@ components:
       required: [import_id, state, told, report]
       properties:
         import_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit.}
+        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit or needs a user mapping.}
         told: {type: string, description: "A progress message, or the failure reason."}
         report:
           type: object
@@ -13119,6 +13215,55 @@ components:
               description: |
                 Notes to review (administrators, settings), followed by the first 200 skipped or failed records for each reason.
               items: {type: string}
+            notes: {type: array, description: The notes with which `named` starts., items: {type: string}}
+            users:
+              type: array
+              maxItems: 10000
+              description: The export's users without bots. Those with `candidates` come first, then those who need a password.
+              items: {$ref: "#/components/schemas/ImportedUser"}
+    ImportedUser:
+      type: object
+      description: A user of an export, and the account that gets the user's messages and rooms.
+      required: [id, name, username, candidates]
+      properties:
+        id: {type: string, description: The user's ID in the export.}
+        name: {type: string}
+        username: {type: string, description: The username in the export.}
+        email: {type: string}
+        matched_by: {type: string, enum: [earlier_import, mapping, email], description: How an existing account was found. Absent for a new account.}
+        account: {$ref: "#/components/schemas/LocalAccount"}
+        candidates:
+          type: array
+          description: Up to ten accounts with a similar name. The mapping must name an account for this user, or confirm a new one.
+          items: {$ref: "#/components/schemas/LocalAccount"}
+    LocalAccount:
+      type: object
+      description: An account on this server. A dry run has none for a new user.
+      required: [user_id, username, display_name, guest, deactivated, needs_password, invitable]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {type: string}
+        display_name: {type: string}
+        email: {type: string}
+        guest: {type: boolean}
+        deactivated: {type: boolean}
+        needs_password: {type: boolean, description: Whether the account is active and has no sign-in method.}
+        invitable: {type: boolean, description: "Whether to send an email invitation, with which the user chooses a password. Otherwise, create a password reset link."}
+    ImportMapping:
+      type: object
+      description: An administrator's decisions about the users of an export.
+      required: [users]
+      properties:
+        users:
+          type: array
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {type: string, description: The user's `id` in the report.}
+              account:
+                description: "The user's account. Without it, the user gets a new one, unless an account has the user's email address."
+                oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
     Export:
       type: object
       description: The status of an export of all rooms.
@@ -13128,7 +13273,7 @@ components:
         state: {type: string, enum: [running, done, failed]}
         rooms: {type: integer, minimum: 0, description: The number of rooms exported so far.}
         all_rooms: {type: integer, minimum: 0, description: The total number of rooms. 0 until the download starts.}
-        messages: {type: integer, minimum: 0, description: The number of messages exported so far.}
+        messages: {type: integer, minimum: 0, description: "The number of messages exported so far, without deleted ones."}
         url: {type: string, description: A single-use download path on this server. Returned only when the export is created.}
     Counted:
       type: object

@@ -35,7 +35,7 @@ paths:
             schema: {$ref: "#/components/schemas/FirstAccount"}
             examples:
               full:
-                value: {username: sakura, password: correct horse battery, display_name: さくら, device_id: phone-1, name: Hanami, registration: invite}
+                value: {username: sakura, password: correct horse battery, display_name: さくら, device_id: phone-1, name: Hanami, registration: invite, email: sakura@example.com}
               short:
                 value: {username: sakura, password: correct horse battery}
       responses:
@@ -102,6 +102,41 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /auth/claim:
+    post:
+      operationId: claimAccount
+      x-permission: public
+      tags: [accounts]
+      summary: Claim an imported account
+      description: |
+        Sets the first password of the imported account that has the address of an email invitation, and signs the user in. The user
+        joins the invitation's rooms, and the invitation is used up. Returns 403 `invite_invalid` unless `GET /invites/{invite}` reports
+        the account as `claimable`. The audit log records `account_claimed`.
+      security: [{}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/AccountClaim"}
+            examples:
+              claim:
+                value: {invite: 4bxl0k3w8qk1t9z5, password: staple in the rain, device_id: phone-1}
+      responses:
+        "201":
+          description: The password is set and the user is signed in.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Session"}
+              examples:
+                session: {$ref: "#/components/examples/Session"}
+        "401": {$ref: "#/components/responses/WrongCredentials"}
+        "403": {$ref: "#/components/responses/NotAdmitted"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
   /auth/login:
     post:
       operationId: login
@@ -115,7 +150,8 @@ paths:
         An unknown username and a wrong password produce the same response and take the same time. A device that reuses its `device_id`
         can still sign in during a password-guessing attack, while other clients receive 429.
 
-        With LDAP, `username` can also be the directory login name, the email address or `DOMAIN\name`. If the directory is unreachable,
+        `username` can also be the user's email address, unless several accounts with a password share it.
+        With LDAP, it can also be the directory login name or `DOMAIN\name`. If the directory is unreachable,
         its users receive 503 `busy`.
       security: [{}, {api_key: []}]
       requestBody:
@@ -740,6 +776,7 @@ components:
           oneOf: [{$ref: "#/components/schemas/RoomName"}, {type: "null"}]
         registration:
           oneOf: [{$ref: "#/components/schemas/Registration"}, {type: "null"}]
+        email: {type: [string, "null"], maxLength: 254, description: The administrator's email address. It applies without verification.}
         setup_code:
           oneOf: [{$ref: "#/components/schemas/SetupCode"}, {type: "null"}]
     SetupCode:
@@ -844,6 +881,15 @@ components:
         new_password: {$ref: "#/components/schemas/Password"}
         ticket: {type: [string, "null"], description: "The ticket from `POST /auth/passkeys/options`, for a caller who has a passkey but no password. Without `credential`, the `identity` from single sign-on with `prompt=login`."}
         credential: {type: [string, "null"], description: The WebAuthn assertion for that ticket.}
+    AccountClaim:
+      type: object
+      description: The first password of an imported account, with the code of an email invitation.
+      required: [invite, password]
+      properties:
+        invite: {type: string}
+        password: {$ref: "#/components/schemas/Password"}
+        device_id:
+          oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
     PasswordReset:
       type: object
       description: A new password, with the reset code from an administrator.

@@ -9,9 +9,10 @@ import {
 } from "@kodama/ui";
 import { useLanguage, useT } from "@kodama/ui/i18n";
 import { useAction, useLoad } from "@kodama/ui/requests";
+import { isEmailAddress } from "@kodama/ui/text";
 import { useState } from "react";
 import { DurationSelect } from "../../ui/DurationSelect";
-import { isEmailAddress, MAX_ADDRESSES, parseAddresses } from "./emailAddresses";
+import { MAX_ADDRESSES, parseAddresses } from "./emailAddresses";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation, type ShareableInvitation } from "./invitations";
 import { PendingInvitations } from "./PendingInvitations";

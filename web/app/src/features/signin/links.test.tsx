@@ -65,6 +65,33 @@ describe("an invitation", () => {
     expect(location.pathname).toBe("/r/7");
   });
 
+  it("asks an imported user only for a password", async () => {
+    const { session } = open(200, { ...INVITATION, account: { username: "ann", claimable: true } });
+    const claimAccount = vi.fn();
+    Object.assign(session, {
+      enter: async (signIn: (api: object) => void) => signIn({ claimAccount }),
+    });
+    render(<InvitePage session={session} code="abc" />);
+    expect(await screen.findByLabelText("Username")).toHaveValue("ann");
+
+    await userEvent.type(screen.getByLabelText("Password"), `${ACCOUNT.password}{Enter}`);
+
+    expect(claimAccount).toHaveBeenCalledWith({ invite: "abc", password: ACCOUNT.password });
+    expect(location.pathname).toBe("/r/7");
+  });
+
+  it("offers the owner of the invited address the sign-in and a password reset", async () => {
+    const { session } = open(200, {
+      ...INVITATION,
+      account: { username: "ann", claimable: false },
+    });
+    render(<InvitePage session={session} code="abc" />);
+
+    expect(await screen.findByLabelText("Username")).toHaveValue("ann");
+    expect(screen.getByRole("link", { name: "Forgot your password?" })).toBeVisible();
+    expect(screen.queryByRole("button", { name: "Create account" })).toBeNull();
+  });
+
   it("lets an existing user sign in and join", async () => {
     const { session, calls } = open(200, INVITATION);
     render(<InvitePage session={session} code="abc" />);

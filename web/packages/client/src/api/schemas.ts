@@ -13,6 +13,22 @@ export interface Accepted {
   readonly timestamp: string;
 }
 
+/** The first password of an imported account, with the code of an email invitation. */
+export interface AccountClaim {
+  readonly invite: string;
+  /**
+   * Normalized with the OpaqueString profile of RFC 8265 before it is measured or compared.
+   * Composed and decomposed characters such as ü are equivalent, and so are all space
+   * characters. Case and character width are significant.
+   */
+  readonly password: string;
+  /**
+   * A device identifier chosen by the client. It must be unique per user and contain no control
+   * characters.
+   */
+  readonly deviceId?: string | undefined;
+}
+
 /** Required for `set_role`. Other actions reject it. */
 export type AccountRole = "admin" | "user_manager" | "member" | "guest";
 
@@ -1029,7 +1045,7 @@ export interface Export {
   readonly rooms: number;
   /** The total number of rooms. 0 until the download starts. */
   readonly allRooms: number;
-  /** The number of messages exported so far. */
+  /** The number of messages exported so far, without deleted ones. */
   readonly messages: number;
   /** A single-use download path on this server. Returned only when the export is created. */
   readonly url?: string;
@@ -1088,6 +1104,8 @@ export interface FirstAccount extends Credentials {
    * closed, invitations cannot create accounts either.
    */
   readonly registration?: "open" | "invite" | "closed" | undefined;
+  /** The administrator's email address. It applies without verification. */
+  readonly email?: string | undefined;
   /**
    * The code from the setup link that a server without an administrator logs at startup.
    * Creating the first administrator requires it, unless the request has an API key with the
@@ -1324,7 +1342,7 @@ export interface Import {
   readonly importId: string;
   /**
    * The import's state. It is also `failed` if the file has no recognizable data or exceeds a
-   * limit.
+   * limit or needs a user mapping.
    */
   readonly state: "running" | "done" | "failed";
   /** A progress message, or the failure reason. */
@@ -1342,6 +1360,13 @@ export interface Import {
      * records for each reason.
      */
     readonly named?: readonly string[];
+    /** The notes with which `named` starts. */
+    readonly notes?: readonly string[];
+    /**
+     * The export's users without bots. Those with `candidates` come first, then those who need a
+     * password.
+     */
+    readonly users?: readonly ImportedUser[];
   };
 }
 
@@ -1351,6 +1376,37 @@ export interface ImportCounts {
   readonly thereAlready: number;
   readonly leftOut: number;
   readonly failed: number;
+}
+
+/** An administrator's decisions about the users of an export. */
+export interface ImportMapping {
+  readonly users: readonly {
+    /** The user's `id` in the report. */
+    readonly id: string;
+    /**
+     * The user's account. Without it, the user gets a new one, unless an account has the user's
+     * email address.
+     */
+    readonly account?: string | undefined;
+  }[];
+}
+
+/** A user of an export, and the account that gets the user's messages and rooms. */
+export interface ImportedUser {
+  /** The user's ID in the export. */
+  readonly id: string;
+  readonly name: string;
+  /** The username in the export. */
+  readonly username: string;
+  readonly email?: string;
+  /** How an existing account was found. Absent for a new account. */
+  readonly matchedBy?: "earlier_import" | "mapping" | "email";
+  readonly account?: LocalAccount;
+  /**
+   * Up to ten accounts with a similar name. The mapping must name an account for this user, or
+   * confirm a new one.
+   */
+  readonly candidates: readonly LocalAccount[];
 }
 
 export interface InboxMessages {
@@ -1405,6 +1461,19 @@ export interface Invitation extends GuestInviteOptions {
     readonly name: string | null;
   }[];
   readonly expiresAt: string;
+  /**
+   * The active account that has the address of an email invitation. The invitation cannot create
+   * another.
+   */
+  readonly account?: {
+    readonly username: string;
+    /**
+     * Whether `POST /auth/claim` can set its password: the account is imported, has no sign-in
+     * method or second factor, is neither an administrator nor a user manager, and shares its
+     * address with no active account.
+     */
+    readonly claimable: boolean;
+  };
 }
 
 /** An invitation, as its creator sees it. */
@@ -1559,6 +1628,23 @@ export interface LinkPreview {
 
 /** The encoding used to read the file. If names look garbled, specify another encoding. */
 export type ListEncoding = "utf_8" | "utf_16le" | "utf_16be" | "cp932" | "cp1252";
+
+/** An account on this server. A dry run has none for a new user. */
+export interface LocalAccount {
+  readonly userId: string;
+  readonly username: string;
+  readonly displayName: string;
+  readonly email?: string;
+  readonly guest: boolean;
+  readonly deactivated: boolean;
+  /** Whether the account is active and has no sign-in method. */
+  readonly needsPassword: boolean;
+  /**
+   * Whether to send an email invitation, with which the user chooses a password. Otherwise,
+   * create a password reset link.
+   */
+  readonly invitable: boolean;
+}
 
 /** The settings that a Slack app manifest would give a bot. */
 export interface ManifestPreview {

@@ -8,6 +8,7 @@ public enum TextKey {
   EMAIL_RESET_BODY("email.reset.body", "name", "username", "team", "url"),
   EMAIL_INVITE_SUBJECT("email.invite.subject", "name", "team"),
   EMAIL_INVITE_BODY("email.invite.body", "name", "team", "url", "date"),
+  EMAIL_INVITE_ACCOUNT_BODY("email.invite.account.body", "name", "team", "username", "url", "date"),
   EMAIL_JOIN_SUBJECT("email.join.subject", "team"),
   EMAIL_JOIN_BODY("email.join.body", "team", "url"),
   EMAIL_VERIFY_SUBJECT("email.verify.subject", "team"),
