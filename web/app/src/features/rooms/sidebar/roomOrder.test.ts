@@ -133,11 +133,23 @@ test("lists a room once: as a favorite, else in its first section", () => {
   ]);
 });
 
+const quietAfter = (days: number, of: readonly Room[], layout = EMPTY_LAYOUT) =>
+  toSections(of, orderRooms(EMPTY_ORDER, of, { openRoomId: undefined, isFrozen: false }), {
+    ...OPTIONS,
+    layout,
+    now: OPTIONS.now + days * 86_400_000,
+  })
+    .find(({ kind }) => kind === "quiet")
+    ?.rooms.map(({ roomId }) => roomId);
+
 test.each([
   [29, []],
-  [30, [mei]],
-])("after %i days, folds quiet rooms that are neither unread nor placed", (days, quiet) => {
-  const layout = { ...EMPTY_LAYOUT, favorites: ["few"] };
-  const sections = sectionsOf({ layout, now: OPTIONS.now + days * 86_400_000 });
-  expect(sections.find(({ kind }) => kind === "quiet")?.rooms).toEqual(quiet);
+  [30, ["12", "11"]],
+])("after %i days, folds the quiet rooms that are neither unread nor placed", (days, quiet) => {
+  const channels = change(many.slice(0, 33), "13", { unread: 1 });
+  expect(quietAfter(days, channels, { ...EMPTY_LAYOUT, favorites: ["10"] })).toEqual(quiet);
+});
+
+test("folds no room while its section has space, as after an import of old history", () => {
+  expect(quietAfter(900, [mei, few, ...many.slice(0, 30)])).toEqual([]);
 });

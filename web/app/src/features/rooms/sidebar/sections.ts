@@ -2,7 +2,7 @@ import { isDirectMessage, type Room, type SidebarLayout } from "@kodama/client";
 import { nameComparator } from "@kodama/ui/text";
 import { type Placement, PRIORITY, type RoomOrder } from "./roomOrder";
 
-/** A room without a message for this long is listed under "More". */
+/** A room without a message for this long is listed under "More" if its section is full. */
 const QUIET_MS = 30 * 86_400_000;
 
 /** The rows that a section shows until the user asks for all. They keep every heading within reach. */
@@ -82,11 +82,13 @@ export function toSections(
   const custom = layout.sections.map(({ name, roomIds, collapsed: isCollapsed = false }) =>
     take("custom", ...listedIn(roomIds), { name, isCollapsed }),
   );
-  const quiet = take(
-    "quiet",
-    ({ priority, activity }) => priority === PRIORITY.read && Date.parse(activity) < now - QUIET_MS,
-    byTime,
-  );
+  const overflow = new Set([
+    ...[...rest].filter(({ room }) => isDirectMessage(room)).slice(ROW_LIMITS.directs),
+    ...[...rest].filter(({ room }) => !isDirectMessage(room)).slice(ROW_LIMITS.channels),
+  ]);
+  const isQuiet = ({ priority, activity }: Entry) =>
+    priority === PRIORITY.read && Date.parse(activity) < now - QUIET_MS;
+  const quiet = take("quiet", (entry) => overflow.has(entry) && isQuiet(entry), byTime);
   const arrived = rooms.filter(({ roomId }) => !placements.has(roomId));
   return [
     favorites,
