@@ -21,6 +21,7 @@ export default function ExportChat() {
   const taking = useAction();
   const take = () =>
     void taking.run(async () => {
+      setRun(undefined);
       const started = await api.admin.beginExport(format);
       downloadUrl(`${api.baseUrl}${started.url}`);
       let now: Export = started;
@@ -48,7 +49,7 @@ export default function ExportChat() {
         {t("export.now")}
       </Button>
       {taking.error !== null && <ErrorNotice>{taking.error}</ErrorNotice>}
-      {run !== undefined && (
+      {run !== undefined && taking.error === null && (
         <p role="status" className="mt-3 text-sm">
           {t(`export.${run.state}`, {
             rooms: run.rooms,

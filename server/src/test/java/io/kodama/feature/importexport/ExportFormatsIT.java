@@ -85,6 +85,17 @@ class ExportFormatsIT {
         .contains("jo@private.example", "delete_at");
   }
 
+  @Test
+  void shouldCountTheSameMessagesInEachFormat() throws Exception {
+    team.change(team.send(room, jo, "text", "regretted"), jo, new Change.Delete());
+    team.send(room, jo, "text", "kept");
+
+    for (OutputFormat kind : OutputFormat.values()) {
+      team.export(kind, ExportScope.SERVER);
+      assertThat(team.exportedMessages).as("%s", kind).isEqualTo(1);
+    }
+  }
+
   /** The rules are those of Mattermost's import job and of its user and reaction models. */
   @Test
   void shouldWriteOnlyWhatMattermostAccepts() throws Exception {

@@ -166,9 +166,12 @@ public final class Exporter {
   }
 
   private ExportWriter.ExportedMessage toExported(Message message, boolean withReplies) {
-    current = new Progress(current.rooms(), current.totalRooms(), current.messages() + 1);
-    if (current.messages() % PROGRESS_INTERVAL == 0) {
-      progress.accept(current);
+    // Only the Kodama format keeps the positions of deleted messages. No format counts them.
+    if (!message.isDeleted()) {
+      current = new Progress(current.rooms(), current.totalRooms(), current.messages() + 1);
+      if (current.messages() % PROGRESS_INTERVAL == 0) {
+        progress.accept(current);
+      }
     }
     MessageRecord record = new MessageRecordReader(ports.changes()).read(message);
     return new ExportWriter.ExportedMessage(

@@ -98,12 +98,12 @@ final class HtmlExportWriter implements ExportWriter {
       writePage(true);
     }
     messagesOnPage++;
-    messagesInRoom++;
     appendArticle(exported);
   }
 
   private void appendArticle(ExportedMessage exported) throws IOException {
     Message message = exported.message();
+    messagesInRoom++;
     page.append("<article id=\"m").append(message.seq()).append("\">\n<h2><bdi>");
     page.append(escaped(exportedUsers.get(message.userId()).displayName())).append("</bdi> ");
     page.append(timeElement(message.timestamp())).append("</h2>\n");
