@@ -39,6 +39,7 @@ public record UserStore(ChatDatabase database) {
   private static final Sql FIND_USERS_BY_NAMES = Sql.of("find_users_by_names");
   private static final Sql FIND_USERS_BY_IDS = Sql.of("find_users_by_ids");
   private static final Sql CREDENTIALS = Sql.of("find_credentials");
+  private static final Sql FIND_USERNAME_BY_EMAIL = Sql.of("find_username_by_email");
   private static final Sql SEARCH_USERS_BY_PREFIX = Sql.of("search_users_by_prefix");
   private static final Sql SEARCH_USERS_BY_SUBSTRING = Sql.of("search_users_by_substring");
   private static final Sql FIND_NAME_READING = Sql.of("find_name_reading");
@@ -198,6 +199,11 @@ public record UserStore(ChatDatabase database) {
                     row.getString("password_hash"),
                     row.getLong("credential_epoch"),
                     row.getBoolean("is_guest")));
+  }
+
+  /** Returns the only active user who has this email address and a password. */
+  public Optional<String> findUsernameByEmail(String email) {
+    return database.query(FIND_USERNAME_BY_EMAIL).set("email", email).one(row -> row.getString(1));
   }
 
   /**

@@ -40,6 +40,9 @@ SELECT user_id, username, display_name, is_admin, created_at, CASE WHEN NOT deac
   credential_epoch, is_guest
 FROM users WHERE username_key = :username
 
+-- name: find_username_by_email
+SELECT min(username) FROM users WHERE lower(email) = lower(:email) AND password_hash IS NOT NULL AND NOT deactivated HAVING count(*) = 1
+
 -- name: search_users_by_prefix
 -- Users with a name that starts with a text, exact matches first. The legacy keys are compared bytewise with the text
 -- as typed, in index order; the highest code point ends the range. The search keys are compared with :beginning, which

@@ -33,31 +33,44 @@ record PasswordVerifier(
   }
 
   /**
-   * The password of a local account is never sent to the directory, so it works during an outage.
+   * A local account needs no directory, so it works during an outage. The directory never receives
+   * its password, or any attempt with its username.
+   *
+   * @param login a username, an email address, or a login of the directory
    */
   Verification authenticate(String login, String password, Consumer<String> rateLimit) {
-    Optional<String> username = AccountRules.username(login);
+    PasswordDirectory external = directory.get().orElse(null);
+    Optional<String> email = AccountRules.email(login);
+    Optional<String> username =
+        AccountRules.username(login).or(() -> email.flatMap(users::findUsernameByEmail));
+    if (email.isPresent() && (username.isPresent() || external == null)) {
+      // An unknown address is limited too, so that the limit does not reveal an account.
+      rateLimit.accept(username.orElse(email.get()));
+    }
     Credentials account = username.flatMap(users::findCredentials).orElse(null);
     SignInPolicy policy = rules.policy();
     if (account == null ? policy.ssoOnly() : policy.requiresSso(account.user(), account.guest())) {
       // Takes as long as a wrong password, and keeps the directory from creating an account.
       return new Verification(passwords.verify(password, null), account);
     }
-    PasswordDirectory external = directory.get().orElse(null);
-    if (external == null && username.isEmpty()) {
+    if (external == null && username.isEmpty() && email.isEmpty()) {
       return new Verification(Verdict.DIFFERS, null);
     }
-    if (external == null
-        || (account != null
-            && account.passwordHash() != null
-            && !external.manages(account.user().userId()))) {
+    if (external == null) {
       return new Verification(passwords.verify(password, account), account);
     }
-    // Without this hash, a fast response would reveal that there is no such local account.
-    if (passwords.verify(password, null) == Verdict.BUSY) {
-      return new Verification(Verdict.BUSY, null);
-    }
-    return toVerification(external.authenticate(login, password, rateLimit));
+    boolean isLocal =
+        account != null
+            && account.passwordHash() != null
+            && !external.manages(account.user().userId());
+    // Always hashes, because a fast response would reveal that there is no such local account.
+    Credentials local = isLocal ? account : null;
+    Verdict verdict = passwords.verify(password, local);
+    // An entry of the directory can have the same address as a local account.
+    boolean asksDirectory = !isLocal || (email.isPresent() && !policy.ssoOnly());
+    return verdict == Verdict.DIFFERS && asksDirectory
+        ? toVerification(external.authenticate(login, password, rateLimit))
+        : new Verification(verdict, local);
   }
 
   Verdict verify(UserId user, String password) {
