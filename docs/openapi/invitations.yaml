@@ -338,6 +338,17 @@ components:
         expires_at: {$ref: "#/components/schemas/Timestamp"}
         guest: {type: boolean, x-const: true, description: Present if the invitation creates guest accounts.}
         guest_expires_in: {type: integer, minimum: 1, description: The seconds from registration until the guest is deactivated. Absent if unlimited.}
+        account:
+          type: object
+          description: The active account that has the address of an email invitation. The invitation cannot create another.
+          required: [username, claimable]
+          properties:
+            username: {type: string}
+            claimable:
+              type: boolean
+              description: |
+                Whether `POST /auth/claim` can set its password: the account is imported, has no sign-in method or second factor, is neither
+                an administrator nor a user manager, and shares its address with no active account.
     PeoplePreview:
       type: object
       description: The parsed entries of a user list, before any invitation is sent.

@@ -1,8 +1,6 @@
 /** The maximum number of addresses per request. */
 export const MAX_ADDRESSES = 200;
 
-const ADDRESS = /^[^\s@<>,;"]+@[^\s@<>,;"]+$/;
-
 /**
  * Parses pasted email addresses: one per line, comma-separated, or as `"Doe, Ann"
  * <ann@example.com>`.
@@ -13,9 +11,7 @@ export function parseAddresses(text: string): readonly string[] {
     .replace(/"[^"\n]*"/g, "")
     .split(/[\n,;、\u060c\u061b]+/)
     .flatMap((part) => (/<([^<>]*)>/.exec(part)?.[1] ?? part).split(/\s+/));
-  return [...new Set(parts.filter((part) => part !== ""))];
-}
-
-export function isEmailAddress(text: string): boolean {
-  return text.length <= 254 && ADDRESS.test(text);
+  // The first spelling stays if two addresses differ only in case.
+  const keys = parts.map((part) => part.toLowerCase());
+  return parts.filter((part, index) => part !== "" && keys.indexOf(part.toLowerCase()) === index);
 }

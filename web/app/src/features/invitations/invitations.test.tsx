@@ -90,7 +90,7 @@ describe("an invitation", () => {
   it("parses pasted addresses", () => {
     expect(
       parseAddresses(
-        '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ann@a.example\u060c ',
+        '"Doe, Ann" <ann@a.example>;Ben Doe <ben@a.example>\nｃａｉ＠a.example、ANN@a.example\u060c ',
       ),
     ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
   });

@@ -1,4 +1,4 @@
-import { click, fill, showInChat } from "@kodama/chat/testing";
+import { click, fill, member, showInChat } from "@kodama/chat/testing";
 import { ProblemError } from "@kodama/client";
 import { screen } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
@@ -28,6 +28,23 @@ test("a new address needs the password and stays pending", async () => {
     "secret",
   );
   expect(field.value).toBe("old@example.com");
+});
+
+test("an administrator saves an address without a mail server", async () => {
+  const access = {
+    email: async () => ({ managed: false, available: false }),
+    twoFactor: async () => ({ password: true }),
+  };
+  const changePerson = vi.fn();
+  const self = { ...member("1"), admin: true };
+  showInChat(<AccountDialog onClose={vi.fn()} />, { access, admin: { changePerson } }, { self });
+  await screen.findByLabelText("Email address");
+  fill("Email address", "new@example.com");
+  click("Save");
+
+  await vi.waitFor(() =>
+    expect(changePerson).toHaveBeenCalledWith("1", { email: "new@example.com" }),
+  );
 });
 
 test("a directory account is read-only", async () => {

@@ -1,4 +1,4 @@
-import { useChat } from "@kodama/chat";
+import { useChat, useChatState } from "@kodama/chat";
 import type { EmailAddress } from "@kodama/client";
 import { Button, ErrorNotice, Field } from "@kodama/ui";
 import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
@@ -23,6 +23,9 @@ export function EmailForm({
   const language = useCurrentLanguage();
   const { api } = useChat().client;
   const { access } = api;
+  const self = useChatState((state) => state.self);
+  // Without a mail server, only an administrator can change an address, and it needs no link.
+  const isDirect = !address.available && !address.managed && self.admin === true;
   const [typed, setTyped] = useState<string>();
   const [password, setPassword] = useState("");
   const { run, busy, error } = useAction(describeCodes({ invalid: t("account.email.invalid") }));
@@ -34,6 +37,12 @@ export function EmailForm({
       return;
     }
     void run(async () => {
+      if (isDirect) {
+        await api.admin.changePerson(self.userId, { email });
+        setTyped(undefined);
+        onChange();
+        return;
+      }
       if (providerId !== undefined) {
         await redirectToProvider(api, providerId, {
           purpose: { email, language },
@@ -55,15 +64,24 @@ export function EmailForm({
       <Field
         label={t("account.email")}
         hint={t(
-          address.available || address.managed ? "account.email.hint" : "account.email.unavailable",
+          isDirect
+            ? "auth.email.hint"
+            : address.available || address.managed
+              ? "account.email.hint"
+              : "account.email.unavailable",
         )}
         type="email"
         autoComplete="email"
         value={email}
-        readOnly={address.managed || !address.available}
+        readOnly={address.managed || !(address.available || isDirect)}
         onChange={(event) => setTyped(event.target.value)}
       />
-      {email !== current && (
+      {email !== current && isDirect && (
+        <Button kind="primary" type="submit" busy={busy}>
+          {t("app.save")}
+        </Button>
+      )}
+      {email !== current && !isDirect && (
         <>
           {providerId !== undefined && (
             <p className="phrases text-sm text-ink-soft">{t("sso.reauthenticate")}</p>

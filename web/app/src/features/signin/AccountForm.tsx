@@ -2,7 +2,7 @@ import type { Registration } from "@kodama/client";
 import { Button, ErrorNotice, Field } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { useAction } from "@kodama/ui/requests";
-import { isDisplayName, isPassword, isUsername } from "@kodama/ui/text";
+import { isDisplayName, isEmailAddress, isPassword, isUsername } from "@kodama/ui/text";
 import { KeyRound } from "lucide-react";
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { NameFields } from "./NameFields";
@@ -13,22 +13,30 @@ import { DEFAULT_OPTIONS, describeSignInError } from "./policy";
 export function AccountForm({
   register,
   title,
+  username: knownUsername = "",
+  asksForEmail = false,
   minPasswordLength = DEFAULT_OPTIONS.minPasswordLength,
   onEnter,
   onPasskey,
 }: {
   readonly register: boolean;
   readonly title?: string;
+  /** The initial username. */
+  readonly username?: string | undefined;
+  /** Adds an optional field for the email address of a new account. */
+  readonly asksForEmail?: boolean;
   readonly minPasswordLength?: number | undefined;
-  readonly onEnter: (account: Registration) => Promise<unknown>;
+  readonly onEnter: (account: Registration & { readonly email?: string }) => Promise<unknown>;
   /** Set if a new user may register with a passkey instead of a password. */
   readonly onPasskey?: ((user: Omit<Registration, "password">) => Promise<unknown>) | undefined;
 }) {
   const t = useT();
-  const [names, setNames] = useState({ username: "", displayName: "" });
-  // A directory user signs in with any text, such as an email address or a name with spaces.
+  const [names, setNames] = useState({ username: knownUsername, displayName: "" });
+  // Sign-in accepts any text, such as an email address or a directory login with spaces.
   const username = names.username.trim();
   const [password, setPassword] = useState("");
+  const [email, setEmail] = useState("");
+  const address = email.trim();
   const { displayName } = names;
   const [tried, setTried] = useState(false);
   const signing = useAction(describeSignInError);
@@ -52,6 +60,7 @@ export function AccountForm({
       register && displayName.trim() !== "" && !isDisplayName(displayName)
         ? t("error.displayName.form")
         : undefined,
+    email: address === "" || isEmailAddress(address) ? undefined : t("auth.email.invalid"),
   };
   const valid = Object.values(problems).every((problem) => problem === undefined);
   const [withPasskey, setWithPasskey] = useState(false);
@@ -71,7 +80,9 @@ export function AccountForm({
     if (!valid) {
       return;
     }
-    void signing.run(() => onEnter({ ...user, password }));
+    void signing.run(() =>
+      onEnter({ ...user, password, ...(address !== "" && { email: address }) }),
+    );
   };
   return (
     <form onSubmit={submit} noValidate className="space-y-4">
@@ -88,6 +99,7 @@ export function AccountForm({
           autoComplete="username"
           autoCapitalize="none"
           spellCheck={false}
+          hint={t("auth.login.hint")}
           error={tried ? problems.username : undefined}
         />
       )}
@@ -99,6 +111,17 @@ export function AccountForm({
         hint={register ? t("auth.password.hint", { min: minPasswordLength }) : undefined}
         error={tried && !withPasskey ? problems.password : undefined}
       />
+      {asksForEmail && (
+        <Field
+          label={t("auth.email.optional")}
+          type="email"
+          value={email}
+          onChange={(event) => setEmail(event.target.value)}
+          autoComplete="email"
+          hint={t("auth.email.hint")}
+          error={tried ? problems.email : undefined}
+        />
+      )}
       {signing.error !== null && <ErrorNotice>{signing.error}</ErrorNotice>}
       <Button kind="primary" type="submit" busy={signing.busy} className="w-full md:min-h-11">
         {signing.busy ? t("auth.working") : t(register ? "auth.register" : "auth.signIn")}

@@ -6,6 +6,7 @@ import { Suspense, useState } from "react";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
 import { DemoSignIn } from "./DemoSignIn";
+import { ForgotPasswordLink } from "./ForgotPasswordLink";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 import { DEFAULT_OPTIONS } from "./policy";
 import { SsoOnlySignIn } from "./SsoOnlySignIn";
@@ -69,16 +70,7 @@ export default function AuthPage({
     <AuthLayout
       belowSlot={
         <>
-          {!register && (
-            <p className="mt-5 text-center text-sm">
-              <Link
-                to={{ page: "forgotten" }}
-                className="text-ink-soft underline underline-offset-2 hover:text-ink"
-              >
-                {t("auth.forgotten")}
-              </Link>
-            </p>
-          )}
+          {!register && <ForgotPasswordLink />}
           <p className="phrases mt-3 text-center text-sm text-ink-soft">
             {closed && !register ? (
               <span>{t(ssoRegistration ? "policy.register" : "auth.closed.short")}</span>

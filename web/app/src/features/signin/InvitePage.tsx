@@ -14,6 +14,8 @@ import { navigate } from "../../browser/router";
 import { duration } from "../../i18n/duration";
 import { AccountForm } from "./AccountForm";
 import { AuthLayout } from "./AuthLayout";
+import { ClaimAccountForm } from "./ClaimAccountForm";
+import { ForgotPasswordLink } from "./ForgotPasswordLink";
 import { InvalidLink } from "./InvalidLink";
 import { PasswordlessSignIn } from "./PasswordlessSignIn";
 import { canUsePasskeys, createPasskey } from "./passkeys";
@@ -53,7 +55,7 @@ function isNotFound(cause: unknown): boolean {
 function Welcome({
   session,
   code,
-  invitation: { name, invitedBy, asked, rooms, guest, guestExpiresIn },
+  invitation: { name, invitedBy, asked, rooms, guest, guestExpiresIn, account: invited },
   options,
 }: {
   readonly session: Session;
@@ -65,7 +67,7 @@ function Welcome({
   // The user at the time the link was opened. Signing in changes the session before the flow
   // completes.
   const [self] = useState(session.user);
-  const [hasAccount, setHasAccount] = useState(false);
+  const [hasAccount, setHasAccount] = useState(invited !== undefined);
   const [isException, setException] = useState(false);
   const ssoOnly =
     options.ssoOnly && !(guest && options.exemptGuests) && !(hasAccount && isException);
@@ -94,6 +96,10 @@ function Welcome({
       open();
     }
   };
+  const claim = async (password: string) => {
+    await second.enter(() => session.enter((api) => api.claimAccount({ invite: code, password })));
+    open();
+  };
   const open = () => {
     const [room] = rooms;
     navigate(room ? { page: "room", roomId: room.roomId } : { page: "home" }, "replace");
@@ -102,16 +108,21 @@ function Welcome({
     <AuthLayout
       belowSlot={
         !self && (
-          <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
-            <span>{t(hasAccount ? "auth.toRegister" : "auth.toSignIn")}</span>
-            <button
-              type="button"
-              onClick={() => setHasAccount(!hasAccount)}
-              className="min-h-7 font-semibold text-accent-text underline underline-offset-2"
-            >
-              {t(hasAccount ? "auth.register" : "auth.signIn")}
-            </button>
-          </p>
+          <>
+            {hasAccount && !invited?.claimable && !ssoOnly && <ForgotPasswordLink />}
+            {!invited && (
+              <p className="mt-5 flex flex-wrap items-center justify-center gap-x-1 text-sm text-ink-soft">
+                <span>{t(hasAccount ? "auth.toRegister" : "auth.toSignIn")}</span>
+                <button
+                  type="button"
+                  onClick={() => setHasAccount(!hasAccount)}
+                  className="min-h-7 font-semibold text-accent-text underline underline-offset-2"
+                >
+                  {t(hasAccount ? "auth.register" : "auth.signIn")}
+                </button>
+              </p>
+            )}
+          </>
         )
       }
     >
@@ -160,13 +171,22 @@ function Welcome({
           <>
             {second.form !== null && <div>{second.form}</div>}
             <div hidden={second.form !== null}>
-              <AccountForm
-                key={String(hasAccount)}
-                register={!hasAccount}
-                minPasswordLength={options.minPasswordLength}
-                onEnter={enter}
-                onPasskey={hasAccount || !canUsePasskeys() ? undefined : enterByPasskey}
-              />
+              {invited?.claimable ? (
+                <ClaimAccountForm
+                  username={invited.username}
+                  minPasswordLength={options.minPasswordLength}
+                  onClaim={claim}
+                />
+              ) : (
+                <AccountForm
+                  username={invited?.username}
+                  key={String(hasAccount)}
+                  register={!hasAccount}
+                  minPasswordLength={options.minPasswordLength}
+                  onEnter={enter}
+                  onPasskey={hasAccount || !canUsePasskeys() ? undefined : enterByPasskey}
+                />
+              )}
               <PasswordlessSignIn
                 session={session}
                 path="/"

@@ -132,7 +132,12 @@ export default function SetupPage({
           <h1 className="mb-1 text-lg font-bold">{t("onboarding.account")}</h1>
           <p className="phrases mb-4 text-sm text-ink-soft">{t("onboarding.account.hint")}</p>
           <div hidden={second.form !== null}>
-            <AccountForm register minPasswordLength={signIn?.minPasswordLength} onEnter={enter} />
+            <AccountForm
+              register
+              asksForEmail
+              minPasswordLength={signIn?.minPasswordLength}
+              onEnter={enter}
+            />
           </div>
           {second.form !== null && <div>{second.form}</div>}
         </>

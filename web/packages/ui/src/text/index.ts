@@ -7,6 +7,7 @@ export { splitAtNeutral, textDirection } from "./textDirection";
 export { matchesWithTypo, UNSPACED } from "./typo";
 export {
   isDisplayName,
+  isEmailAddress,
   isPassword,
   isReading,
   isRoomName,

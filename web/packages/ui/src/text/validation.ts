@@ -43,3 +43,7 @@ function hasLength(text: string, min: number, max: number): boolean {
   const length = [...text].length;
   return length >= min && length <= max;
 }
+
+export function isEmailAddress(text: string): boolean {
+  return text.length <= 254 && /^[^\s@<>,;"]+@[^\s@<>,;"]+$/.test(text);
+}

@@ -2,6 +2,7 @@
 
 /** The known audit log actions. A newer server may report others. */
 export const ACTIONS = [
+  "account_claimed",
   "admin_ended",
   "admin_named",
   "api_key_made",
@@ -34,6 +35,7 @@ export const ACTIONS = [
   "identity_linked",
   "identity_removed",
   "import_started",
+  "import_user_matched",
   "invite_ended",
   "invite_made",
   "listener_added",

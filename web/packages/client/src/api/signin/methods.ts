@@ -2,6 +2,7 @@ import { toWire } from "../../http/json.js";
 import type { CallOptions } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
 import type {
+  AccountClaim,
   Credentials,
   FirstAccount,
   Grant,
@@ -27,6 +28,11 @@ export abstract class SignInMethods extends ApiBase {
 
   register(account: Registration, options?: CallOptions): Promise<Grant> {
     return this.http.post("/auth/register", toWire(account), options);
+  }
+
+  /** Sets the first password of the imported account that an email invitation is for. */
+  claimAccount(claim: AccountClaim, options?: CallOptions): Promise<Grant> {
+    return this.http.post("/auth/claim", toWire(claim), options);
   }
 
   login(credentials: Credentials, options?: CallOptions): Promise<Grant> {

@@ -184,7 +184,11 @@ class SetupCodeIT {
       Map<String, String> headers = new HashMap<>(PROXIED);
       headers.putAll(ValidatingApiClient.authorization(key));
 
-      assertAdministrator(server, call(server, headers, "POST", "/server", account("ann")));
+      Map<String, String> account = new HashMap<>(account("ann"));
+      account.put("email", "ann@a.example");
+
+      assertAdministrator(server, call(server, headers, "POST", "/server", account));
+      assertThat(post(server, "/auth/login", account("ann@a.example")).status()).isEqualTo(200);
     }
   }
 }

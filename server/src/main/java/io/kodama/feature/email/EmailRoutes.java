@@ -31,11 +31,12 @@ import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.ratelimit.RateLimiter.Decision;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -148,7 +149,7 @@ public record EmailRoutes(
 
   private ApiResponse invite(ApiRequest request) {
     EmailInvitationRequest body = request.body(EmailInvitationRequest.class);
-    Set<String> addresses = parseAddresses(RequestFields.required(body.emails(), "emails"));
+    Collection<String> addresses = parseAddresses(RequestFields.required(body.emails(), "emails"));
     String language = RequestFields.language(body.language());
     Duration lifetime = InviteValidator.lifetime(body.expiresIn());
     List<RoomId> rooms = invites.authorizedRooms(body.roomIds(), body.guest(), request);
@@ -180,17 +181,19 @@ public record EmailRoutes(
     };
   }
 
-  private static Set<String> parseAddresses(List<@Nullable String> emails) {
-    Set<String> addresses = new LinkedHashSet<>();
+  /** Keeps the first spelling of addresses that differ only in case. */
+  private static Collection<String> parseAddresses(List<@Nullable String> emails) {
+    Map<String, String> addresses = new LinkedHashMap<>();
     for (String email : emails) {
-      addresses.add(
+      String address =
           AccountRules.email(email == null ? "" : email)
-              .orElseThrow(() -> ApiException.invalid("emails contains an invalid email address")));
+              .orElseThrow(() -> ApiException.invalid("emails contains an invalid email address"));
+      addresses.putIfAbsent(address.toLowerCase(Locale.ROOT), address);
     }
     if (addresses.isEmpty() || addresses.size() > MAX_RECIPIENTS) {
       throw ApiException.invalid("emails must have 1 to " + MAX_RECIPIENTS + " items");
     }
-    return addresses;
+    return addresses.values();
   }
 
   private static ApiException emailNotConfigured() {

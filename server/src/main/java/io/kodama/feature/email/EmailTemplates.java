@@ -4,12 +4,14 @@ import static io.kodama.platform.mail.EmailText.defuseLinks;
 
 import io.kodama.feature.email.EmailOutbox.Recipient;
 import io.kodama.feature.invitations.InviteStore.Addressee;
+import io.kodama.feature.invitations.InvitedAccount;
 import io.kodama.model.i18n.TextKey;
 import io.kodama.platform.i18n.Language;
 import io.kodama.platform.i18n.Languages;
 import io.kodama.platform.mail.Email;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the emails about accounts in one language. {@code team} is the team's name. */
 record EmailTemplates(Language language) {
@@ -32,7 +34,7 @@ record EmailTemplates(Language language) {
             url));
   }
 
-  Email invite(Addressee to, String team, String url) {
+  Email invite(Addressee to, @Nullable InvitedAccount account, String team, String url) {
     String sender = defuseLinks(team);
     if (to.invitedBy() == null) {
       return new Email(
@@ -47,7 +49,15 @@ record EmailTemplates(Language language) {
         to.email(),
         sender,
         language.text(TextKey.EMAIL_INVITE_SUBJECT, by, sender),
-        body(TextKey.EMAIL_INVITE_BODY, by, sender, url, expiry));
+        account == null
+            ? body(TextKey.EMAIL_INVITE_BODY, by, sender, url, expiry)
+            : body(
+                TextKey.EMAIL_INVITE_ACCOUNT_BODY,
+                by,
+                sender,
+                defuseLinks(account.user().username()),
+                url,
+                expiry));
   }
 
   Email verification(Recipient to, String team, String url) {

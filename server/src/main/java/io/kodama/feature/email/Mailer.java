@@ -177,7 +177,10 @@ public record Mailer(
               .map(
                   invite ->
                       templates.invite(
-                          invite.addressee(), teamName(), publicUrl + "/invite/" + invite.code()));
+                          invite.addressee(),
+                          invite.account(),
+                          teamName(),
+                          publicUrl + "/invite/" + invite.code()));
     };
   }
 

@@ -87,7 +87,17 @@ public final class InvitationRoutes implements Routes {
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean asked,
       List<InvitedRoom> rooms,
       Instant expiresAt,
-      @JsonUnwrapped GuestTerms guestTerms) {}
+      @JsonUnwrapped GuestTerms guestTerms,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable AccountView account) {}
+
+  record AccountView(String username, boolean claimable) {
+
+    static @Nullable AccountView of(@Nullable InvitedAccount account) {
+      return account == null
+          ? null
+          : new AccountView(account.user().username(), account.claimable());
+    }
+  }
 
   private ApiResponse create(ApiRequest request) {
     CreateInvitationRequest body = request.body(CreateInvitationRequest.class);
@@ -146,7 +156,8 @@ public final class InvitationRoutes implements Routes {
             inviter == null,
             invitation.rooms(),
             invitation.expiresAt(),
-            invitation.guestTerms()));
+            invitation.guestTerms(),
+            AccountView.of(invitation.account())));
   }
 
   private ApiResponse accept(ApiRequest request) {

@@ -76,7 +76,7 @@ public final class InvitationService {
     String code = secrets.newCode();
     return store
         .replaceCode(id, Secrets.hash(code), clock.instant())
-        .map(addressee -> new EmailInvitation(addressee, code));
+        .map(to -> new EmailInvitation(to, code, store.findAccount(to.email()).orElse(null)));
   }
 
   /**
@@ -103,8 +103,9 @@ public final class InvitationService {
     return store.revoke(id, inviter, actor, clock.instant());
   }
 
-  /** The recipient of an invitation, with its code. */
-  public record EmailInvitation(Addressee addressee, String code) {
+  /** The recipient of an invitation, with its code and the recipient's account, if any. */
+  public record EmailInvitation(
+      Addressee addressee, String code, @Nullable InvitedAccount account) {
 
     /** Omits the code. */
     @Override

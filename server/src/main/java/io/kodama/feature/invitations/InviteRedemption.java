@@ -98,6 +98,11 @@ public final class InviteRedemption {
     return row.email();
   }
 
+  /** Returns the account that has the invited address now. */
+  public Optional<InvitedAccount> account() throws SQLException {
+    return InvitedAccount.find(connection, row.email());
+  }
+
   /**
    * Returns whether the invitation allows another registration. Permissions do not apply to those
    * without an issuer, such as the operator's.

@@ -110,6 +110,12 @@ public record InviteStore(ChatDatabase database) {
         .one(row -> new Addressee(row.getString(1), row.getString(2), SqlValues.instant(row, 3)));
   }
 
+  /** Returns the account that has an invited address. */
+  Optional<InvitedAccount> findAccount(String email) {
+    return database.autocommit(
+        "find an invited account", connection -> InvitedAccount.find(connection, email));
+  }
+
   /** Describes a valid invitation to the holder of its code. */
   public Optional<Invitation> find(TokenHash code, InvitationPolicy policy, Instant now) {
     return database.transact(
@@ -125,7 +131,8 @@ public record InviteStore(ChatDatabase database) {
                       found.get().invitedBy(),
                       found.get().rooms(),
                       found.get().expiresAt(),
-                      found.get().guestTerms()));
+                      found.get().guestTerms(),
+                      found.get().account().orElse(null)));
         });
   }
 
@@ -228,7 +235,8 @@ public record InviteStore(ChatDatabase database) {
       @Nullable String invitedBy,
       List<InvitedRoom> rooms,
       Instant expiresAt,
-      GuestTerms guestTerms) {}
+      GuestTerms guestTerms,
+      @Nullable InvitedAccount account) {}
 
   public record InvitedRoom(RoomId roomId, @Nullable String name) {}
 

@@ -17,11 +17,26 @@ public sealed interface RegistrationGrant {
   /** Registration is open to everyone. */
   record Open() implements RegistrationGrant {}
 
-  /** The server has no administrator yet, so the first user becomes one. */
-  record FirstUser() implements RegistrationGrant {}
+  /**
+   * The server has no administrator yet, so the first user becomes one.
+   *
+   * @param email the address that the operator entered at setup, or null
+   */
+  record FirstUser(@Nullable String email) implements RegistrationGrant {
+
+    public FirstUser() {
+      this(null);
+    }
+  }
 
   /** An invitation. Registering consumes one of its uses and joins its rooms. */
-  record Invited(TokenHash code, InvitationPolicy policy) implements RegistrationGrant {}
+  record Invited(TokenHash code, InvitationPolicy policy) implements RegistrationGrant {
+
+    static Invited of(TeamSettingsService team, String code) {
+      return new Invited(
+          Secrets.hash(code), InvitationPolicy.of(team.permissions(), team.current()));
+    }
+  }
 
   /** The result of a registration. */
   sealed interface Outcome {
@@ -68,7 +83,7 @@ public sealed interface RegistrationGrant {
       return new FirstUser();
     }
     if (invite != null) {
-      return new Invited(Secrets.hash(invite), InvitationPolicy.of(team.permissions(), settings));
+      return Invited.of(team, invite);
     }
     boolean open =
         settings.emailDomains().isEmpty() || (email != null && settings.allowsEmail(email));

@@ -25,6 +25,7 @@ import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
 import io.kodama.platform.config.TeamOverrides;
 import io.kodama.platform.http.ErrorReason;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -52,7 +53,9 @@ public record RegistrationRoutes(
                 Action.SETTINGS_CHANGED,
                 Action.MEMBER_ADDED),
         Endpoint.unauthenticated("POST", "/auth/register", this::register)
-            .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.MEMBER_ADDED));
+            .audited(Action.USER_REGISTERED, Action.SIGNED_IN, Action.MEMBER_ADDED),
+        Endpoint.unauthenticated("POST", "/auth/claim", this::claim)
+            .audited(Action.ACCOUNT_CLAIMED, Action.SIGNED_IN, Action.MEMBER_ADDED));
   }
 
   public record RegisterRequest(
@@ -62,6 +65,9 @@ public record RegistrationRoutes(
       @Nullable String deviceId,
       @Nullable String invite,
       @Nullable String setupCode) {}
+
+  public record ClaimRequest(
+      @Nullable String invite, @Nullable String password, @Nullable String deviceId) {}
 
   /**
    * @param name the team name
@@ -73,6 +79,7 @@ public record RegistrationRoutes(
       @Nullable String deviceId,
       @Nullable String name,
       @Nullable String registration,
+      @Nullable String email,
       @Nullable String setupCode) {
 
     RegisterRequest account() {
@@ -151,11 +158,13 @@ public record RegistrationRoutes(
     SetupRequest body = request.body(SetupRequest.class);
     TeamOverrides choices = body.choices();
     NewAccount account = NewAccount.of(body.account());
+    String email = RequestFields.email(Objects.requireNonNullElse(body.email(), ""));
     if (!registrations.hasNoAdmin()) {
       throw alreadySetUp();
     }
     setup.requireOperator(request, body.setupCode(), Code.NOT_ALLOWED);
-    return switch (signUp(request, account, new RegistrationGrant.FirstUser())) {
+    return switch (signUp(
+        request, account, new RegistrationGrant.FirstUser(email.isEmpty() ? null : email))) {
       case RegistrationResult.Created created -> {
         teamSettings.update(
             choices, new Actor(created.user().userId(), null, request.clientAddress()));
@@ -177,7 +186,22 @@ public record RegistrationRoutes(
     NewAccount account = NewAccount.of(body);
     setup.checkRegistration(request, body.setupCode());
     RegistrationGrant registrationGrant = RegistrationGrant.of(teamSettings, body.invite());
-    return switch (signUp(request, account, registrationGrant)) {
+    return toResponse(signUp(request, account, registrationGrant), registrationGrant);
+  }
+
+  private ApiResponse claim(ApiRequest request) {
+    limits.checkNetwork(request);
+    ClaimRequest body = request.body(ClaimRequest.class);
+    var grant =
+        RegistrationGrant.Invited.of(teamSettings, RequestFields.required(body.invite(), "invite"));
+    String password = RequestFields.newPassword(body.password(), "password");
+    DeviceId device = RequestFields.deviceOrNull(body.deviceId());
+    return toResponse(
+        registrations.claim(grant, password, AuthRoutes.origin(request, device)), grant);
+  }
+
+  private ApiResponse toResponse(RegistrationResult result, RegistrationGrant registrationGrant) {
+    return switch (result) {
       case RegistrationResult.Created created -> {
         membershipPublisher.publishJoined(created.user().userId(), created.rooms());
         yield ApiResponse.created(SessionResponse.of(registrations.signIn(created)));
@@ -238,7 +262,7 @@ public record RegistrationRoutes(
       case RegistrationResult.AccountExists() ->
           ApiException.of(
                   Code.INVITE_INVALID,
-                  "An account already has the invited email address. Sign in to it, and open the invitation again.")
+                  "An account already has the invited email address. Open the invitation again to sign in to it or choose its password.")
               .withReason(ErrorReason.ACCOUNT_EXISTS);
       case RegistrationResult.CommonPassword() -> AuthRoutes.commonPassword();
       case RegistrationResult.Busy() -> AuthRoutes.busy();

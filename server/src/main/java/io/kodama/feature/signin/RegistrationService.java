@@ -24,6 +24,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,9 +70,35 @@ public record RegistrationService(
     if (!admits(grant)) {
       return new RegistrationResult.NotAdmitted();
     }
-    return switch (passwords.hashNewPassword(password, profile.username())) {
-      case HashResult.Hashed(String hash) ->
-          create(newUser(new UserId(ids.getAsLong()), profile, hash), null, origin, grant);
+    return withHash(
+        password,
+        profile.username(),
+        hash -> create(newUser(new UserId(ids.getAsLong()), profile, hash), null, origin, grant));
+  }
+
+  /** Sets the first password of the imported account that has the invited address. */
+  RegistrationResult claim(RegistrationGrant.Invited grant, String password, SignInOrigin origin) {
+    AccountClaimStore claims = new AccountClaimStore(store.database());
+    User user = claims.find(grant, clock.instant()).orElse(null);
+    if (user == null) {
+      return new RegistrationResult.NotAdmitted();
+    }
+    rules.requireLocalSignIn(user.userId());
+    return withHash(
+        password,
+        user.username(),
+        hash ->
+            claims
+                .claim(grant, user.userId(), hash, origin.network(), clock.instant())
+                .<RegistrationResult>map(
+                    rooms -> new RegistrationResult.Created(user, rooms, origin, Method.PASSWORD))
+                .orElseGet(RegistrationResult.NotAdmitted::new));
+  }
+
+  private RegistrationResult withHash(
+      String password, String username, Function<String, RegistrationResult> then) {
+    return switch (passwords.hashNewPassword(password, username)) {
+      case HashResult.Hashed(String hash) -> then.apply(hash);
       case HashResult.TooShort tooShort -> throw ApiException.invalid(tooShort.reason());
       case HashResult.TooCommon() -> new RegistrationResult.CommonPassword();
       case HashResult.Busy() -> new RegistrationResult.Busy();

@@ -67,10 +67,16 @@ public record RegistrationStore(ChatDatabase database) {
           return switch (grant) {
             case RegistrationGrant.Open() ->
                 register(connection, user, identity, passkey, by, null);
-            case RegistrationGrant.FirstUser() ->
-                hasNoAdmin(connection)
-                    ? register(connection, user, identity, passkey, by, null)
-                    : new RegistrationGrant.Outcome.NotAllowed();
+            case RegistrationGrant.FirstUser(String email) -> {
+              if (!hasNoAdmin(connection)) {
+                yield new RegistrationGrant.Outcome.NotAllowed();
+              }
+              var outcome = register(connection, user, identity, passkey, by, null);
+              if (outcome instanceof RegistrationGrant.Outcome.Created) {
+                setEmail(connection, user, email);
+              }
+              yield outcome;
+            }
             case RegistrationGrant.Invited(TokenHash code, InvitationPolicy policy) -> {
               Optional<InviteRedemption> invite =
                   InviteRedemption.lock(connection, code, user.now())
@@ -121,11 +127,7 @@ public record RegistrationStore(ChatDatabase database) {
       DefaultChannels.lockWith(connection, invite.roomIds());
       rooms.addAll(invite.join(user.userId(), user.now()));
       invite.recordUse(user.userId());
-      if (invite.email() != null) {
-        Query update =
-            SET_EMAIL.on(connection).set("email", invite.email()).set("user_id", user.userId());
-        new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
-      }
+      setEmail(connection, user, invite.email());
     }
     AuditLogWriter audit = new AuditLogWriter(connection, by, user.now());
     rooms.addAll(DefaultChannels.join(connection, List.of(user.userId()), audit, user.now()));
@@ -136,6 +138,14 @@ public record RegistrationStore(ChatDatabase database) {
     return new RegistrationGrant.Outcome.Created(created.get(), rooms);
   }
 
+  private static void setEmail(Connection connection, NewUser user, @Nullable String email)
+      throws SQLException {
+    if (email != null) {
+      Query update = SET_EMAIL.on(connection).set("email", email).set("user_id", user.userId());
+      new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);
+    }
+  }
+
   static boolean hasNoAdmin(Connection connection) throws SQLException {
     return HAS_NO_ADMIN.on(connection).single(row -> row.getBoolean(1));
   }
@@ -144,7 +154,7 @@ public record RegistrationStore(ChatDatabase database) {
   public boolean isGrantValid(RegistrationGrant grant, Instant now) {
     return switch (grant) {
       case RegistrationGrant.Open() -> true;
-      case RegistrationGrant.FirstUser() ->
+      case RegistrationGrant.FirstUser _ ->
           database.autocommit(
               "check whether an administrator exists", RegistrationStore::hasNoAdmin);
       case RegistrationGrant.Invited(TokenHash code, InvitationPolicy policy) ->

@@ -31,8 +31,8 @@ public record UserAdminService(
   }
 
   /** Returns the addresses that are already in use, keyed in lowercase. */
-  public Map<String, EmailStatus> findKnownEmails(Collection<String> emails) {
-    return store.findEmailStatuses(emails, clock.instant());
+  public Map<String, EmailStatus> findKnownEmails(Collection<String> emails, boolean sendsEmail) {
+    return store.findEmailStatuses(emails, sendsEmail, clock.instant());
   }
 
   public UpdateResult update(UserId user, Update change, Actor actor) {

@@ -69,10 +69,12 @@ public record UserAdminStore(ChatDatabase database) {
   }
 
   /** Returns the status of each of these lowercase email addresses that is in use. */
-  public Map<String, EmailStatus> findEmailStatuses(Collection<String> emails, Instant now) {
+  public Map<String, EmailStatus> findEmailStatuses(
+      Collection<String> emails, boolean sendsEmail, Instant now) {
     return database
         .query(FIND_EMAIL_STATUSES)
         .setTexts("emails", emails, SqlValues::nameKey)
+        .set("sends_email", sendsEmail)
         .set("now", now)
         .toMap(
             row -> row.getString(1),

@@ -7,11 +7,12 @@ WHERE u.user_id = ANY (:user_ids) AND NOT u.former ORDER BY array_position(:user
 
 -- name: find_email_statuses
 -- Addresses that have an invitation or an account. If an address has both, the account row comes last and wins.
+-- An imported user who needs an email invitation does not count as having an account.
 SELECT lower(c.email), false FROM codes c
 WHERE c.kind = 'invite' AND c.expires_at > :now AND c.uses_left > 0 AND c.undeliverable IS NULL AND c.user_id IS NOT NULL
   AND lower(c.email) = ANY (:emails)
 UNION ALL
-SELECT lower(email), true FROM users WHERE lower(email) = ANY (:emails) AND NOT former
+SELECT lower(email), true FROM users u WHERE lower(email) = ANY (:emails) AND NOT former AND NOT (:sends_email AND {invitable})
 ORDER BY 2
 
 -- name: lock_user_details

@@ -19,11 +19,12 @@ import io.kodama.platform.http.ErrorReason;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Previews an uploaded list of users before any invitation is sent. */
-record UserListRoutes(UserAdminService users) implements Routes {
+record UserListRoutes(UserAdminService users, BooleanSupplier sendsEmail) implements Routes {
 
   private static final int MAX_BYTES = 1024 * 1024;
 
@@ -78,7 +79,8 @@ record UserListRoutes(UserAdminService users) implements Routes {
   private List<EntryView> views(List<Entry> entries) {
     Map<String, EmailStatus> existingByEmail =
         users.findKnownEmails(
-            entries.stream().flatMap(entry -> Stream.ofNullable(entry.email())).toList());
+            entries.stream().flatMap(entry -> Stream.ofNullable(entry.email())).toList(),
+            sendsEmail.getAsBoolean());
     return entries.stream().map(entry -> view(entry, existingByEmail)).toList();
   }
 

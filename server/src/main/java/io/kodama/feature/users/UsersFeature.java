@@ -9,6 +9,7 @@ import io.kodama.core.uploads.UploadPolicy;
 import io.kodama.core.user.FormerUsernames;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.mail.MailSettings;
 import io.kodama.platform.runtime.StartupException;
 import java.time.Instant;
 import java.util.List;
@@ -72,6 +73,8 @@ public record UsersFeature(CoreServices core) implements Feature {
             api.api().parts(),
             new ProfileChangeStore(core.database()),
             core.stores().visibility()));
-    api.add(new UserListRoutes(administration(api)));
+    api.add(
+        new UserListRoutes(
+            administration(api), () -> core.settings().get(MailSettings.GROUP).isPresent()));
   }
 }

@@ -276,6 +276,23 @@ r.credential, (SELECT v.vote_scope = r.vote_scope FROM users v WHERE v.user_id =
 -- The users whose profile changed in or after the transaction :xid. The upper bound skips the IDs that a restore brought from another cluster.
 SELECT user_id FROM users WHERE profile_xid >= :xid AND profile_xid < pg_snapshot_xmax(pg_current_snapshot())::text::bigint ORDER BY profile_xid
 
+-- name: invitable
+-- Whether to offer an email invitation for the imported account "u". An invitation that a guest leaves unused could create a member.
+({claimable} AND NOT u.is_guest)
+
+-- name: claimable
+-- Whether an invitation to the address of the users row "u" can set its password: an imported account that has no sign-in method,
+-- second factor or administrative role, and is the only active one with that address.
+(u.email IS NOT NULL AND NOT (u.deactivated OR u.is_bot OR u.is_admin OR u.is_user_manager) AND {sign_in_methods} = 0
+  AND NOT EXISTS (SELECT FROM users o WHERE lower(o.email) = lower(u.email) AND o.user_id <> u.user_id AND NOT o.deactivated)
+  AND NOT EXISTS (SELECT FROM second_steps s WHERE s.user_id = u.user_id)
+  AND u.user_id IN (SELECT id FROM imported WHERE kind = 'user'))
+
+-- name: sign_in_methods
+-- The number of sign-in methods of the users row "u".
+((u.password_hash IS NOT NULL)::integer + (SELECT count(*) FROM identities i WHERE i.user_id = u.user_id)
+  + (SELECT count(*) FROM passkeys p WHERE p.user_id = u.user_id) + (SELECT count(*) FROM ldap_users l WHERE l.user_id = u.user_id))
+
 -- name: changed_user
 -- For RETURNING in an update of the users "u": the user's ID if the update needs a StoreEvent, and otherwise null. The subquery sees the old row.
 (SELECT was.user_id FROM users was WHERE was.user_id = u.user_id

@@ -24,6 +24,9 @@ final class EmailAuditScenario extends AuditScenario {
         .update();
     user.post("/users/me/email/verify", Map.of("code", "code"));
     user.put("/users/me/email", Map.of("email", "", "password", ApiFixture.PASSWORD));
+    ImportedAccounts imported = new ImportedAccounts(api);
+    String invite = imported.invite(ben, ImportedAccounts.addressOf(imported.create()));
+    post("/auth/claim", Map.of("invite", invite, "password", ApiFixture.PASSWORD));
     ann.post("/invites/emails", Map.of("emails", List.of(api.newUsername() + "@audit.example")));
     ann.get("/invites")
         .fieldValues("invites", "invite_id")

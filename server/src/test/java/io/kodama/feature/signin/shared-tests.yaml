@@ -45,6 +45,7 @@ resources:
 valid_requests: |
   anonymous POST /auth/register {'username':'{name}','password':'{password}'}
   anonymous POST /auth/login {'username':'{username}','password':'{password}'}
+  anonymous POST /auth/claim {'invite':'unknown','password':'staple in the rain'} => 403
   anonymous POST /auth/reset {'code':'{reset_code}','password':'staple in the rain'}
   anonymous POST /auth/qr-code/account {'code':'{qr_code}'}
   anonymous POST /auth/qr-code/sign-in {'code':'{qr_code}'}
@@ -75,6 +76,7 @@ request_types:
   setUpServer: io.kodama.feature.signin.RegistrationRoutes$SetupRequest
   register: io.kodama.feature.signin.RegistrationRoutes$RegisterRequest
   login: io.kodama.feature.signin.AuthRoutes$LoginRequest
+  claimAccount: io.kodama.feature.signin.RegistrationRoutes$ClaimRequest
   resetPassword: io.kodama.feature.signin.AuthRoutes$ResetPasswordRequest
   refresh: io.kodama.feature.signin.AuthRoutes$RefreshRequest
   logout: io.kodama.feature.signin.AuthRoutes$RefreshRequest
@@ -112,6 +114,7 @@ audited_elsewhere:
   POST /:provider_id/backchannel-logout: BackChannelLogoutIT has the logout tokens
 
 ungated_routes:
+  POST /auth/claim: it sets a password and uses up an invitation, as the previous release does
   DELETE /admin/users/:user_id/passkeys/:passkey_id: the previous release reads the same table of passkeys
 
 empty_lists:
