@@ -15,7 +15,10 @@ paths:
         - A user list (CSV)
 
         Imports run in the background, one at a time. An import that is waiting for another has the state `running`. Importing the same
-        file again adds only new data. To map users, or to download files that an export only references, use `./kodama import`.
+        file again adds only new data. To download files that an export only references, use `./kodama import`.
+
+        If a dry run reports users with `candidates`, the import fails and stores nothing until a mapping decides each of them. Store it
+        with `PUT /admin/imports/{import_id}/mapping`, and pass the dry run's ID as `mapping_from`.
 
         The body has no size limit, but it must fit into the server's temporary directory with 64 MiB to spare. Otherwise, the response
         is 413 `too_large`.
@@ -24,6 +27,7 @@ paths:
         - {name: name, in: query, description: The file name., schema: {type: string, maxLength: 256}}
         - {name: dry_run, in: query, description: Reports what would be imported without changing anything., schema: {type: boolean, default: false}}
         - {name: time_zone, in: query, description: The IANA time zone for timestamps that have none., schema: {type: string, default: Asia/Tokyo}}
+        - {name: mapping_from, in: query, description: The import whose user mapping applies., schema: {$ref: "#/components/schemas/Id"}}
         - name: encoding
           in: query
           description: The character encoding of a text file without a byte order mark. Defaults to `utf_8`. Japanese Excel saves CSV as `cp932`.
@@ -69,6 +73,41 @@ paths:
         "401": {$ref: "#/components/responses/Unauthenticated"}
         "403": {$ref: "#/components/responses/NotAllowed"}
         "404": {$ref: "#/components/responses/NotFound"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+  /admin/imports/{import_id}/mapping:
+    parameters:
+      - name: import_id
+        in: path
+        required: true
+        schema: {$ref: "#/components/schemas/Id"}
+    put:
+      operationId: setImportMapping
+      x-permission: admin_manage
+      tags: [administration]
+      summary: Set the user mapping of an import
+      description: |
+        Stores which users of a dry run already have an account, for an import with `mapping_from`. That import gives each account the
+        user's messages, private rooms and direct messages, which cannot be undone, and audits it as `import_user_matched`. It fails
+        without storing anything if an account does not exist, or is a bot and the user is not.
+      security: [{access_token: []}, {api_key: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/ImportMapping"}
+            examples:
+              typical:
+                value: {users: [{id: "slack:U01", account: hinata}, {id: "slack:U02"}]}
+      responses:
+        "204": {description: The mapping is stored. It replaces an earlier one.}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "404": {$ref: "#/components/responses/NotFound"}
+        "408": {$ref: "#/components/responses/RequestTimeout"}
+        "413": {$ref: "#/components/responses/TooLarge"}
         "422": {$ref: "#/components/responses/Invalid"}
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
@@ -162,7 +201,7 @@ components:
       required: [import_id, state, told, report]
       properties:
         import_id: {$ref: "#/components/schemas/Id"}
-        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit.}
+        state: {type: string, enum: [running, done, failed], description: The import's state. It is also `failed` if the file has no recognizable data or exceeds a limit or needs a user mapping.}
         told: {type: string, description: "A progress message, or the failure reason."}
         report:
           type: object
@@ -179,6 +218,55 @@ components:
               description: |
                 Notes to review (administrators, settings), followed by the first 200 skipped or failed records for each reason.
               items: {type: string}
+            notes: {type: array, description: The notes with which `named` starts., items: {type: string}}
+            users:
+              type: array
+              maxItems: 10000
+              description: The export's users without bots. Those with `candidates` come first, then those who need a password.
+              items: {$ref: "#/components/schemas/ImportedUser"}
+    ImportedUser:
+      type: object
+      description: A user of an export, and the account that gets the user's messages and rooms.
+      required: [id, name, username, candidates]
+      properties:
+        id: {type: string, description: The user's ID in the export.}
+        name: {type: string}
+        username: {type: string, description: The username in the export.}
+        email: {type: string}
+        matched_by: {type: string, enum: [earlier_import, mapping, email], description: How an existing account was found. Absent for a new account.}
+        account: {$ref: "#/components/schemas/LocalAccount"}
+        candidates:
+          type: array
+          description: Up to ten accounts with a similar name. The mapping must name an account for this user, or confirm a new one.
+          items: {$ref: "#/components/schemas/LocalAccount"}
+    LocalAccount:
+      type: object
+      description: An account on this server. A dry run has none for a new user.
+      required: [user_id, username, display_name, guest, deactivated, needs_password, invitable]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        username: {type: string}
+        display_name: {type: string}
+        email: {type: string}
+        guest: {type: boolean}
+        deactivated: {type: boolean}
+        needs_password: {type: boolean, description: Whether the account is active and has no sign-in method.}
+        invitable: {type: boolean, description: "Whether to send an email invitation, with which the user chooses a password. Otherwise, create a password reset link."}
+    ImportMapping:
+      type: object
+      description: An administrator's decisions about the users of an export.
+      required: [users]
+      properties:
+        users:
+          type: array
+          items:
+            type: object
+            required: [id]
+            properties:
+              id: {type: string, description: The user's `id` in the report.}
+              account:
+                description: "The user's account. Without it, the user gets a new one, unless an account has the user's email address."
+                oneOf: [{$ref: "#/components/schemas/Username"}, {type: "null"}]
     Export:
       type: object
       description: The status of an export of all rooms.
@@ -188,7 +276,7 @@ components:
         state: {type: string, enum: [running, done, failed]}
         rooms: {type: integer, minimum: 0, description: The number of rooms exported so far.}
         all_rooms: {type: integer, minimum: 0, description: The total number of rooms. 0 until the download starts.}
-        messages: {type: integer, minimum: 0, description: The number of messages exported so far.}
+        messages: {type: integer, minimum: 0, description: "The number of messages exported so far, without deleted ones."}
         url: {type: string, description: A single-use download path on this server. Returned only when the export is created.}
     Counted:
       type: object

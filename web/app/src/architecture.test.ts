@@ -56,7 +56,7 @@ const FEATURES: Dependencies = {
   ],
   drafts: [],
   emoji: [],
-  importexport: ["invitations"],
+  importexport: ["invitations", "users"],
   inbox: ["drafts", "listdetail", "messages", "notifications", "rooms"],
   input: ["channels", "drafts", "emoji", "integrations", "users"],
   integrations: [],

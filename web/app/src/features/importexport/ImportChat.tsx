@@ -1,39 +1,66 @@
 import { useChat } from "@kodama/chat";
-import type { Import, ImportCounts, ListEncoding } from "@kodama/client";
+import {
+  type Import,
+  type KodamaApi,
+  type ListEncoding,
+  NetworkError,
+  ProblemError,
+} from "@kodama/client";
 import { Button, ErrorNotice } from "@kodama/ui";
-import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
+import { useT } from "@kodama/ui/i18n";
 import { useAction } from "@kodama/ui/requests";
 import { useRef, useState } from "react";
 import { EncodingSelect } from "../invitations/EncodingSelect";
+import { FirstSignIn } from "./FirstSignIn";
+import { ImportReport } from "./ImportReport";
+import { type Answers, unanswered, WhoIsWho } from "./WhoIsWho";
 
 const POLL_INTERVAL_MS = 1000;
-const KINDS = ["people", "guests", "rooms", "messages", "files", "emoji"] as const;
-const OUTCOMES = ["read", "imported", "thereAlready", "leftOut", "failed"] as const;
+
+interface Source {
+  readonly file: File;
+  readonly encoding?: ListEncoding | undefined;
+}
 
 /** Imports messages from another chat system, starting with a dry run. */
 export default function ImportChat() {
   const t = useT();
   const { api } = useChat().client;
-  const [file, setFile] = useState<File>();
-  const [chosenEncoding, setChosenEncoding] = useState<ListEncoding>();
-  const [preview, setPreview] = useState(true);
-  const [run, setRun] = useState<Import>();
+  const [source, setSource] = useState<Source>();
+  // Separate states, so that the preview's counts can never pass for a result.
+  const [preview, setPreview] = useState<Import>();
+  const [result, setResult] = useState<Import>();
+  const [answers, setAnswers] = useState<Answers>(new Map());
+  const [isSent, setSent] = useState(false);
   const field = useRef<HTMLInputElement>(null);
-  const bringing = useAction();
-  const bring = (chosen: File, dryRun: boolean, encoding?: ListEncoding) =>
-    void bringing.run(async () => {
-      setFile(chosen);
-      setChosenEncoding(encoding);
-      setPreview(dryRun);
-      setRun(undefined);
-      let now = await api.admin.beginImport(chosen, { dryRun, encoding });
-      while (now.state === "running") {
-        setRun(now);
-        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-        now = await api.admin.import(now.importId);
-      }
-      setRun(now);
+  const { run, busy, error } = useAction();
+
+  const startPreview = ({ file, encoding }: Source) =>
+    void run(async () => {
+      setSource({ file, encoding });
+      setPreview(undefined);
+      setResult(undefined);
+      setAnswers(new Map());
+      setSent(false);
+      await follow(api, await api.admin.beginImport(file, { dryRun: true, encoding }), setPreview);
     });
+  const startImport = ({ file, encoding }: Source, { importId }: Import) =>
+    void run(async () => {
+      setResult(undefined);
+      if (answers.size > 0) {
+        const users = [...answers].map(([id, account]) => ({ id, account: account?.username }));
+        await api.admin.setImportMapping(importId, { users });
+      }
+      const mapping = answers.size > 0 && { mappingFrom: importId };
+      setSent(true);
+      const started = await api.admin.beginImport(file, { dryRun: false, encoding, ...mapping });
+      await follow(api, started, setResult);
+    });
+
+  const users = preview?.report.users ?? [];
+  const isImported = result?.state === "done";
+  const canImport = preview?.state === "done" && !isImported;
+  const shown = result ?? preview;
   return (
     <div className="py-3">
       <p className="phrases text-fine text-ink-faint">{t("import.hint")}</p>
@@ -42,104 +69,68 @@ export default function ImportChat() {
         type="file"
         hidden
         onChange={(event) => {
-          const [chosen] = event.target.files ?? [];
-          if (chosen !== undefined) {
-            bring(chosen, true);
+          const [file] = event.target.files ?? [];
+          if (file !== undefined) {
+            startPreview({ file });
           }
           event.target.value = "";
         }}
       />
-      <div className="mt-3 flex flex-wrap gap-2">
-        <Button busy={bringing.busy} onClick={() => field.current?.click()}>
-          {t("import.choose")}
-        </Button>
-        {file !== undefined && preview && run?.state === "done" && (
+      <Button busy={busy} className="mt-3" onClick={() => field.current?.click()}>
+        {t("import.choose")}
+      </Button>
+      {source !== undefined && !isSent && !/\.zip$/i.test(source.file.name) && (
+        <EncodingSelect
+          value={source.encoding}
+          disabled={busy}
+          onChange={(encoding) => startPreview({ ...source, encoding })}
+        />
+      )}
+      {shown !== undefined && (busy || shown.state !== "running") && (
+        <ImportReport run={shown} isPreview={result === undefined} />
+      )}
+      {canImport && (
+        <WhoIsWho users={users} answers={answers} disabled={busy} onChange={setAnswers} />
+      )}
+      <div className="mt-4 space-y-3">
+        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
+        {error !== null && isSent && <p className="phrases text-sm">{t("import.unconfirmed")}</p>}
+        {canImport && source !== undefined && (
           <Button
             kind="primary"
-            busy={bringing.busy}
-            onClick={() => bring(file, false, chosenEncoding)}
+            busy={busy}
+            disabled={unanswered(users, answers).length > 0}
+            onClick={() => startImport(source, preview)}
           >
             {t("import.now")}
           </Button>
         )}
       </div>
-      {file !== undefined && preview && !/\.zip$/i.test(file.name) && (
-        <EncodingSelect
-          value={chosenEncoding}
-          disabled={bringing.busy}
-          onChange={(encoding) => bring(file, true, encoding)}
-        />
-      )}
-      {bringing.error !== null && <ErrorNotice>{bringing.error}</ErrorNotice>}
-      {run !== undefined && <Report run={run} preview={preview} />}
+      {isImported && <FirstSignIn users={result.report.users ?? []} />}
     </div>
   );
 }
 
-function Report({ run, preview }: { readonly run: Import; readonly preview: boolean }) {
-  const t = useT();
-  const { counted, named = [] } = run.report;
-  if (run.state !== "done" || counted === undefined) {
-    return (
-      <p role="status" className="mt-3 text-sm wrap-anywhere">
-        {run.state === "failed" ? run.told : `${t("import.running")} ${run.told}`}
-      </p>
-    );
+/** The import continues on the server, so a short outage does not end the polling. */
+const MAX_FAILED_POLLS = 30;
+
+/** Reports each state of an import until it has ended. */
+async function follow(api: KodamaApi, started: Import, onChange: (run: Import) => void) {
+  let run = started;
+  let failures = 0;
+  onChange(run);
+  while (run.state === "running") {
+    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+    try {
+      run = await api.admin.import(run.importId);
+      failures = 0;
+      onChange(run);
+    } catch (error) {
+      const isTemporary =
+        error instanceof NetworkError || (error instanceof ProblemError && error.status >= 429);
+      if (!isTemporary || ++failures === MAX_FAILED_POLLS) {
+        throw error;
+      }
+    }
   }
-  return (
-    <div role="status" className="mt-4">
-      <p className="text-sm font-semibold">{t(preview ? "import.trial" : "import.done")}</p>
-      <div className="quiet-scroll mt-2 overflow-x-auto">
-        <table className="tabular text-sm">
-          <thead>
-            <tr>
-              <td />
-              {OUTCOMES.map((end) => (
-                <th key={end} scope="col" className="px-2 py-1 text-end font-normal text-ink-faint">
-                  {t(`import.${end}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {KINDS.filter((kind) => kind !== "guests" || counted[kind]?.read).map((kind) => (
-              <Row key={kind} label={t(`import.${kind}`)} counted={counted[kind]} />
-            ))}
-          </tbody>
-        </table>
-      </div>
-      {named.length > 0 && (
-        <details className="mt-3 text-fine">
-          <summary>{t("import.named")}</summary>
-          <ul translate="no" className="mt-1 wrap-anywhere text-ink-faint">
-            {named.map((line) => (
-              <li key={line}>{line}</li>
-            ))}
-          </ul>
-        </details>
-      )}
-    </div>
-  );
-}
-
-function Row({
-  label,
-  counted,
-}: {
-  readonly label: string;
-  readonly counted?: ImportCounts | undefined;
-}) {
-  const language = useCurrentLanguage();
-  return (
-    <tr>
-      <th scope="row" className="py-1 pe-3 text-start font-normal">
-        {label}
-      </th>
-      {OUTCOMES.map((end) => (
-        <td key={end} className="px-2 py-1 text-end">
-          {(counted?.[end] ?? 0).toLocaleString(language)}
-        </td>
-      ))}
-    </tr>
-  );
 }

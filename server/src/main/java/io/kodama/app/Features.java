@@ -55,7 +55,7 @@ public final class Features {
       List.of(LdapSettings.GROUP, ScimSettings.GROUP, OpenIdProviderSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
-  public static final List<GatedFeature> GATES = List.of();
+  public static final List<GatedFeature> GATES = List.of(ImportExportFeature.USER_MAPPING);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;

@@ -2,10 +2,13 @@ package io.kodama.app.cli;
 
 import io.kodama.app.Installation;
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditScope;
 import io.kodama.feature.importexport.ImportFile;
 import io.kodama.feature.importexport.ImportRunner;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.UserMapping;
+import io.kodama.feature.importexport.imports.UserMappingFile;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.platform.config.Config;
 import io.kodama.platform.runtime.StartupException;
@@ -14,11 +17,14 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +45,7 @@ import picocli.CommandLine.Parameters;
     sortOptions = false)
 @Audited({
   Action.IMPORT_STARTED,
+  Action.IMPORT_USER_MATCHED,
   Action.SETTINGS_CHANGED,
   Action.RETENTION_CHANGED,
   Action.USER_CHANGED,
@@ -81,7 +88,8 @@ final class ImportCommand extends InstallationCommand {
       description = {
         "User mapping file. A dry run writes it, and the import reads the target accounts from its"
             + " last column.",
-        "Without it, users are matched by email address, never by name alone."
+        "Users are also matched by email address. If only a name is similar, the import requires"
+            + " this file."
       })
   private @Nullable Path userList;
 
@@ -132,6 +140,7 @@ final class ImportCommand extends InstallationCommand {
         host == null
             ? ImportFileFetcher.NONE
             : new ImportFileFetcher(host, dryRun ? "" : token(host));
+    UserMapping mapping = new UserMapping(readMapping(), AuditScope.currentActor());
     if (!dryRun) {
       installation.audit(Action.IMPORT_STARTED.on(""));
     }
@@ -143,7 +152,7 @@ final class ImportCommand extends InstallationCommand {
             config,
             new ImportFile(file, zone, encoding),
             fetcher,
-            userList,
+            mapping,
             dryRun,
             this::printToStderr,
             out::println);
@@ -156,9 +165,49 @@ final class ImportCommand extends InstallationCommand {
     }
     report.toTable().forEach(out::println);
     if (dryRun) {
+      writeMapping(report);
+      printQuestions(report.questions(), out);
       out.println("Nothing was changed.");
+    } else if (report.countWithoutPassword() > 0) {
+      out.printf(
+          """
+
+          Imported users without a password: %,d. Unless they use single sign-on or LDAP, invite them by
+          email in the web app, or send each the link that `kodama user reset NAME` prints.
+          """,
+          report.countWithoutPassword());
     }
     return report.isComplete() ? 0 : 1;
+  }
+
+  private Map<String, String> readMapping() throws StartupException {
+    try {
+      return userList != null && Files.exists(userList) ? UserMappingFile.read(userList) : Map.of();
+    } catch (IOException | UncheckedIOException e) {
+      throw new StartupException("Nothing was imported. --map: " + e.getMessage(), e);
+    }
+  }
+
+  private void writeMapping(ImportReport report) throws StartupException {
+    try {
+      if (userList != null && !Files.exists(userList)) {
+        UserMappingFile.write(userList, report.users());
+      }
+    } catch (IOException e) {
+      throw new StartupException("--map: failed to write %s: %s".formatted(userList, e), e);
+    }
+  }
+
+  private void printQuestions(List<String> questions, PrintWriter out) {
+    if (!questions.isEmpty()) {
+      out.println();
+      questions.forEach(out::println);
+      out.println(
+          userList == null
+              ? "Add --map people.csv to write a file in which you answer these questions."
+              : "In %s, replace each ? with a username, or delete it for a new account."
+                  .formatted(userList));
+    }
   }
 
   private static String token(String host) throws StartupException {

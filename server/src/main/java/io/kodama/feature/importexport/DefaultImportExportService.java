@@ -11,6 +11,7 @@ import io.kodama.feature.importexport.exports.Exporter.Progress;
 import io.kodama.feature.importexport.exports.Exporter.Selection;
 import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -28,6 +29,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -76,7 +78,8 @@ final class DefaultImportExportService implements ImportExportService {
       String name,
       boolean dryRun,
       ZoneId zone,
-      @Nullable ImportEncoding encoding)
+      @Nullable ImportEncoding encoding,
+      UserMapping mapping)
       throws IOException {
     long id = ids.getAsLong();
     imports.submit(
@@ -95,7 +98,7 @@ final class DefaultImportExportService implements ImportExportService {
                     config,
                     new ImportFile(file, zone, encoding),
                     ImportFileFetcher.NONE,
-                    null,
+                    mapping,
                     dryRun,
                     progress,
                     _ -> {})
@@ -106,6 +109,16 @@ final class DefaultImportExportService implements ImportExportService {
   @Override
   public Optional<ImportRun> findImport(long id) {
     return new ImportRunStore(stores.database()).findRun(id);
+  }
+
+  @Override
+  public boolean saveMapping(long id, Map<String, String> accounts) {
+    return new ImportRunStore(stores.database()).saveMapping(id, accounts);
+  }
+
+  @Override
+  public Optional<Map<String, String>> findMapping(long id) {
+    return new ImportRunStore(stores.database()).findMapping(id);
   }
 
   @Override

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditStore;
+import io.kodama.core.audit.Exemption;
+import io.kodama.core.auth.AccountRules;
 import io.kodama.core.rest.Api;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiRequest;
@@ -16,6 +18,7 @@ import io.kodama.core.rest.ApiResponse;
 import io.kodama.core.rest.BodyStream;
 import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.RequestAuthenticator;
+import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.Actor;
@@ -25,6 +28,7 @@ import io.kodama.feature.importexport.ImportExportService.Export;
 import io.kodama.feature.importexport.ImportExportService.ExportFormat;
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import java.io.IOException;
@@ -33,8 +37,10 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,6 +70,9 @@ record ImportExportRoutes(
         Endpoint.stream("POST", "/admin/imports", ADMIN_MANAGE, this::startImport)
             .audited(Action.IMPORT_STARTED),
         Endpoint.of("GET", "/admin/imports/:import_id", ADMIN_READ, this::getImport),
+        Endpoint.of("PUT", "/admin/imports/:import_id/mapping", ADMIN_MANAGE, this::setMapping)
+            .gated(ImportExportFeature.USER_MAPPING)
+            .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::createExport)
             .audited(Action.ROOMS_EXPORTED),
         Endpoint.of("GET", "/admin/exports/:export_id", ADMIN_READ, this::getExport),
@@ -94,7 +103,8 @@ record ImportExportRoutes(
               name,
               request.queryFlag("dry_run"),
               parseTimeZone(request),
-              ImportEncoding.ofParameter(request.queryText("encoding")));
+              ImportEncoding.ofParameter(request.queryText("encoding")),
+              new UserMapping(findMapping(request), request.actor()));
       if (!request.queryFlag("dry_run")) {
         audit.add(Action.IMPORT_STARTED.on(id), clock.instant());
       }
@@ -110,6 +120,47 @@ record ImportExportRoutes(
           "The server could not store the export. See the server's log, then try again.",
           RETRY_AFTER);
     }
+  }
+
+  private Map<String, String> findMapping(ApiRequest request) {
+    Long preview = request.queryNumber("mapping_from");
+    if (preview == null) {
+      return Map.of();
+    }
+    return importExport
+        .findMapping(preview)
+        .orElseThrow(
+            () -> ApiException.invalid("mapping_from must be the ID of an import with a mapping"));
+  }
+
+  public record MappingRequest(@Nullable List<@Nullable MappedUser> users) {}
+
+  /**
+   * @param account a username; null for a new account
+   */
+  public record MappedUser(@Nullable String id, @Nullable String account) {}
+
+  /** Changes no account. The import that uses the mapping audits each match. */
+  private ApiResponse setMapping(ApiRequest request) {
+    Map<String, String> accounts = new HashMap<>();
+    for (MappedUser user :
+        RequestFields.required(request.body(MappingRequest.class).users(), "users")) {
+      if (user == null || user.id() == null) {
+        throw ApiException.invalid("each item of users must have an id");
+      }
+      String account =
+          user.account() == null
+              ? UserMapping.NEW_ACCOUNT
+              : AccountRules.username(user.account())
+                  .orElseThrow(() -> ApiException.invalid("account must be a username"));
+      if (accounts.put(user.id(), account) != null) {
+        throw ApiException.invalid("users must not repeat an id");
+      }
+    }
+    if (!importExport.saveMapping(request.idInPath("import_id"), accounts)) {
+      throw ApiException.notFound("import");
+    }
+    return ApiResponse.noContent();
   }
 
   private static ZoneId parseTimeZone(ApiRequest request) {

@@ -1,6 +1,7 @@
 package io.kodama.feature.importexport;
 
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -9,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,8 @@ public interface ImportExportService {
       String name,
       boolean dryRun,
       ZoneId zone,
-      @Nullable ImportEncoding encoding)
+      @Nullable ImportEncoding encoding,
+      UserMapping mapping)
       throws IOException;
 
   /** The disk of the temporary directory is too full for an upload. */
@@ -42,6 +45,11 @@ public interface ImportExportService {
   }
 
   Optional<ImportRunStore.ImportRun> findImport(long id);
+
+  /** Stores the accounts of a {@link UserMapping}. Returns false if the import does not exist. */
+  boolean saveMapping(long id, Map<String, String> accounts);
+
+  Optional<Map<String, String>> findMapping(long id);
 
   /** The export formats. */
   enum ExportFormat {

@@ -22,6 +22,7 @@ import io.kodama.feature.importexport.imports.ImportSource;
 import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.importexport.imports.Importer;
 import io.kodama.feature.importexport.imports.NothingToImportException;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.importexport.personal.PersonalStateStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.sidebar.SidebarStore;
@@ -34,7 +35,6 @@ import io.kodama.platform.runtime.StartupException;
 import io.kodama.platform.telemetry.Metrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -48,7 +48,6 @@ public final class ImportRunner {
   /**
    * Runs an import.
    *
-   * @param userList a user list that maps the export's users, or null
    * @param dryRun whether this is a dry run that changes nothing
    * @param progress receives progress messages
    * @param skipped receives a line for every record that is skipped or fails
@@ -60,7 +59,7 @@ public final class ImportRunner {
       Config config,
       ImportFile file,
       ImportFileFetcher fetcher,
-      @Nullable Path userList,
+      UserMapping mapping,
       boolean dryRun,
       Consumer<String> progress,
       Consumer<String> skipped)
@@ -91,7 +90,7 @@ public final class ImportRunner {
               dryRun ? null : fileReceiver(stores, ids, clock, config, teamSettings, lifecycle),
               fetcher,
               dryRun);
-      return new Importer(ports, source, progress, skipped).run(userList);
+      return new Importer(ports, source, progress, skipped).run(mapping);
     } catch (NothingToImportException e) {
       throw new StartupException(String.valueOf(e.getMessage()), e);
     } catch (ImportLimitException e) {

@@ -24,6 +24,8 @@ CREATE TABLE import_runs (
   told text NOT NULL,
   report text NOT NULL,
   updated_at timestamptz NOT NULL,
+  -- A JSON object with the username that an administrator chose for each source ID. An empty one means a new account.
+  user_mapping text,
   CONSTRAINT import_runs_pkey PRIMARY KEY (run_id),
   CONSTRAINT import_runs_state_check CHECK (state = ANY (ARRAY['running'::text, 'done'::text, 'failed'::text]))
 );

@@ -122,7 +122,10 @@ history move --to=cassandra
           "move --to",
           Files.writeString(folder.resolve("target.yaml"), "composition: embedded"));
       run(data, "export", folder.resolve("export.zip"));
-      run(data, "import", folder.resolve("export.zip"));
+      Path people = folder.resolve("people.csv");
+      run(data, "import --dry-run --map=" + people, folder.resolve("export.zip"));
+      Files.writeString(people, Files.readString(people).replace("?", ""));
+      run(data, "import --map=" + people, folder.resolve("export.zip"));
       run(data, "backup", folder.resolve("backup.tar.gz"));
     }
     run(restored, "restore", folder.resolve("backup.tar.gz"));

@@ -328,9 +328,14 @@ class ImportCommandIT {
     }
     String export = export(POSTS, USERS).toString();
     run(export, "--dry-run", "--map", userMap.toString());
-    assertThat(userMap).content().contains("mattermost:maru,maru,maru,maru@team.example,maru,\r\n");
+    assertThat(userMap)
+        .content()
+        .contains("mattermost:maru,maru,maru,maru@team.example,maru,?\r\n");
+    assertThat(run(1, export)).as("without a mapping").isEmpty();
+    assertThat(run(1, export, "--map", userMap.toString())).as("unanswered").isEmpty();
 
-    Files.writeString(userMap, Files.readString(userMap).replace("maru,\r\n", "maru,marumaru\r\n"));
+    Files.writeString(
+        userMap, Files.readString(userMap).replace("maru,?\r\n", "maru,marumaru\r\n"));
     assertThat(run(export, "--map", userMap.toString())).contains("people 2 1 1 0 0");
 
     try (Installation installation = Installation.open(TestServers.config(folder, Map.of()))) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
 import io.kodama.feature.importexport.imports.TestZips;
@@ -178,6 +179,22 @@ class ImportExportApiIT {
     }
   }
 
+  private void importWithMapping(String admin) throws Exception {
+    String list = "Name,Email\nBen,ben@a.example";
+    JsonNode preview = runImport(admin, "?dry_run=true", list);
+    String id = preview.get("import_id").textValue();
+    assertThat(preview.at("/report/users/0/candidates/0/username").textValue()).isEqualTo("ben");
+    assertThat(runImport(admin, "", list).get("state").textValue()).isEqualTo("failed");
+    assertThat(call(admin, "POST", "/admin/imports?mapping_from=" + id, list).statusCode())
+        .isEqualTo(422);
+
+    String mapping = "{\"users\":[{\"id\":\"people:ben@a.example\",\"account\":\"ben\"}]}";
+    call(admin, "PUT", "/admin/imports/" + id + "/mapping", mapping);
+    JsonNode done = runImport(admin, "?mapping_from=" + id, list);
+
+    assertThat(done.at("/report/users/0/account/username").textValue()).isEqualTo("ben");
+  }
+
   @Test
   void shouldImportAndExport() throws Exception {
     TestServers.initDataDirectory(folder);
@@ -189,12 +206,14 @@ class ImportExportApiIT {
       JsonNode dryRun = runImport(admin, "?dry_run=true&name=talk.txt", LINE_CHAT);
       assertThat(dryRun.at("/report/counted/messages/imported").intValue()).isEqualTo(2);
       JsonNode done = runImport(admin, "?name=talk.txt", LINE_CHAT);
+      done.at("/report/users").forEach(user -> ((ObjectNode) user).remove("account"));
       assertThat(done.get("report")).isEqualTo(dryRun.get("report"));
       assertThat(runImport(admin, "", "Dear all").get("told").textValue())
           .isEqualTo(
               "the file is empty or not in a supported format: a Slack, Mattermost or Kodama"
                   + " export, a LINE chat history, or a CSV user list.");
       assertThat(call(other, "POST", "/admin/imports", LINE_CHAT).statusCode()).isEqualTo(403);
+      importWithMapping(admin);
 
       String room =
           JSON.readTree(call(admin, "POST", "/rooms", "{\"room_type\":\"group\"}").body())

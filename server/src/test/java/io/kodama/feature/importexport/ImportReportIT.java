@@ -142,7 +142,7 @@ class ImportReportIT {
 
     assertThat(people)
         .content()
-        .contains("same username,guest,account\r\n", "ext@vendor.example,,guest,\r\n");
+        .contains("similar accounts,guest,account\r\n", "ext@vendor.example,,guest,\r\n");
     assertThat(report.details())
         .isEqualTo(dryRun.details())
         .containsExactlyInAnyOrder(

@@ -2,6 +2,7 @@ package io.kodama.feature.importexport;
 
 import io.kodama.feature.importexport.ImportRunStore.ImportRun;
 import io.kodama.feature.importexport.ImportRunStore.State;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,7 +29,8 @@ public final class StubImportExportService implements ImportExportService {
       String name,
       boolean isTrial,
       ZoneId zone,
-      ImportEncoding encoding)
+      ImportEncoding encoding,
+      UserMapping mapping)
       throws IOException {
     file.readAllBytes();
     return 1;
@@ -38,6 +41,16 @@ public final class StubImportExportService implements ImportExportService {
     return id == 1
         ? Optional.of(new ImportRun(id, State.DONE, "", "{}", Instant.now()))
         : Optional.empty();
+  }
+
+  @Override
+  public boolean saveMapping(long id, Map<String, String> accounts) {
+    return id == 1;
+  }
+
+  @Override
+  public Optional<Map<String, String>> findMapping(long id) {
+    return id == 1 ? Optional.of(Map.of()) : Optional.empty();
   }
 
   @Override

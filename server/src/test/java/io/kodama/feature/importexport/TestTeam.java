@@ -37,6 +37,8 @@ import io.kodama.feature.importexport.exports.Exporter;
 import io.kodama.feature.importexport.exports.OutputFormat;
 import io.kodama.feature.importexport.imports.ImportFileFetcher;
 import io.kodama.feature.importexport.imports.ImportReport;
+import io.kodama.feature.importexport.imports.UserMapping;
+import io.kodama.feature.importexport.imports.UserMappingFile;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.users.UserAdminStore;
 import io.kodama.model.Attachment;
@@ -84,6 +86,10 @@ final class TestTeam implements AutoCloseable {
   private static final InstantSource CLOCK = InstantSource.system();
 
   final CoreStores stores;
+
+  /** The number of messages that the last export reported. */
+  long exportedMessages;
+
   private final Path folder;
   private final Config config;
   private final Lifecycle lifecycle = new Lifecycle();
@@ -239,11 +245,26 @@ final class TestTeam implements AutoCloseable {
         Files.newOutputStream(zip),
         kind,
         new Exporter.Selection(scope, member, rooms),
-        _ -> {});
+        progress -> exportedMessages = progress.messages());
     return zip;
   }
 
   ImportReport importFrom(Path file, @Nullable Path people, boolean isDryRun)
+      throws StartupException {
+    try {
+      boolean exists = people != null && Files.exists(people);
+      Map<String, String> accounts = exists ? UserMappingFile.read(people) : Map.of();
+      ImportReport report = importWith(file, new UserMapping(accounts, Actor.OPERATOR), isDryRun);
+      if (people != null && !exists) {
+        UserMappingFile.write(people, report.users());
+      }
+      return report;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  ImportReport importWith(Path file, UserMapping mapping, boolean isDryRun)
       throws StartupException {
     return ImportRunner.run(
         stores,
@@ -252,7 +273,7 @@ final class TestTeam implements AutoCloseable {
         config,
         new ImportFile(file, ZoneOffset.UTC, null),
         ImportFileFetcher.NONE,
-        people,
+        mapping,
         isDryRun,
         _ -> {},
         _ -> {});

@@ -3,6 +3,7 @@
 authorization: |
   POST /admin/imports            | 403 403 202 202
   GET /admin/imports/{import_id} | 403 403 200 200
+  PUT /admin/imports/{import_id}/mapping | 403 403 204 204
   POST /admin/exports            | 403 403 201 201
   GET /admin/exports/{export_id} | 403 403 200 200
 
@@ -23,6 +24,9 @@ resources:
 valid_requests: |
   admin POST /admin/imports text
   anonymous GET /exports/{export_id}?key=a => 404
+
+request_types:
+  setImportMapping: io.kodama.feature.importexport.ImportExportRoutes$MappingRequest
 
 fixed_tables:
   imported_messages: only after an import, read by primary key

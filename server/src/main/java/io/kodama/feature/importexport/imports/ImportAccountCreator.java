@@ -82,6 +82,10 @@ final class ImportAccountCreator {
   }
 
   private static String displayName(SourceUser sourceUser, String username) {
+    if (sourceUser.isUnknown()) {
+      // The number of the username tells several apart.
+      return username.replace(SourceUser.UNKNOWN_USERNAME, sourceUser.name()).replace('-', ' ');
+    }
     return Stream.of(sourceUser.name(), sourceUser.username(), username)
         .map(name -> CodePoints.truncate(name, AccountRules.MAX_DISPLAY_NAME_LENGTH))
         .flatMap(name -> AccountRules.displayName(name).stream())
@@ -90,6 +94,11 @@ final class ImportAccountCreator {
   }
 
   private void reportNotes(SourceUser sourceUser, String username) {
+    if (sourceUser.isUnknown()) {
+      report.note(
+          "The export does not list the author %s, whose messages go to the deactivated account %s."
+              .formatted(ImportContents.localId(sourceUser.id()), username));
+    }
     if (sourceUser.isAdmin()) {
       report.note("The new account %s is an administrator, as in the export.".formatted(username));
     }

@@ -148,7 +148,7 @@ final class ImportContents implements ImportSource.Sink {
    * Completes the collection. Adds the authors and rooms that only messages refer to; such a room
    * is private to its authors.
    */
-  void finish() throws NothingToImportException {
+  void finish(ImportSource source) throws NothingToImportException {
     boolean isEmpty =
         users.isEmpty()
             && emoji.isEmpty()
@@ -161,7 +161,7 @@ final class ImportContents implements ImportSource.Sink {
                   report.examples()));
     }
     for (String id : authors) {
-      users.computeIfAbsent(id, _ -> new SourceUser(id, localId(id), localId(id), null));
+      users.computeIfAbsent(id, source::unlistedAuthor);
     }
     for (String id : roomsWithMessages) {
       rooms.computeIfAbsent(

@@ -1,11 +1,11 @@
 package io.kodama.feature.importexport.imports;
 
-import static io.kodama.platform.runtime.Json.JSON;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.model.CodePoints;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,12 +55,16 @@ public final class ImportReport {
   private static final Pattern URL =
       Pattern.compile("(https?://)(?:[^\\s/?#@]*+@)?+([^\\s?#]*+)(?:[?#][^\\s)]*+)?+");
 
+  /** The number of users in the JSON report. */
+  private static final int MAX_USERS = 10_000;
+
   private static final String FAILED = "failed";
 
   private final Map<Kind, Map<Result, Long>> counts = new EnumMap<>(Kind.class);
   private final Map<SkipReason, Long> reasons = new EnumMap<>(SkipReason.class);
   private final Map<String, List<String>> details = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
+  private final List<UserMatch> users = new ArrayList<>();
   private final Consumer<String> skipped;
   private long omittedDetails;
 
@@ -115,7 +119,7 @@ public final class ImportReport {
   }
 
   /** Returns text from the export as one short line without secrets or control characters. */
-  private static String printable(String text) {
+  static String printable(String text) {
     String line = CodePoints.truncate(text, MAX_LINE_LENGTH).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
     return URL.matcher(line).replaceAll("$1$2");
   }
@@ -125,6 +129,24 @@ public final class ImportReport {
     return details.values().stream()
         .map(lines -> " Skipped: " + lines.getFirst() + ".")
         .collect(Collectors.joining());
+  }
+
+  void users(List<UserMatch> matches) {
+    users.addAll(matches);
+  }
+
+  public List<UserMatch> users() {
+    return List.copyOf(users);
+  }
+
+  /** Returns a question for each user who may already have an account. */
+  public List<String> questions() {
+    return users.stream().filter(UserMatch::isUndecided).map(UserMatch::question).toList();
+  }
+
+  /** Returns the number of imported users who cannot sign in yet. */
+  public long countWithoutPassword() {
+    return users.stream().filter(UserMatch::needsPassword).count();
   }
 
   public List<String> notes() {
@@ -177,7 +199,7 @@ public final class ImportReport {
     return lines;
   }
 
-  /** Returns the counts and the first skipped records as JSON, for the web app. */
+  /** Returns the counts, the first skipped records and the users as JSON, for the web app. */
   public String toJson() {
     Map<String, Object> counted = new LinkedHashMap<>();
     for (Kind kind : Kind.values()) {
@@ -188,10 +210,19 @@ public final class ImportReport {
       }
       counted.put(kind.name().toLowerCase(Locale.ROOT), results);
     }
-    try {
-      return JSON.writeValueAsString(Map.of("counted", counted, "named", details()));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    List<UserMatch.View> people =
+        users.stream()
+            .filter(match -> match.user().isPerson())
+            .sorted(
+                Comparator.comparing(UserMatch::isUndecided)
+                    .thenComparing(UserMatch::needsPassword)
+                    .reversed())
+            .limit(MAX_USERS)
+            .map(UserMatch::toView)
+            .toList();
+    return new String(
+        ApiJson.write(
+            Map.of("counted", counted, "named", details(), "notes", notes, "users", people)),
+        StandardCharsets.UTF_8);
   }
 }

@@ -21,6 +21,11 @@ public interface ImportSource extends AutoCloseable {
    */
   void read(Sink sink) throws IOException;
 
+  /** Describes the author of a message if the export has no such user. It must be inactive. */
+  default SourceUser unlistedAuthor(String id) {
+    return SourceUser.unknown(id);
+  }
+
   /** Opens a file that is included in the export. */
   default Optional<InputStream> open(String path) throws IOException {
     return Optional.empty();

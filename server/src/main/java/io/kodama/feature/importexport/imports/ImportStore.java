@@ -52,8 +52,6 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql INSERT_IMPORTED_MESSAGES = Sql.of("insert_imported_messages");
   private static final Sql FIND_FILES = Sql.of("find_imported_files");
   private static final Sql INSERT_IMPORTED_FILE = Sql.of("insert_imported_file");
-  private static final Sql FIND_USERS_BY_EMAIL = Sql.of("find_users_by_email");
-  private static final Sql FIND_USERS_BY_USERNAME = Sql.of("find_users_by_username");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
   private static final Sql INSERT_EMPTY_ROOM = Sql.of("insert_empty_room");
   private static final Sql SET_SENDING_RULES = Sql.of("set_imported_sending_rules");
@@ -84,9 +82,14 @@ public record ImportStore(ChatDatabase database) {
   }
 
   public void saveMappings(Kind kind, Map<String, Long> ids) {
+    database.transact("save source IDs", connection -> saveMappings(connection, kind, ids));
+  }
+
+  static int saveMappings(Connection connection, Kind kind, Map<String, Long> ids)
+      throws SQLException {
     List<Entry<String, Long>> pairs = List.copyOf(ids.entrySet());
-    database
-        .write(UPSERT_MAPPINGS)
+    return UPSERT_MAPPINGS
+        .on(connection)
         .set("kind", kind)
         .setTexts("external_ids", pairs, Entry::getKey)
         .setLongs("ids", pairs, Entry::getValue)
@@ -160,28 +163,10 @@ public record ImportStore(ChatDatabase database) {
         });
   }
 
-  /** Returns the users with these email addresses, which are in lowercase. */
-  public Map<String, UserId> findUsersByEmail(Collection<String> emails) {
-    return findUsers(FIND_USERS_BY_EMAIL, "emails", emails);
-  }
-
-  /** Returns the users with these usernames, compared in the same way as at sign-in. */
-  public Map<String, UserId> findUsersByUsername(Collection<String> usernames) {
-    return findUsers(
-        FIND_USERS_BY_USERNAME, "names", usernames.stream().map(SqlValues::nameKey).toList());
-  }
-
   /** Returns the normalized names that are in use as a username or as a group handle. */
   Set<String> findTakenNames(Collection<String> names) {
     return database.transact(
         "find taken names", connection -> Usernames.findTaken(connection, names));
-  }
-
-  private Map<String, UserId> findUsers(Sql sql, String parameter, Collection<String> texts) {
-    return database
-        .query(sql)
-        .setTexts(parameter, texts, text -> text)
-        .toMap(row -> row.getString(1), row -> new UserId(row.getLong(2)));
   }
 
   /** Completes accounts that the import has just created, in one transaction. */

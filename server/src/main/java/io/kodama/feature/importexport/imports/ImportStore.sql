@@ -17,12 +17,6 @@ INSERT INTO imported_messages (room_id, client_id, seq)
 SELECT :room_id, d.client_id, d.seq FROM unnest(:client_ids::uuid[], :seqs::bigint[]) AS d (client_id, seq)
 ON CONFLICT DO NOTHING
 
--- name: find_users_by_email
-SELECT lower(email), user_id FROM users WHERE lower(email) = ANY (:emails::text[]) AND NOT former
-
--- name: find_users_by_username
-SELECT username_key, user_id FROM users WHERE username_key = ANY (:names::text[])
-
 -- name: update_imported_accounts
 -- An imported bot has no token and no URL until an administrator sets them.
 WITH d AS (

@@ -47,7 +47,7 @@ final class ImportUsernames {
       String preferred = preferredName(sourceUser);
       String free = numbered(CodePoints.truncate(preferred, MAX_STEM_LENGTH));
       names.put(sourceUser.id(), free);
-      if (!sourceUser.isDeleted()) {
+      if (!sourceUser.isDeleted() && !sourceUser.isUnknown()) {
         report.note("The username %s is taken; the new account is %s.".formatted(preferred, free));
       }
     }

@@ -1,8 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -10,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Imports an export into a running server. An import can be interrupted and repeated: imported
@@ -44,12 +41,11 @@ public final class Importer {
   /**
    * Reads the whole export, then stores it.
    *
-   * @param mappingFile the {@link UserMappingFile}, which a dry run writes if it does not exist;
-   *     null for none
-   * @throws NothingToImportException if nothing in the export is recognized
+   * @throws NothingToImportException if nothing in the export is recognized, or the mapping is
+   *     invalid or incomplete
    * @throws ImportLimitException if the export exceeds a limit; nothing is stored
    */
-  public ImportReport run(@Nullable Path mappingFile) throws IOException {
+  public ImportReport run(UserMapping mapping) throws IOException {
     try (MessageSpool spool = new MessageSpool();
         MessageSpool forwards = new MessageSpool()) {
       ProgressThrottle throttle = new ProgressThrottle();
@@ -63,23 +59,16 @@ public final class Importer {
                 }
               });
       source.read(contents);
-      contents.finish();
+      contents.finish(source);
       ImportAccountMatcher accounts =
-          new ImportAccountMatcher(ports, source, report, contents.users());
-      Map<String, String> confirmed =
-          mappingFile != null && Files.exists(mappingFile)
-              ? UserMappingFile.read(mappingFile)
-              : Map.of();
-      if (ports.isDryRun() && mappingFile != null && !Files.exists(mappingFile)) {
-        UserMappingFile.write(mappingFile, accounts.mappingRows());
-      }
+          new ImportAccountMatcher(ports, source, report, contents.users(), mapping);
       Map<String, Long> known =
           ports
               .imports()
               .findMappings(ImportStore.Kind.ROOM, List.copyOf(contents.rooms().keySet()));
       TeamSettingsImporter settings =
           new TeamSettingsImporter(ports, contents, known.values(), report);
-      accounts.resolveAll(confirmed);
+      accounts.resolveAll();
       contents
           .customEmoji()
           .forEach(new CustomEmojiImporter(ports, source, report, accounts)::importEmoji);

@@ -5,6 +5,7 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.integrations.bots.BotStore;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public record SourceUser(
     Type type,
     @Nullable KodamaFields own,
     Map<ProfileField, String> details) {
+
+  static final String UNKNOWN_USERNAME = "unknown";
+  static final String UNKNOWN_NAME = "Unknown user";
 
   /**
    * The fields that only a Kodama export has.
@@ -67,6 +71,11 @@ public record SourceUser(
     this(id, username, name, email, true);
   }
 
+  /** Creates an author whom the export neither lists nor names. */
+  public static SourceUser unknown(String id) {
+    return new SourceUser(id, UNKNOWN_USERNAME, UNKNOWN_NAME, null, false);
+  }
+
   /** Returns this user with another type of account. */
   public SourceUser withType(Type other) {
     return new SourceUser(id, username, name, email, isActive, other, own, details);
@@ -74,6 +83,20 @@ public record SourceUser(
 
   public SourceUser withDetails(Map<ProfileField, String> other) {
     return new SourceUser(id, username, name, email, isActive, type, own, other);
+  }
+
+  boolean isUnknown() {
+    return equals(unknown(id));
+  }
+
+  /** Returns whether this is a human with a name, who could have an account already. */
+  boolean isPerson() {
+    return type != Type.BOT && !isUnknown() && !isDeleted();
+  }
+
+  /** Returns the form in which email addresses are compared. */
+  Optional<String> emailKey() {
+    return validEmail().map(address -> address.toLowerCase(Locale.ROOT));
   }
 
   boolean isGuest() {

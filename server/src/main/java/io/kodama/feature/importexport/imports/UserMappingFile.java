@@ -17,11 +17,12 @@ import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CSV file that maps source users to accounts. A dry run writes it, with the account filled in
- * for users matched by email address. The administrator completes the last column for the others.
+ * The CSV file that maps source users to accounts. A dry run writes it. Its last column has the
+ * matching account, nothing for a new account, or a question mark that the administrator replaces.
  */
-final class UserMappingFile {
+public final class UserMappingFile {
 
+  private static final String UNDECIDED = "?";
   private static final String ID = "id";
   private static final String ACCOUNT = "account";
   private static final String GUEST = "guest";
@@ -32,17 +33,8 @@ final class UserMappingFile {
 
   private UserMappingFile() {}
 
-  /**
-   * One row of the file.
-   *
-   * @param sameName an existing account with the same username, which may belong to a different
-   *     person
-   * @param account the username of the matching account; empty to create a new one
-   */
-  public record Row(SourceUser person, String sameName, String account) {}
-
-  /** Returns the usernames in the file, by source id. */
-  static Map<String, String> read(Path file) throws IOException {
+  /** Returns the accounts of a {@link UserMapping}. */
+  public static Map<String, String> read(Path file) throws IOException {
     Map<String, String> accounts = new HashMap<>();
     CSVFormat format = CSVFormat.DEFAULT.builder().setTrim(true).get();
     try (CSVParser rows = CSVParser.parse(readText(file), format)) {
@@ -58,7 +50,7 @@ final class UserMappingFile {
           if (id < 0 || account < 0) {
             throw new IOException(file + " must have a header row with the columns id and account");
           }
-        } else if (row.size() > Math.max(id, account) && !unescape(row.get(account)).isEmpty()) {
+        } else if (row.size() > Math.max(id, account) && !row.get(account).equals(UNDECIDED)) {
           accounts.put(unescape(row.get(id)), unescape(row.get(account)));
         }
       }
@@ -70,7 +62,7 @@ final class UserMappingFile {
     try {
       return StrictText.decode(Files.readAllBytes(file));
     } catch (IllegalArgumentException e) {
-      throw new NothingToImportException("Nothing was imported. " + file + ": " + e.getMessage());
+      throw new IOException(file + ": " + e.getMessage(), e);
     }
   }
 
@@ -78,7 +70,7 @@ final class UserMappingFile {
     return cell.startsWith("'") ? cell.substring(1) : cell;
   }
 
-  static void write(Path file, Collection<Row> mappings) throws IOException {
+  public static void write(Path file, Collection<UserMatch> mappings) throws IOException {
     try (Writer out = Files.newBufferedWriter(file);
         CSVPrinter rows = new CSVPrinter(out, CSVFormat.EXCEL)) {
       out.write(BYTE_ORDER_MARK); // without it, Excel assumes another encoding
@@ -91,24 +83,32 @@ final class UserMappingFile {
           "name",
           "username",
           "email",
-          "account with same username");
-      for (Row line : mappings) {
-        SourceUser person = line.person();
+          "similar accounts");
+      for (UserMatch line : mappings) {
+        SourceUser person = line.user();
         print(
             rows,
             hasGuests ? (isGuest(line) ? GUEST : "") : null,
-            line.account(),
+            accountCell(line),
             person.id(),
             person.name(),
             person.username(),
             person.email() == null ? "" : person.email(),
-            line.sameName());
+            String.join(" ", line.candidateNames()));
       }
     }
   }
 
-  private static boolean isGuest(Row line) {
-    return line.person().type() == SourceUser.Type.GUEST;
+  private static String accountCell(UserMatch line) {
+    LocalAccount account = line.account();
+    if (line.isUndecided()) {
+      return UNDECIDED;
+    }
+    return account == null || account.deleted() ? UserMapping.NEW_ACCOUNT : account.username();
+  }
+
+  private static boolean isGuest(UserMatch line) {
+    return line.user().type() == SourceUser.Type.GUEST;
   }
 
   /**

@@ -109,6 +109,15 @@ public final class MattermostSource implements ImportSource {
                 : SourceUser.Type.MEMBER);
   }
 
+  /** A post names its author by username. */
+  @Override
+  public SourceUser unlistedAuthor(String id) {
+    String username = id.substring(MattermostUsers.id("").length());
+    return username.isEmpty()
+        ? SourceUser.unknown(id)
+        : new SourceUser(id, username, username, null, false);
+  }
+
   private static SourceUser person(JsonNode user, String name, @Nullable String email) {
     String username = user.path("username").asText("");
     return new SourceUser(

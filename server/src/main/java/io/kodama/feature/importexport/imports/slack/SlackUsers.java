@@ -34,6 +34,9 @@ final class SlackUsers {
   /** Bots that wrote a message without a name in it. A later record may name them. */
   private final Set<String> namelessBots = new LinkedHashSet<>();
 
+  /** The same for authors that no user list has. */
+  private final Set<String> namelessUsers = new LinkedHashSet<>();
+
   SlackUsers(Sink sink) {
     this.sink = sink;
   }
@@ -142,7 +145,9 @@ final class SlackUsers {
     }
     if (!user.isEmpty()) {
       if (!usernames.containsKey(user)) {
-        sink.user(unlisted(user, message));
+        String author = user;
+        unlisted(user, message).ifPresentOrElse(sink::user, () -> namelessUsers.add(author));
+        SlackFields.checkCount(namelessUsers.size(), "unlisted authors");
       }
       return id(user);
     }
@@ -152,35 +157,40 @@ final class SlackUsers {
       return id(bot + "/" + bot);
     }
     SourceUser author =
-        name.isEmpty()
-            ? new SourceUser(id("/" + UNKNOWN), UNKNOWN, UNKNOWN, null)
-            : bot(bot + "/" + name, name);
+        name.isEmpty() ? SourceUser.unknown(id("/" + UNKNOWN)) : bot(bot + "/" + name, name);
     sink.user(author);
     return author.id();
   }
 
-  private static SourceUser unlisted(String id, JsonNode message) {
+  /** Returns empty if the message does not name its author. Another message may. */
+  private static Optional<SourceUser> unlisted(String id, JsonNode message) {
     if (id.equals(SLACKBOT)) {
-      return new SourceUser(id(id), "slackbot", "Slackbot", null).withType(SourceUser.Type.BOT);
+      return Optional.of(
+          new SourceUser(id(id), "slackbot", "Slackbot", null).withType(SourceUser.Type.BOT));
     }
     JsonNode profile = message.path("user_profile");
     String app = name(message.path("bot_profile").path("name"));
     if (profile.isEmpty() && !app.isEmpty()) {
-      return bot(id, app);
+      return Optional.of(bot(id, app));
     }
-    String username = name(profile.path("name"));
-    String shown = username.isEmpty() ? id : username;
-    String name = name(profile.path("real_name"), profile.path("display_name"));
-    return new SourceUser(id(id), shown, name.isEmpty() ? shown : name, null)
-        .withType(isGuest(profile) ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER);
+    String username =
+        name(profile.path("name"), profile.path("real_name"), profile.path("display_name"));
+    String name =
+        name(profile.path("real_name"), profile.path("display_name"), profile.path("name"));
+    return username.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new SourceUser(id(id), username, name, null, false)
+                .withType(isGuest(profile) ? SourceUser.Type.GUEST : SourceUser.Type.MEMBER));
   }
 
   private static SourceUser bot(String id, String name) {
     return new SourceUser(id(id), name, name, null).withType(SourceUser.Type.BOT);
   }
 
-  /** Passes the bots without a name in their messages to the sink. Call after the last message. */
+  /** Passes the authors without a name to the sink. Call after the last message. */
   void finish() {
+    namelessUsers.forEach(user -> sink.user(SourceUser.unknown(id(user))));
     for (String bot : namelessBots) {
       sink.user(bot(bot + "/" + bot, botNames.getOrDefault(bot, bot)));
     }
