@@ -20,6 +20,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.TeamOverrides;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -142,7 +143,10 @@ class KodamaRoundTripIT {
       UserId may = used.user("may", "MEI@team.example", false);
       used.user("jo", "another@team.example", false);
       used.send(used.room(RoomType.GROUP, "ours", List.of(may)), may, "text", "keep me");
-      assertThat(used.importFrom(zip).notes())
+      Path people = folder.resolve("people.csv");
+      assertThat(used.importFrom(zip, people, true).questions()).hasSize(1);
+      Files.writeString(people, Files.readString(people).replace("?", ""));
+      assertThat(used.importFrom(zip, people, false).notes())
           .containsExactlyInAnyOrder(
               "Team settings not applied, because this server already has messages: name: There,"
                   + " retention_days: 7",
