@@ -90,7 +90,20 @@ test("quick presses of Z undo as many of E", async () => {
     await page.keyboard.press(key);
   }
   await page.getByText("Nothing unread").waitFor();
-  for (const key of "z".repeat(10)) {
+  await page.keyboard.press("z");
+  await selected(page, "Room 10");
+  // In one task, Z precedes the browser's return to the list, which E has started.
+  await page.evaluate(async () => {
+    const returned = new Promise((resolve) => addEventListener("popstate", resolve));
+    for (const key of "ez") {
+      const code = `Key${key.toUpperCase()}`;
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, bubbles: true }));
+      await Promise.resolve();
+    }
+    await returned;
+  });
+  await selected(page, "Room 10");
+  for (const key of "z".repeat(9)) {
     await page.keyboard.press(key);
   }
   await selected(page, "Room 1");

@@ -177,6 +177,21 @@ describe("marking as read", () => {
     expect(reads.held.has("r1")).toBe(true);
   });
 
+  it("is not reverted by a room list that the server has sent before it got the request", async () => {
+    const { server, current } = await connect(unread("r1", MENTION));
+    const response = Promise.withResolvers<{ rooms: [] }>();
+    vi.spyOn(server.chat.client.api.inbox, "markRead").mockReturnValue(response.promise);
+    const marking = markRoomsRead(server.chat, [current()]);
+    await server.chat.rooms.load();
+    expect(current()).toMatchObject({ unread: 0, unreadMentions: 0 });
+
+    response.resolve({ rooms: [] });
+    await marking;
+    server.rooms = [unread("r1", { name: "Renamed" })];
+    await server.settle();
+    expect(current()).toMatchObject({ name: "Renamed" });
+  });
+
   it("by viewing is reverted after the reads that are still pending", async () => {
     const { server, current } = await connect(unread("r1", MENTION));
     const { api } = server.chat.client;

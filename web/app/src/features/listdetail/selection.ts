@@ -57,6 +57,10 @@ export function closeContext(): void {
   navigate(isHome && matchMedia("(width >= 44rem)").matches ? { page: "home" } : list, "up");
 }
 
+function hasContext(): boolean {
+  return contextOf(parseRoute(location.pathname)) !== undefined;
+}
+
 /** The chosen row stays selected while the user opens threads of its room. */
 function findSelected<T extends Item>(
   items: readonly T[],
@@ -139,8 +143,21 @@ export function useSelection<T extends Item>(
   const open = (key: string, to: RoomRoute) => {
     setChosen(key);
     // All selections share one history entry, so Back returns to the list.
-    const isOpen = contextOf(parseRoute(location.pathname)) !== undefined;
-    navigate(withContext(to), isOpen ? "replace" : "push");
+    navigate(withContext(to), hasContext() ? "replace" : "push");
+  };
+  /** Set while the browser goes back to the list, which would close a conversation that opens meanwhile. */
+  const closing = useRef<Promise<void>>(undefined);
+  const close = () => {
+    closeContext();
+    if (hasContext()) {
+      closing.current = new Promise((resolve) => {
+        const onClosed = () => {
+          closing.current = undefined;
+          resolve();
+        };
+        addEventListener("popstate", onClosed, { once: true });
+      });
+    }
   };
   const select = (item: T) => {
     resumeReading(chat);
@@ -171,13 +188,20 @@ export function useSelection<T extends Item>(
       if (next) {
         select(next);
       } else {
-        closeContext();
+        close();
       }
-      return () => {
-        restoreUnread?.();
+      const reopen = () => {
         if (isMounted.current) {
           restoreView();
           open(selected.key, context);
+        }
+      };
+      return () => {
+        restoreUnread?.();
+        if (closing.current) {
+          void closing.current.then(reopen);
+        } else {
+          reopen();
         }
       };
     },

@@ -13,10 +13,24 @@ const historyOf = perChat(() => ({
   queue: Promise.resolve(true),
 }));
 
-function enqueue(chat: Chat, request: () => Promise<unknown>): Promise<boolean> {
+/** Queues the request for a change that the page already shows in these rooms. Returns whether it succeeded. */
+async function enqueue(
+  chat: Chat,
+  rooms: readonly ReadPositions[],
+  request: () => Promise<unknown>,
+): Promise<boolean> {
   const history = historyOf(chat);
-  history.queue = history.queue.then(() => chat.attempt(request));
-  return history.queue;
+  const { unsaved } = chat.rooms;
+  const done = history.queue.then(() => chat.attempt(request));
+  history.queue = done;
+  for (const { roomId } of rooms) {
+    unsaved.set(roomId, done);
+  }
+  const succeeded = await done;
+  for (const { roomId } of rooms.filter(({ roomId }) => unsaved.get(roomId) === done)) {
+    unsaved.delete(roomId);
+  }
+  return succeeded;
 }
 
 /** Returns the positions of everything that the page knows in a room. */
@@ -79,7 +93,7 @@ export async function markRead(
   let previous: readonly ReadPositions[] = [];
   const marked =
     rooms.length === 0 ||
-    enqueue(chat, async () => {
+    enqueue(chat, rooms, async () => {
       // The response must contain what the user had read before.
       await Promise.all(rooms.map(({ roomId }) => chat.reads.flush(roomId)));
       previous = (await inbox.markRead({ rooms })).rooms;
@@ -89,12 +103,12 @@ export async function markRead(
     holdRooms(chat, rooms, before);
     revert();
     if (options.undo) {
-      void enqueue(chat, async () => {
+      void enqueue(chat, rooms, async () => {
         await options.undo?.();
         restoreLocally(chat, rooms, before); // A thread has a marker only while it is followed.
       });
     }
-    if (!(await enqueue(chat, () => markUnread(chat, previous)))) {
+    if (!(await enqueue(chat, rooms, () => markUnread(chat, previous)))) {
       isReverted = false;
       applyLocally(chat, rooms);
       offerUndo(chat, t("inbox.undoFailed"), undo);
@@ -123,7 +137,7 @@ export function rememberUnread(chat: Chat, { roomId, root }: ConversationRef): (
       const marker = hasMoved && (root ? { threads: [{ threadSeq: root, seq }] } : { seq });
       const rooms = [{ roomId, mentions, ...marker }];
       restoreLocally(chat, rooms, before);
-      void enqueue(chat, async () => {
+      void enqueue(chat, rooms, async () => {
         await chat.reads.flush(roomId);
         await markUnread(chat, rooms);
       });

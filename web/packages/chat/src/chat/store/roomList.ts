@@ -22,6 +22,8 @@ const MAX_PAGE_SIZE = 500;
 export class RoomList {
   /** Set if the first screen needs all rooms. */
   skipsShortPage = false;
+  /** By room: the last queued request for a change that the store already shows. Responses lack that change. */
+  readonly unsaved = new Map<string, Promise<unknown>>();
   readonly #api: KodamaApi;
   readonly #store: ChatStore;
   readonly #users: UserCache;
@@ -240,7 +242,7 @@ export class RoomList {
           continue;
         }
         const known = rooms.get(roomId);
-        const isStale = (this.#changedAt.get(roomId) ?? 0) > startedAt;
+        const isStale = this.unsaved.has(roomId) || (this.#changedAt.get(roomId) ?? 0) > startedAt;
         const isBehind = known !== before.get(roomId) && (known?.lastSeq ?? 0) > room.lastSeq;
         if (isStale || isBehind) {
           this.#refetch(roomId);
