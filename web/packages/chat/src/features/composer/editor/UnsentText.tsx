@@ -3,6 +3,7 @@ import { useT } from "@kodama/ui/i18n";
 import { textDirection } from "@kodama/ui/text";
 import type { MouseEvent, ReactNode } from "react";
 import { useChat } from "../../../chat/context";
+import { withoutMarkers } from "../../../markdown/markers";
 
 /** Text that was not sent or saved, with the reason and the actions that recover it. */
 export function UnsentText({
@@ -19,7 +20,9 @@ export function UnsentText({
   const t = useT();
   const chat = useChat();
   const copyText = async () =>
-    chat.notify(t((await copyToClipboard(text)) ? "message.copied" : "message.copyFailed"));
+    chat.notify(
+      t((await copyToClipboard(withoutMarkers(text))) ? "message.copied" : "message.copyFailed"),
+    );
   const discard = ({ currentTarget }: MouseEvent) => {
     // The button is about to be removed.
     const row = currentTarget.closest("article");
