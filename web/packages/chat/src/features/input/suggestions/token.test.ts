@@ -12,6 +12,8 @@ test.each([
   ["いいね :わ", "emoji", "わ"],
   ["：祈", "emoji", "祈"],
   [":+1", "emoji", "+1"],
+  [":-1", "emoji", "-1"],
+  [":do", "emoji", "do"],
   [":D", null, ""],
   [":)", null, ""],
   ["10:30", null, ""],
@@ -45,6 +47,8 @@ function whileTyping(text: string) {
 
 test.each([
   "use std::thread::spawn",
+  "fine :-D :-P :-o :-S",
+  "ha :DD :DDD :pp :xD :Þ ：ＤＤ",
   "12:30:45",
   "a:b:c",
   "host:100:200",

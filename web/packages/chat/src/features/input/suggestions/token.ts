@@ -16,9 +16,11 @@ export interface Token {
 const MAX_LENGTH = 40;
 /** Japanese text may directly precede the `@`, but the local part of an email address may not. */
 const MENTION = /(?<![\p{sc=Latn}\d._+-])[@＠]([^\s@＠]*)$/u;
-/** Excludes 件名:予定 and the port :8080, and requires two Latin letters because of :D and :p. */
+/** Excludes 件名:予定 and the port :8080, and requires two letters of an alphabet because of :D and :Þ. */
 const EMOJI =
-  /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[a-z0-9_+-]{2}|(?![a-z])\p{L})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;
+  /(?<!\p{L})[:：](?!(?!100$)\d+$)((?:[\p{LC}0-9_+-]{2}|\p{Lo})[\p{L}\p{M}\p{N}_+ー-]*)$/iu;
+/** The rest of a text smiley: a nose, as in :-D, or a repeated mouth, as in :DD and :xD. */
+const SMILEY = /^(?:[-_](?!1$).*|x?([bcdopsx])\1*|o_o)$/i;
 
 /** Excludes C#, the issue number #12 and the label of a link. */
 const CHANNEL = /(?<![\w#＃&/[])[#＃](?!\p{N}+$)([^\s#＃]*)$/u;
@@ -36,13 +38,14 @@ export function tokenAt(text: string, caret: number): Token | null {
     ["emoji", EMOJI],
   ] as const) {
     const found = pattern.exec(before);
+    const query = found?.[1] ?? "";
     const from = caret - (found?.[0].length ?? 0);
     if (
       found &&
       (kind === "command" ? from === 0 : plainTextTest(text, true)(from)) &&
-      (kind !== "emoji" || mayStartShortcode(text, from))
+      (kind !== "emoji" || (mayStartShortcode(text, from) && !SMILEY.test(query.normalize("NFKC"))))
     ) {
-      return { kind, from, to: caret, query: found[1] ?? "" };
+      return { kind, from, to: caret, query };
     }
   }
   return null;
