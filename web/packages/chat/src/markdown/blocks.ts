@@ -1,16 +1,17 @@
 import { MAX_DEPTH, QUOTE } from "./lines";
+import { ITEM } from "./markers";
 
 /**
  * Determines which lines start a block. In chat, users type characters that standard Markdown would
  * consume. A quote needs `> ` followed by text, so `>_<`, `>:(` and `>>> print(1)` are literal. A
  * list item needs `- `, `* ` or a number, and an adjacent or enclosing item of the same kind; a
- * lone one is a dash, a footnote or a date, unless it has a checkbox.
+ * lone one is a dash, a footnote or a date, unless it has a checkbox or the item marker.
  */
 export interface Lines {
   /** The offsets of block markers that are literal text. */
   readonly literal: readonly number[];
-  /** The one-based numbers of the lines that may be table rows. */
-  readonly rows: ReadonlySet<number>;
+  /** The number of lines that may be table rows. */
+  readonly rows: number;
 }
 
 export const CHECKBOX = /^\[([ xX])][^\S\n]+(?=\S)/;
@@ -33,7 +34,7 @@ interface ListItem {
 export function linesOf(source: string): Lines {
   const lines = source.split("\n");
   const literal: number[] = [];
-  const rows = new Set<number>();
+  let rows = 0;
   /** The open items that the next one may be a sibling of, by indentation. */
   const open: ListItem[] = [];
   let depthBefore = 0;
@@ -50,7 +51,7 @@ export function linesOf(source: string): Lines {
   };
   let offset = 0;
   let isInCode = false;
-  for (const [index, line] of lines.entries()) {
+  for (const line of lines) {
     const { depth, at } = quoted(line, depthBefore);
     const text = line.slice(at);
     const isFence = text.includes("```");
@@ -63,7 +64,7 @@ export function linesOf(source: string): Lines {
       depthBefore = depth;
       const point = LIST_ITEM.exec(text);
       if (text.includes("|")) {
-        rows.add(index + 1);
+        rows++;
       }
       if (isFence) {
         leave(0);
@@ -79,13 +80,14 @@ export function linesOf(source: string): Lines {
           leave(indent);
           open.push({ indent, kind, lone: [emoji], hasSiblings: false });
         }
-        if (isSibling || CHECKBOX.test(text.slice(point[0].length))) {
+        const content = text.slice(point[0].length);
+        if (isSibling || CHECKBOX.test(content) || content.startsWith(ITEM)) {
           for (const point of open) {
             point.hasSiblings = true;
             point.lone = [];
           }
         }
-        literal.push(...markersOf(text.slice(point[0].length), offset + at + point[0].length));
+        literal.push(...markersOf(content, offset + at + point[0].length));
       } else {
         const isBlank = text.trim() === "";
         // A list may continue after a blank line.

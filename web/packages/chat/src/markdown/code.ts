@@ -1,4 +1,5 @@
 import type { Line } from "./lines";
+import { ESCAPE } from "./markers";
 import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Range } from "./tree";
 
@@ -121,6 +122,7 @@ function isLiteral(text: string, { from, to }: Range): boolean {
   }
   return (
     backslashes % 2 === 1 ||
+    text[from - 1] === ESCAPE ||
     (to - from === 1 && (isBesideWord(text, from) || isInEmoticon(text, from)))
   );
 }

@@ -1,3 +1,4 @@
+import { PINNED_DELIMITER } from "./markers";
 import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Marks, Range } from "./tree";
 
@@ -5,7 +6,7 @@ import type { Marks, Range } from "./tree";
  * Finds emphasis. Standard Markdown's rules assume Latin words and remove asterisks from formulas
  * and file names. Here a delimiter counts only at a word boundary, with a space, bracket or
  * punctuation on one side and a word on the other. `**` is rarely literal, so it also works inside
- * scripts written without spaces, as in これは**大事**です.
+ * scripts written without spaces, as in これは**大事**です. A pinned delimiter counts anywhere.
  */
 
 const RUN = /\*+|_+|~+/g;
@@ -22,8 +23,8 @@ const BEFORE =
 const AFTER =
   /^$|[\s|\p{Pe}\p{Pi}\p{Pf}\p{Bidi_C}\u060c\u061b\u061f\p{Pd}\p{Extended_Pictographic}\uFFFC"'.,;:!?…、。，．！？：；・「『（【《〈]/u;
 /** The characters that emphasized text may start and end with. */
-export const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡»]/u;
-export const LAST =
+const FIRST = /[\p{L}\p{N}\p{Ps}\p{Pi}\p{Sc}\p{Extended_Pictographic}\uFFFC"'#@+\-−±¿¡»]/u;
+const LAST =
   /[\p{L}\p{N}\p{M}\p{Pe}\p{Pf}\p{Sc}\p{Extended_Pictographic}\uFFFC"'“«\u061f.!?…。！？:：%％+#]/u;
 /** Next to a space, bold text may also start with a symbol, a `/command` or an `:emoji:`. */
 const FIRST_IN_BOLD = /^(?:[\p{So}•→]|[/:][\p{L}\p{N}])/u;
@@ -60,6 +61,30 @@ export type Emphasis = Marks & { readonly kind: "strong" | "emphasis" | "strike"
  * @param offset the start of that part in the message
  */
 export function emphasisIn(text: string, offset: number): readonly Emphasis[] {
+  const found: Emphasis[] = [];
+  const open: RegExpExecArray[] = [];
+  let outline = text;
+  for (const closer of text.matchAll(PINNED_DELIMITER)) {
+    const at = open.findIndex(([delimiter]) => delimiter === closer[0]);
+    const [opener] = at < 0 ? [] : open.splice(at);
+    if (opener === undefined) {
+      open.push(closer);
+      continue;
+    }
+    const start = opener.index + opener[0].length;
+    const end = closer.index + closer[0].length;
+    found.push(...unpinnedIn(outline.slice(start, closer.index), offset + start), {
+      kind: closer[1] === "~~" ? "strike" : closer[1] === "**" ? "strong" : "emphasis",
+      open: range(opener.index, start, offset),
+      close: range(closer.index, end, offset),
+    });
+    // Like a link, the pair is one word for the delimiters around it.
+    outline = outline.slice(0, opener.index).padEnd(end, PLACEHOLDER) + outline.slice(end);
+  }
+  return [...found, ...unpinnedIn(outline, offset)];
+}
+
+function unpinnedIn(text: string, offset: number): readonly Emphasis[] {
   const found: Emphasis[] = [];
   const open: Run[] = [];
   for (const run of runsOf(text)) {

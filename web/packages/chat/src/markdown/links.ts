@@ -28,9 +28,9 @@ export const ADDRESS_START = new RegExp(
   "gi",
 );
 
-/** Whitespace, quotes, other kinds of brackets, direction marks, and CJK or Arabic punctuation. */
+/** Whitespace, quotes, other kinds of brackets, invisible markers, and CJK or Arabic punctuation. */
 const ENDS =
-  /[\s<>`\\“”„«»‹›\u060c\u061b\u061f\p{Bidi_C}｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
+  /[\s<>`\\“”„«»‹›\u060c\u061b\u061f\u2060\u2063\p{Bidi_C}｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜\p{Cc}]/u;
 const ENDS_HOST = /[()*~,;!$&=+|^{"']/;
 /** The end of a link's label, the next URL of a list, or a caret that belongs to an emoticon. */
 const ENDS_BEFORE = /^(?:\]\(|[,;|]https?:\/\/|\(\^|\^(?![a-z0-9%(]))/i;

@@ -6,7 +6,7 @@ import type { Block, Inline, ParsedText, Range } from "./tree";
 type Parser = typeof import("./richText");
 
 /** Matches any possible Markdown syntax. Most messages have none and need no parser. */
-const MARKUP = /[*_~`[>|\\]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
+const MARKUP = /[*_~`[>|\\\u2063]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
 
 let parser: Parser | undefined;
 let loading: Promise<void> | undefined;
@@ -80,7 +80,7 @@ export function parse(source: string): readonly Block[] {
  */
 function asTyped(source: string): ParsedText {
   if (source.trim() === "") {
-    return { blocks: [], shown: [], marks: [] };
+    return { blocks: [], shown: [], marks: [], parts: [] };
   }
   const from = source.lastIndexOf("\n", source.length - source.trimStart().length - 1) + 1;
   const end = source.indexOf("\n", source.trimEnd().length);
@@ -96,6 +96,7 @@ function asTyped(source: string): ParsedText {
     blocks: [{ kind: "paragraph", children: children.slice(1) }],
     shown: [{ from, to }],
     marks: [],
+    parts: [],
   };
 }
 

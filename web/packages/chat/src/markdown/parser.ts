@@ -1,14 +1,12 @@
-import { postprocess, preprocess, parse as tokenizer } from "micromark";
-import { codeFenced } from "micromark-core-commonmark";
-import { gfmTable } from "micromark-extension-gfm-table";
-import type { Construct, Event, Extension, State, Token } from "micromark-util-types";
 import { CHECKBOX, linesOf } from "./blocks";
 import type { CodeSpan } from "./code";
 import { emphasisIn, PLACEHOLDER } from "./emphasis";
 import { safeHref } from "./links";
+import { ESCAPED, ITEM } from "./markers";
 import { inlineContent, maskCode } from "./mask";
+import { type Node, syntaxNodes } from "./syntaxNodes";
 import { tokenize } from "./tokenize";
-import type { Align, Block, Inline, Item, Marks, ParsedText, Range } from "./tree";
+import type { Block, Inline, Item, Marks, ParsedText, Part, Range } from "./tree";
 
 /**
  * Parses the subset of GitHub Flavored Markdown used in chat: emphasis, code, links, quotes, lists
@@ -21,7 +19,7 @@ export function parseMarkdown(typed: string): ParsedText {
   return new Parser(source, escapesIn(source)).read();
 }
 
-const ESCAPES = /(?<!\\)(\\+)(?=[*_~`[\]()>+\-.])/g;
+const ESCAPES = /(?<![\\\u2063])(\\+)(?=[*_~`[\]()>+\-.])/g;
 /** The label of a link, if all brackets in it are escaped. */
 const LINK_LABEL = /(?<!\\)\[(?:[^[\]\n]|(?<=\\)[[\]])*(?<!\\)\]\([a-z]+:/gi;
 
@@ -63,57 +61,6 @@ function escapesIn(source: string): Set<number> {
   return found;
 }
 
-const DISABLED_CONSTRUCTS: Extension = {
-  disable: {
-    null: [
-      "attention",
-      "autolink",
-      "characterEscape",
-      "characterReference",
-      "codeFenced",
-      "codeIndented",
-      "definition",
-      "hardBreakEscape",
-      "headingAtx",
-      "htmlFlow",
-      "htmlText",
-      "labelStartImage",
-      "setextUnderline",
-      "thematicBreak",
-    ],
-  },
-};
-
-/** Restricts a construct to start on certain lines. */
-function onLines(construct: Construct, name: string, lines: ReadonlySet<number>): Construct {
-  return {
-    ...construct,
-    name,
-    tokenize(effects, ok, nok): State {
-      const begin = construct.tokenize.call(this, effects, ok, nok);
-      return (code) => (lines.has(this.now().line) ? begin(code) : nok(code));
-    },
-  };
-}
-
-/**
- * Disables lazy continuation: a quote or list item includes only lines that are marked or indented.
- */
-const ENDS_WITH_ITS_LINES: Construct = {
-  name: "endsWithItsLines",
-  tokenize(_effects, ok, nok) {
-    return (code) => (this.interrupt && this.parser.lazy[this.now().line] ? ok(code) : nok(code));
-  },
-};
-
-const TABLE = [gfmTable().flow?.["null"] ?? []].flat()[0] as Construct;
-
-interface Node extends Range {
-  readonly type: string;
-  readonly token?: Token;
-  readonly children: Node[];
-}
-
 type Leaf = Range &
   (
     | { readonly kind: "text" | "break" }
@@ -123,7 +70,7 @@ type Leaf = Range &
 
 class Parser {
   readonly #source: string;
-  /** Backslashes that are not shown. */
+  /** Backslashes and escape markers that are not shown. */
   readonly #escapes: Set<number>;
   /** By offset. */
   readonly #codeSpans = new Map<number, CodeSpan>();
@@ -131,10 +78,14 @@ class Parser {
   readonly #addresses: Range[] = [];
   readonly #shown: Range[] = [];
   readonly #marks: Marks[] = [];
+  readonly #parts: Part[] = [];
 
   constructor(source: string, escapes: Set<number>) {
     this.#source = source;
     this.#escapes = escapes;
+    for (const { index } of source.matchAll(ESCAPED)) {
+      escapes.add(index);
+    }
     for (const span of tokenize(source)) {
       if (span.kind === "code") {
         this.#codeSpans.set(span.from, span);
@@ -148,7 +99,8 @@ class Parser {
   }
 
   read(): ParsedText {
-    return { blocks: this.#blocks(this.#nodes()), shown: this.#shown, marks: this.#marks };
+    const blocks = this.#blocks(this.#nodes());
+    return { blocks, shown: this.#shown, marks: this.#marks, parts: this.#parts };
   }
 
   #nodes(): readonly Node[] {
@@ -171,20 +123,11 @@ class Parser {
       given[0] = "x"; // The parser would drop the byte order mark and shift all offsets.
     }
     const text = given.join("");
-    const costly = rows.size + (text.match(COSTLY)?.length ?? 0);
+    const costly = rows + (text.match(COSTLY)?.length ?? 0);
     if (!HAS_MARKUP.test(text) || costly > MAX_COSTLY) {
       return plainLines(source);
     }
-    const flow = {
-      96: { ...codeFenced, name: "code" },
-      null: [ENDS_WITH_ITS_LINES, onLines(TABLE, "table", rows)],
-    };
-    const events = postprocess(
-      tokenizer({ extensions: [DISABLED_CONSTRUCTS, { flow }] })
-        .document()
-        .write(preprocess()(text, undefined, true)),
-    );
-    return nested(events);
+    return syntaxNodes(text, [...this.#codeSpans.values()]);
   }
 
   /** Leaves out the text before `start`. */
@@ -206,6 +149,7 @@ class Parser {
           break;
         case "blockQuote":
           endRun();
+          this.#addPart("quote", node);
           found.push({ kind: "quote", children: this.#blocks(node.children) });
           break;
         case "listOrdered":
@@ -244,6 +188,7 @@ class Parser {
     const close = rest[end];
     if (fence && first && close) {
       this.#marks.push({
+        kind: "codeBlock",
         open: { from: fence.from, to: first.from + 1 },
         close: { from: last?.from ?? close.from, to: close.to },
       });
@@ -255,7 +200,7 @@ class Parser {
   #lists(list: Node): Block[] {
     const found: { items: Item[] }[] = [];
     let nodes: Node[] = [];
-    let marker: string | undefined;
+    let marker: Node | undefined;
     let apart = true;
     const endItem = () => {
       if (marker !== undefined) {
@@ -270,7 +215,7 @@ class Parser {
     for (const node of list.children) {
       if (node.type === "listItemPrefix") {
         endItem();
-        marker = this.#cut(node).trim();
+        marker = node;
       } else if (!PREFIXES.has(node.type)) {
         nodes.push(node);
       }
@@ -280,30 +225,40 @@ class Parser {
     return found.map(({ items }) => ({ kind: "list", ordered, items }));
   }
 
-  #item(marker: string, nodes: readonly Node[]): Item {
+  #item(prefix: Node, nodes: readonly Node[]): Item {
     const [first] = nodes;
+    const marker = this.#cut(prefix).trim();
+    const last = nodes.findLast(({ type }) => !/^line(?:Ending|Prefix)/.test(type)) ?? prefix;
+    this.#addPart("item", { from: prefix.from, to: last.to });
+    this.#addPart("marker", prefix);
     const box = first?.type === "content" && CHECKBOX.exec(this.#cut(first));
+    const start = box ? first.from + box[0].length : prefix.to;
+    const blocks = this.#blocks(nodes, this.#source[start] === ITEM ? start + 1 : start);
     if (!box) {
-      return { marker, children: this.#blocks(nodes) };
+      return { marker, children: blocks };
     }
+    this.#addPart("checkbox", { from: first.from, to: first.from + "[ ]".length });
     const task = { checked: box[1] !== " ", at: first.from + 1 };
-    return { marker, task, children: this.#blocks(nodes, first.from + box[0].length) };
+    const hasLabel = blocks[0]?.kind === "paragraph";
+    return { marker, task, children: hasLabel ? blocks : [EMPTY_LABEL, ...blocks] };
   }
 
   #table(table: Node): Block {
     const rows: Inline[][][] = [];
-    const align: Align[] = [];
+    const align = table.align ?? [];
     const visit = (node: Node) => {
+      const cells = node.children.filter(({ type }) => CELL.has(type));
+      for (const [column, { from, to }] of cells.entries()) {
+        this.#parts.push({ kind: "cell", from, to, align: align[column] });
+      }
       if (node.type === "tableRow") {
-        rows.push(
-          node.children.filter(({ type }) => CELL.has(type)).map((cell) => this.#cell(cell)),
-        );
+        rows.push(cells.map((cell) => this.#cell(cell)));
       } else {
         node.children.forEach(visit);
       }
     };
+    this.#addPart("table", table);
     visit(table);
-    align.push(...((table.token as { _align?: readonly Align[] } | undefined)?._align ?? []));
     return { kind: "table", align, rows };
   }
 
@@ -385,6 +340,7 @@ class Parser {
         take: () => {
           const text = this.#show([{ from, to }]);
           const href = safeHref(text) ?? "";
+          this.#addPart("address", { from, to });
           frames
             .at(-1)
             ?.push({ kind: "link", href, isBare: true, children: [{ kind: "text", text }] });
@@ -435,8 +391,13 @@ class Parser {
     return frames[0] ?? [];
   }
 
-  #around(whole: Range, from = whole.to, to = whole.to): void {
-    this.#marks.push({ open: { from: whole.from, to: from }, close: { from: to, to: whole.to } });
+  #around(whole: Range & Pick<Marks, "kind">, from = whole.to, to = whole.to): void {
+    const open = { from: whole.from, to: from };
+    this.#marks.push({ kind: whole.kind, open, close: { from: to, to: whole.to } });
+  }
+
+  #addPart(kind: Part["kind"], { from, to }: Range): void {
+    this.#parts.push({ kind, from, to });
   }
 
   /** Returns the text to scan for emphasis, with all non-text masked. */
@@ -489,7 +450,8 @@ class Parser {
 /** Token types that belong to the enclosing quote or list rather than to the line. */
 const PREFIXES = new Set(["blockQuotePrefix", "listItemIndent", "listItemPrefix"]);
 const CODE = new Set(["codeFlowValue", "lineEnding"]);
-const CELL = new Set(["tableHeader", "tableData"]);
+const CELL = new Set(["tableHeader", "tableData", "tableDelimiter"]);
+const EMPTY_LABEL: Block = { kind: "paragraph", children: [] };
 
 /** A line break is one character, even if its token includes the next line's prefix. */
 function visible({ type, from, to }: Node): Range {
@@ -518,22 +480,6 @@ function plainLines(source: string): readonly Node[] {
     from = to + 1;
   }
   return nodes.slice(0, -1);
-}
-
-function nested(events: readonly Event[]): readonly Node[] {
-  const root: Node[] = [];
-  const open = [root];
-  for (const [step, token] of events) {
-    if (step === "exit") {
-      open.pop();
-      continue;
-    }
-    const children: Node[] = [];
-    const { type, start, end } = token;
-    open.at(-1)?.push({ type, token, from: start.offset, to: end.offset, children });
-    open.push(children);
-  }
-  return root;
 }
 
 /** Drops leading and trailing blank lines and keeps all other whitespace. */

@@ -50,8 +50,16 @@ export interface Range {
 
 /** A pair of delimiters. They are copied with a selection that extends beyond their content. */
 export interface Marks {
+  readonly kind: "strong" | "emphasis" | "strike" | "code" | "link" | "codeBlock";
   readonly open: Range;
   readonly close: Range;
+}
+
+/** The source of a structure that has no pair of delimiters. A cell includes its pipes. */
+export interface Part extends Range {
+  readonly kind: "quote" | "item" | "marker" | "checkbox" | "table" | "cell" | "address";
+  /** For a cell. */
+  readonly align?: Align | undefined;
 }
 
 /** The parse result: the syntax tree and its mapping to the source. */
@@ -61,4 +69,6 @@ export interface ParsedText {
   readonly shown: readonly Range[];
   /** The matching delimiter pairs. */
   readonly marks: readonly Marks[];
+  /** An outer part precedes those that it contains. */
+  readonly parts: readonly Part[];
 }

@@ -3,6 +3,7 @@ package io.kodama.model;
 import io.kodama.model.TextSpans.Kind;
 import io.kodama.model.TextSpans.Span;
 import io.kodama.model.text.CharClasses;
+import io.kodama.model.text.InvisibleMarkers;
 import io.kodama.model.text.TextLine;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -159,6 +160,7 @@ final class CodeScanner {
     }
     int at = run.from();
     return (at - start) % 2 == 1
+        || (at > 0 && text.charAt(at - 1) == InvisibleMarkers.ESCAPE)
         || (run.length() == 1
             && (literalTick.region(at, text.length()).lookingAt()
                 || isInFace(at, -1)

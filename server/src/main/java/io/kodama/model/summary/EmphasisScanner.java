@@ -1,16 +1,20 @@
 package io.kodama.model.summary;
 
 import io.kodama.model.text.CharClasses;
+import io.kodama.model.text.InvisibleMarkers;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Finds the delimiters of emphasis, like the web app's {@code markdown/emphasis.ts}. A delimiter
- * counts only at a word boundary, so formulas, file names and emoticons keep their characters.
+ * counts only at a word boundary, so formulas, file names and emoticons keep their characters. A
+ * pinned delimiter counts anywhere.
  */
 final class EmphasisScanner {
 
@@ -23,6 +27,8 @@ final class EmphasisScanner {
   /** Matches adjacent delimiters as group 1, a blank line, or an opening parenthesis. */
   private static final Pattern TOKEN = Pattern.compile("([*_~]++)|\n[ \t]*+\n|\\(");
 
+  private static final Pattern PINNED =
+      Pattern.compile(InvisibleMarkers.PIN + "(\\*\\*?|~~)" + InvisibleMarkers.PIN);
   private static final Pattern RUN = Pattern.compile("\\*++|_++|~++");
   private static final Pattern IDENTIFIER = Pattern.compile("[a-z][a-z0-9_]*+|[A-Z][A-Z0-9_]*+");
 
@@ -61,13 +67,6 @@ final class EmphasisScanner {
 
     boolean isStrong() {
       return mark == '*' && length > 1;
-    }
-
-    InlineElement.Kind kind(int size) {
-      if (mark == '~') {
-        return InlineElement.Kind.STRIKETHROUGH;
-      }
-      return size == 2 ? InlineElement.Kind.BOLD : InlineElement.Kind.ITALIC;
     }
 
     boolean opens() {
@@ -127,7 +126,38 @@ final class EmphasisScanner {
 
   /** Returns the emphasized ranges. */
   static List<InlineElement> scan(String text) {
-    return new EmphasisScanner(text).scan();
+    List<InlineElement> elements = new ArrayList<>();
+    List<MatchResult> open = new ArrayList<>();
+    char[] outline = text.toCharArray();
+    for (MatchResult closer : PINNED.matcher(text).results().toList()) {
+      int at = open.stream().map(MatchResult::group).toList().indexOf(closer.group());
+      if (at < 0) {
+        open.add(closer);
+        continue;
+      }
+      MatchResult opener = open.get(at);
+      open.subList(at, open.size()).clear();
+      elements.addAll(unpinnedIn(outline, opener.end(), closer.start()));
+      InlineElement.Kind kind = kindOf(closer.group(1).charAt(0), closer.group(1).length());
+      elements.add(
+          new InlineElement(kind, opener.start(), opener.end(), closer.start(), closer.end()));
+      // Like a link, the pair is one word for the delimiters around it.
+      Arrays.fill(outline, opener.start(), closer.end(), PLACEHOLDER);
+    }
+    elements.addAll(unpinnedIn(outline, 0, outline.length));
+    return elements;
+  }
+
+  private static List<InlineElement> unpinnedIn(char[] outline, int from, int to) {
+    return new EmphasisScanner(new String(outline, from, to - from))
+        .scan().stream().map(element -> element.movedBy(from)).toList();
+  }
+
+  private static InlineElement.Kind kindOf(char mark, int size) {
+    if (mark == '~') {
+      return InlineElement.Kind.STRIKETHROUGH;
+    }
+    return size == 2 ? InlineElement.Kind.BOLD : InlineElement.Kind.ITALIC;
   }
 
   private List<InlineElement> scan() {
@@ -178,7 +208,8 @@ final class EmphasisScanner {
         int from = closer.from + closer.length - unused(closer);
         delimiters.set(to - size, to);
         delimiters.set(from, from + size);
-        elements.add(new InlineElement(opener.kind(size), to - size, to, from, from + size));
+        elements.add(
+            new InlineElement(kindOf(opener.mark, size), to - size, to, from, from + size));
         open.subList(unused(opener) > 0 ? at + 1 : at, open.size()).clear();
       }
     }

@@ -1,5 +1,6 @@
 package io.kodama.model.summary;
 
+import io.kodama.model.text.InvisibleMarkers;
 import java.util.BitSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,7 +9,7 @@ import java.util.regex.Pattern;
 final class EscapeScanner {
 
   private static final Pattern BACKSLASHES =
-      Pattern.compile("(?<!\\\\)\\\\++(?=[*_~`\\[\\]()>+\\-.])");
+      Pattern.compile("(?<![\\\\" + InvisibleMarkers.ESCAPE + "])\\\\++(?=[*_~`\\[\\]()>+\\-.])");
   private static final Pattern AFTER_DRIVE_LETTER = Pattern.compile("(?<=(?<![A-Za-z])[A-Za-z]:)");
 
   /** The label of a link, if all brackets in it are escaped. */

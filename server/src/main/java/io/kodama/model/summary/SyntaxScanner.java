@@ -4,6 +4,7 @@ import static io.kodama.model.summary.EmphasisScanner.PLACEHOLDER;
 
 import io.kodama.model.TextSpans;
 import io.kodama.model.TextSpans.Span;
+import io.kodama.model.text.InvisibleMarkers;
 import io.kodama.model.text.TextLine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +31,9 @@ public final class SyntaxScanner {
   private static final Pattern SAFE_URL = Pattern.compile("(?i)https?://[^\\s)]|mailto:|tel:");
   private static final Pattern OPENING_FENCE =
       Pattern.compile("`{3,}+[ \t]*+[\\w+#.-]{0,32}+[ \t]*+\n");
+
+  private static final Pattern ESCAPED =
+      Pattern.compile(InvisibleMarkers.ESCAPE + "[*_~`\\[\\]>\\\\]");
 
   /** Matches the marker as group 1, and the state of a checkbox as group 2. */
   private static final Pattern LIST_ITEM =
@@ -58,6 +62,7 @@ public final class SyntaxScanner {
   SyntaxScanner(String source, BitSet escapes) {
     this.source = source;
     this.escapes = escapes;
+    ESCAPED.matcher(source).results().forEach(found -> escapes.set(found.start()));
     this.shown = source.toCharArray();
     this.outline = source.toCharArray();
     TextSpans.in(source).forEach(this::scanSpan);
@@ -90,7 +95,9 @@ public final class SyntaxScanner {
     return List.copyOf(blockLines);
   }
 
-  /** Returns whether a character is a backslash that makes the next one literal. */
+  /**
+   * Returns whether a character is a backslash or an escape marker that makes the next one literal.
+   */
   public boolean isEscape(int at) {
     return escapes.get(at) && !code.get(at);
   }
@@ -177,7 +184,10 @@ public final class SyntaxScanner {
     }
   }
 
-  /** A marker stays as typed. Without a checkbox or an adjacent item, it is a dash or a date. */
+  /**
+   * A marker stays as typed. Without a checkbox, an item marker or an adjacent item, it is a dash
+   * or a date.
+   */
   private void scanLists(List<TextLine> lines) {
     for (int i = 0; i < lines.size(); i++) {
       TextLine line = lines.get(i);
@@ -185,10 +195,19 @@ public final class SyntaxScanner {
       if (!item.lookingAt() || code.get(line.start())) {
         continue;
       }
+      int content = item.end();
+      while (source.startsWith(" ", content)) {
+        content++;
+      }
+      boolean isMarked = source.charAt(content) == InvisibleMarkers.ITEM;
+      if (isMarked) {
+        hide(content, content + 1);
+        outline[content] = ' ';
+      }
       if (item.group(2) != null) {
         hide(item.start(1), item.end());
         shown[item.start(1)] = item.group(2).isBlank() ? '☐' : '☑';
-      } else if (!isListItem(lines, i - 1) && !isListItem(lines, i + 1)) {
+      } else if (!isMarked && !isListItem(lines, i - 1) && !isListItem(lines, i + 1)) {
         continue;
       }
       setKind(i, BlockLine.Kind.LIST_ITEM);

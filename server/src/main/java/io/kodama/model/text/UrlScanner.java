@@ -14,6 +14,8 @@ public final class UrlScanner {
           "["
               + CharClasses.SPACE
               + CharClasses.BIDI_CONTROL
+              + InvisibleMarkers.PIN
+              + InvisibleMarkers.ESCAPE
               + "<>`\\\\“”„«»‹›\\u060C\\u061B\\u061F｀（）「」『』【】〔〕〈〉《》｛｝［］、。，．！？；：…・～〜を\\p{Cc}]"
               // The end of a link's label, the next URL of a list, or a caret of a face.
               + "|\\]\\(|[,;|]https?://|\\(\\^|\\^(?![a-z0-9%(])",

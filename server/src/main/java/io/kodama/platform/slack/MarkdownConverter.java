@@ -4,6 +4,7 @@ import io.kodama.model.Shortcodes;
 import io.kodama.model.TextSpans;
 import io.kodama.model.summary.InlineElement;
 import io.kodama.model.summary.SyntaxScanner;
+import io.kodama.model.text.InvisibleMarkers;
 import java.net.URL;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class MarkdownConverter {
   private static Token link(MatchResult link) {
     String inner =
         link.group(3) == null
-            ? target(link.group(2)) + "|" + escape(link.group(1))
+            ? target(link.group(2)) + "|" + escape(InvisibleMarkers.strip(link.group(1)))
             : target(link.group(3));
     return new Token(link.start(), link.end(), "<" + inner + ">");
   }
@@ -93,13 +94,14 @@ public final class MarkdownConverter {
 
   /** Keeps the offsets, by replacing each character that mrkdwn omits with {@link #MARK}. */
   private static String convertEmphasis(String text) {
-    if (text.chars().noneMatch(c -> c == '*' || c == '~' || c == '\\')) {
+    if (text.chars().noneMatch(c -> c == '*' || c == '~' || c == '\\' || isMarker(c))) {
       return text;
     }
     SyntaxScanner syntax = SyntaxScanner.of(text);
     char[] converted = text.toCharArray();
     for (InlineElement element : syntax.elements()) {
-      char typed = text.charAt(element.from());
+      char first = text.charAt(element.from());
+      char typed = first == InvisibleMarkers.PIN ? text.charAt(element.from() + 1) : first;
       if (typed == '*' || typed == '~') {
         Arrays.fill(converted, element.from(), element.start(), MARK);
         Arrays.fill(converted, element.end(), element.to(), MARK);
@@ -109,11 +111,16 @@ public final class MarkdownConverter {
       }
     }
     for (int at = 0; at < converted.length; at++) {
-      if (syntax.isEscape(at)) {
+      boolean isHidden = syntax.shownAt(at) == SyntaxScanner.HIDDEN;
+      if (syntax.isEscape(at) || (isHidden && isMarker(converted[at]))) {
         converted[at] = MARK;
       }
     }
     return new String(converted);
+  }
+
+  private static boolean isMarker(int c) {
+    return c == InvisibleMarkers.ESCAPE || c == InvisibleMarkers.ITEM;
   }
 
   private static String withoutMarks(String text) {

@@ -30,6 +30,8 @@ class MarkdownConverterTest {
     hi 👋 👍🏽🎉 © 1 $1 => hi :wave: :+1::skin-tone-4::tada: © 1 $1
     これは**大事**です \\*a\\* 2\\*3 => これは*大事*です *a* 2\\*3
     Done![log](https://x.example) => Done!<https://x.example|log>
+    会議は\u2060~~\u2060月曜\u2060~~\u2060火曜 => 会議は~月曜~火曜
+    - \u2064a \u2063_b\u2063_ [c\u2060*\u2060d\u2060*\u2060](https://x.example) => - a _b_ <https://x.example|c*d*>
     done🎉 => done🎉
     """)
   void shouldConvert(String markdown, String mrkdwn) {

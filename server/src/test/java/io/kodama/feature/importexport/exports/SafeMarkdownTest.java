@@ -27,6 +27,10 @@ class SafeMarkdownTest {
           "**",
           "_",
           "~~",
+          "\u2060**\u2060",
+          "\u2060~~\u2060",
+          "\u2063",
+          "\u2064",
           "[",
           "![",
           "](x)",
@@ -62,6 +66,12 @@ class SafeMarkdownTest {
 
   private void assertBounded(String text) {
     assertThat(render(text).length()).isLessThan(400_000);
+  }
+
+  @Test
+  void shouldApplyInvisibleMarkers() {
+    assertThat(render("- \u2064月\u2060~~\u2060曜/\u2060~~\u2060火 \u2063*a\u2063*"))
+        .isEqualTo("<ul><li>月<del>曜/</del>火 *a*</li></ul>");
   }
 
   @Test
