@@ -1,4 +1,4 @@
-import { PINNED_DELIMITER } from "./markers";
+import { PIN, PINNED_DELIMITER } from "./markers";
 import { UNSPACED_SCRIPTS } from "./scripts";
 import type { Marks, Range } from "./tree";
 
@@ -64,7 +64,7 @@ export function emphasisIn(text: string, offset: number): readonly Emphasis[] {
   const found: Emphasis[] = [];
   const open: RegExpExecArray[] = [];
   let outline = text;
-  for (const closer of text.matchAll(PINNED_DELIMITER)) {
+  for (const closer of text.includes(PIN) ? text.matchAll(PINNED_DELIMITER) : []) {
     const at = open.findIndex(([delimiter]) => delimiter === closer[0]);
     const [opener] = at < 0 ? [] : open.splice(at);
     if (opener === undefined) {

@@ -63,6 +63,13 @@ function endOf(source: string, begin: number, { endsAtPipe }: Context): number {
   /** Inside of a quoted value, as in `?q="seed"`. */
   let isQuoted = false;
   for (const char of source.slice(begin)) {
+    // Lowercase letters and digits never end a URL, and they are most of it.
+    if ((char >= "a" && char <= "z") || (char >= "0" && char <= "9")) {
+      joinedPart &&= !partBegins;
+      partBegins = false;
+      end++;
+      continue;
+    }
     const rest = source.slice(end, end + 48);
     const isNested = parentheses + brackets > 0;
     const precedesWord = /^.[A-Za-z0-9]/.test(rest);

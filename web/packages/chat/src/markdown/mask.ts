@@ -19,6 +19,15 @@ export function maskCode(source: string, code: readonly CodeSpan[]): string {
   return masked + source.slice(masked.length).replaceAll("`", "x");
 }
 
+/** Replaces the characters of some ranges, which may overlap, with a letter. */
+export function withMasks(text: string, ranges: readonly Range[]): string {
+  let masked = "";
+  for (const { from, to } of ranges.toSorted((a, b) => a.from - b.from)) {
+    masked = (masked + text.slice(masked.length, from)).padEnd(Math.min(to, text.length), "x");
+  }
+  return masked + text.slice(masked.length);
+}
+
 function maskBlock(block: string, depth: number): string {
   const lines = block.split("\n").map((line) => {
     const { length } = quotePrefix(line, depth);

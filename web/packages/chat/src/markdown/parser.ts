@@ -3,7 +3,7 @@ import type { CodeSpan } from "./code";
 import { emphasisIn, PLACEHOLDER } from "./emphasis";
 import { safeHref } from "./links";
 import { ESCAPED, ITEM } from "./markers";
-import { inlineContent, maskCode } from "./mask";
+import { inlineContent, maskCode, withMasks } from "./mask";
 import { type Node, syntaxNodes } from "./syntaxNodes";
 import { tokenize } from "./tokenize";
 import type { Block, Inline, Item, Marks, ParsedText, Part, Range } from "./tree";
@@ -105,24 +105,15 @@ class Parser {
 
   #nodes(): readonly Node[] {
     const source = this.#source;
-    let given = maskCode(source, [...this.#codeSpans.values()]).split("");
-    for (const at of this.#escapes) {
-      given.fill("x", at, at + 2);
-    }
-    for (const { from, to } of this.#addresses) {
-      given.fill("x", from, to);
-    }
-    const { literal, rows } = linesOf(given.join(""));
-    for (const at of literal) {
-      given[at] = "x";
-    }
-    if (!LABELLED_LINK.test(source)) {
-      given = given.map((emoji) => (emoji === "[" ? "x" : emoji));
-    }
-    if (given[0] === "\uFEFF") {
-      given[0] = "x"; // The parser would drop the byte order mark and shift all offsets.
-    }
-    const text = given.join("");
+    const masked = withMasks(maskCode(source, [...this.#codeSpans.values()]), [
+      ...Array.from(this.#escapes, (at) => ({ from: at, to: at + 2 })),
+      ...this.#addresses,
+    ]);
+    const { literal, rows } = linesOf(masked);
+    const text = withMasks(
+      LABELLED_LINK.test(source) ? masked : masked.replaceAll("[", "x"),
+      literal.map((at) => ({ from: at, to: at + 1 })),
+    ).replace(/^\uFEFF/, "x"); // The parser would drop the byte order mark and shift all offsets.
     const costly = rows + (text.match(COSTLY)?.length ?? 0);
     if (!HAS_MARKUP.test(text) || costly > MAX_COSTLY) {
       return plainLines(source);
@@ -182,7 +173,6 @@ class Parser {
     const inner = rest.slice(0, end).filter(({ type }) => CODE.has(type));
     // The line breaks after the opening fence and before the closing one are not part of the code.
     const parts = inner.slice(1, -1).map(visible);
-    this.#shown.push(...parts);
     const first = inner[0];
     const last = inner.length > 1 ? inner.at(-1) : undefined;
     const close = rest[end];
@@ -193,7 +183,7 @@ class Parser {
         close: { from: last?.from ?? close.from, to: close.to },
       });
     }
-    return { kind: "code", language: info ? this.#cut(info) : "", text: this.#join(parts) };
+    return { kind: "code", language: info ? this.#cut(info) : "", text: this.#show(parts) };
   }
 
   /** A blank line between two items is kept by splitting the list in two. */
@@ -320,13 +310,16 @@ class Parser {
       ? []
       : this.#addresses.filter(({ from, to }) => from >= first && to <= last);
     const frames: Inline[][] = [[]];
+    const mayHaveEmphasis = /[*_~]/.test(this.#source.slice(first, last));
+    const emphases = mayHaveEmphasis ? emphasisIn(this.#outline(leaves, addresses), first) : [];
     const steps = [
-      ...emphasisIn(this.#outline(leaves, addresses), first).flatMap((emphasis) => {
+      ...emphases.flatMap((emphasis) => {
         this.#marks.push(emphasis);
         return [
-          { ...emphasis.open, take: () => frames.push([]) },
+          { from: emphasis.open.from, to: emphasis.open.to, take: () => frames.push([]) },
           {
-            ...emphasis.close,
+            from: emphasis.close.from,
+            to: emphasis.close.to,
             take: () => {
               const children = frames.pop() ?? [];
               frames.at(-1)?.push({ kind: emphasis.kind, children });
@@ -424,7 +417,7 @@ class Parser {
   #unescaped(from: number, to: number): readonly Range[] {
     const parts: Range[] = [];
     let begin = from;
-    for (let at = from; at < to; at++) {
+    for (let at = from; at < to && this.#escapes.size > 0; at++) {
       if (this.#escapes.has(at)) {
         parts.push({ from: begin, to: at });
         begin = at + 1;
@@ -434,12 +427,12 @@ class Parser {
   }
 
   #show(parts: readonly Range[]): string {
-    this.#shown.push(...parts.map(({ from, to }) => ({ from, to })));
-    return this.#join(parts);
-  }
-
-  #join(parts: readonly Range[]): string {
-    return parts.map((part) => this.#cut(part)).join("");
+    let text = "";
+    for (const { from, to } of parts) {
+      this.#shown.push({ from, to });
+      text += this.#source.slice(from, to);
+    }
+    return text;
   }
 
   #cut({ from, to }: Range): string {

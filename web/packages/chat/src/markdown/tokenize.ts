@@ -15,6 +15,16 @@ export type Span = CodeSpan | (Range & { readonly kind: "address" });
  * @param isTyping whether unclosed backticks open code
  */
 export function tokenize(text: string, isTyping = false): readonly Span[] {
+  if (last?.text !== text || last.isTyping !== isTyping) {
+    last = { text, isTyping, spans: spansIn(text, isTyping) };
+  }
+  return last.spans;
+}
+
+/** The parser and the searches for mentions and emoji ask for the same text in turn. */
+let last: { text: string; isTyping: boolean; spans: readonly Span[] } | undefined;
+
+function spansIn(text: string, isTyping: boolean): readonly Span[] {
   const lines = splitLines(text);
   const code = codeIn(text, lines, isTyping);
   const spans: Span[] = [...code];
