@@ -21,6 +21,17 @@ function samples(colleague: Account, channelId: string) {
     { text: "one paragraph", unit: PROSE, keys: PROSE },
     { text: "formatted, with chips", unit: formatted, keys: PROSE },
     { text: "formatted, typing symbols", unit: formatted, keys: CODE },
+    {
+      text: "one list",
+      unit: "- **Sow** the peas in the north bed after the last frost\n",
+      keys: PROSE,
+    },
+    {
+      text: "pinned delimiters",
+      start: "月\u2060~~\u2060曜\u2060~~\u2060火\n",
+      unit: formatted,
+      keys: PROSE,
+    },
     { text: "log lines", unit: `${CODE}\n`, keys: CODE },
     { text: "log in one paragraph", unit: CODE, keys: CODE },
     { text: "code block", start: "```\n", unit: `${CODE}\n`, end: "\n```", keys: CODE },

@@ -167,7 +167,7 @@ for (const look of LOOKS) {
       for (const [index, line] of lines.entries()) {
         await input.pressSequentially(line);
         if (index < lines.length - 1) {
-          await input.press("Shift+Enter");
+          await input.press(line.startsWith("- ") ? "Enter" : "Shift+Enter");
         }
       }
       await named("button", "composer.format").click();

@@ -17,14 +17,19 @@ export function asEditor(input: Locator, kind: EditorKind = "rich text"): Locato
 
 /**
  * Runs in the page. Returns what an input or a message shows, in a notation that leaves out styles
- * and wrappers: `ul(li(one)li(strong(two)))`. A line break or a new paragraph is `\n`.
+ * and wrappers: `ul(li(one)li(strong(two)))`. A line break or a new paragraph is `\n`. The editor
+ * shows the syntax of blocks as text.
  */
 export function outlineOf(root: Element): string {
   const outline = (node: Node): string => {
     if (!(node instanceof HTMLElement)) {
       return node instanceof Text ? node.data : "";
     }
-    if (node.matches("[data-aside], .ProseMirror-trailingBreak, .ProseMirror-separator")) {
+    if (
+      node.matches(
+        "[data-aside], [data-syntax=inline], .ProseMirror-trailingBreak, .ProseMirror-separator",
+      )
+    ) {
       return "";
     }
     if (node.matches("[data-mention], [data-channel]")) {

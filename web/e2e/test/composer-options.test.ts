@@ -5,6 +5,7 @@ import {
   closeDialog,
   composer,
   message,
+  messageToolsReady,
   sendMessage,
   textIn,
 } from "../src/browser.js";
@@ -48,6 +49,9 @@ test("the formatting toolbar and polls work by keyboard and fit a phone", async 
   await closeDialog(page, "Send");
   await button(message(page, "Lunch"), "Curry, 0 votes").press("Space");
   await button(page, "Curry, 1 vote").and(page.locator(":focus")).waitFor();
+  await messageToolsReady(page);
+  await composer(page).press("ArrowUp");
+  await page.getByText("A message with votes or confirmations cannot be edited").first().waitFor();
   await checkScreen(page, "writing");
 });
 
@@ -62,6 +66,6 @@ test("editing a rejected poll keeps the text of its options", async () => {
   await ken.api.moderation.block(ann.userId);
   await closeDialog(page, "Send");
   await button(message(page, "Lunch?"), "Edit").click();
-  await expect.poll(() => textIn(composer(page))).toBe("Lunch?\nSoba\nCurry");
-  await expect(composer(page).locator("li")).toHaveCount(2);
+  await expect.poll(() => textIn(composer(page))).toBe("Lunch?\n- Soba\n- Curry");
+  await expect(composer(page).locator("[data-line=item]")).toHaveCount(2);
 });

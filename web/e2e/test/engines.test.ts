@@ -45,7 +45,7 @@ function attachFile(): void {
 async function writeFormattedMessage(browser: Engine, ann: Account, ken: Account, roomId: string) {
   const name = `shed-${ann.username.slice(-5)}`;
   const channel = await ann.api.createRoom({ roomType: "channel", name, memberIds: [] });
-  const { backspace, enter, shift, up } = KEYS;
+  const { enter, shift, up } = KEYS;
   const outline = (selector: string) =>
     browser.evaluate<undefined, string>(
       `() => (${outlineOf})(document.querySelector('${selector}'))`,
@@ -55,21 +55,21 @@ async function writeFormattedMessage(browser: Engine, ann: Account, ken: Account
   await browser.focus(COMPOSER);
   await browser.type(COMPOSER, "**Bold**, `code` and *stars*");
   await browser.find(`${COMPOSER} em`, "stars");
-  await browser.type(COMPOSER, `${backspace} for @Ke`);
+  await browser.type(COMPOSER, " for @Ke");
   await browser.find("[role=option][aria-selected=true]", ken.username);
   await browser.type(COMPOSER, `${enter}in #${name.slice(0, -1)}`);
   await browser.find("[role=option][aria-selected=true]", name);
   await browser.type(COMPOSER, `${enter}today${shift}${enter}- rake${enter}hoe${enter}${enter}`);
   await browser.type(COMPOSER, `\`\`\`${enter}dig  *x*${enter}sow${enter}\`\`\`Done`);
   const shown = [
-    `strong(Bold), code(code) and *stars* for chip(@Ken) in chip(#${name}) today`,
-    "ul(li(rake)li(hoe))pre(dig  *x*\nsow)Done",
-  ].join("");
+    `strong(Bold), code(code) and em(stars) for chip(@Ken) in chip(#${name}) today`,
+    "- rake\n- hoe\n```\ndig  *x*\nsow\n```\nDone",
+  ].join("\n");
   await expect.poll(() => outline(COMPOSER)).toBe(shown);
 
   await browser.type(COMPOSER, enter);
   const content = [
-    `**Bold**, \`code\` and \\*stars\\* for @${ken.username} in [#${name}](${url}/r/${channel.roomId}) today`,
+    `**Bold**, \`code\` and *stars* for @${ken.username} in [#${name}](${url}/r/${channel.roomId}) today`,
     ...["- rake", "- hoe", "```", "dig  *x*", "sow", "```", "Done"],
   ].join("\n");
   await expect.poll(lastMessage).toMatchObject({ content, mentions: [{ userId: ken.userId }] });
@@ -81,12 +81,55 @@ async function writeFormattedMessage(browser: Engine, ann: Account, ken: Account
   await expect.poll(lastMessage).toMatchObject({ content: `${content} _now_` });
 }
 
+/** Runs in the page. Firefox ignores the data of a constructed `ClipboardEvent`. */
+function paste([text, html]: readonly [string, string]): void {
+  const getData = (type: string) => (type === "text/html" ? html : text);
+  const event = new Event("paste", { bubbles: true, cancelable: true });
+  document.activeElement?.dispatchEvent(
+    Object.assign(event, { clipboardData: { files: [], getData } }),
+  );
+}
+
+/** Checks the editor's rules with real key presses. Its property tests run without a browser. */
+async function keepWhatWasWritten(browser: Engine, ken: Account, roomId: string) {
+  const { backspace, control, enter, shift, tab } = KEYS;
+  const type = (keys: string) => browser.type(COMPOSER, keys.replaceAll("\n", shift + enter));
+  const send = async (content: string, shown: string) => {
+    await type(control + enter);
+    await expect
+      .poll(async () => (await ken.api.messages(roomId)).messages.at(-1)?.content)
+      .toBe(content);
+    const last = "[...document.querySelectorAll('main article [data-typed]')].at(-1)";
+    await expect.poll(() => browser.evaluate(`() => (${outlineOf})(${last})`)).toBe(shown);
+  };
+
+  await browser.focus(COMPOSER);
+  await browser.evaluate(paste, ["rm _a_\n  - b: c", ""]);
+  await type(" d\n* * * e\n* * * f");
+  await send("rm _a_\n  - b: c d\n* * * e\n* * * f", "rm em(a)\n  - b: c dul(li(* * e)li(* * f))");
+
+  await type(`${control}bCI/CD x=${control}b ok @${ken.username}s${backspace}, `);
+  await browser.evaluate(paste, ["月曜火曜 106", "<s>月曜</s>火曜 10<sup>6</sup>"]);
+  await send(
+    `\u2060**\u2060CI/CD x=\u2060**\u2060 ok @${ken.username}, ~~月曜~~火曜 10⁶`,
+    "strong(CI/CD x=) ok @Ken, s(月曜)火曜 10⁶",
+  );
+
+  await type(`a | b\n-|-${enter}12${backspace}${tab}3${enter}${enter}* c${enter}${tab}d\ne`);
+  await send(
+    "a | b\n-|-\n| 1 | 3 |\n\n* c\n  * \u2064d\n    e",
+    "table(tr(cell(a)cell(b))tr(cell(1)cell(3)))ul(li(cul(li(d\ne))))",
+  );
+}
+
 test("writes and edits a formatted message in chromium", async () => {
   const [ann, ken] = await Promise.all([account(url, "Ann"), account(url, "Ken")]);
   const { roomId } = await direct(ken, ann);
   const visitor = await Visitor.open(url);
   await visitor.openSignedIn(ann, `/r/${roomId}`);
-  await writeFormattedMessage(new Chromium(visitor.page), ann, ken, roomId);
+  const browser = new Chromium(visitor.page);
+  await writeFormattedMessage(browser, ann, ken, roomId);
+  await keepWhatWasWritten(browser, ken, roomId);
   expect(visitor.consoleErrors).toEqual([]);
 });
 
@@ -136,6 +179,7 @@ for (const [program, engine] of [
     await browser.type("[role=menu]", KEYS.escape);
 
     await writeFormattedMessage(browser, ann, ken, roomId);
+    await keepWhatWasWritten(browser, ken, roomId);
 
     await expect.poll(async () => (await ann.api.search("spade")).messages).toHaveLength(1);
     await browser.press("nav button", "Search");

@@ -239,14 +239,19 @@ test.describe("Japanese input with Mozc", { tag: "@long" }, () => {
     {
       place: "in a list item",
       keys: "- one\n",
-      shown: "ul(li(one)li(日本語))",
+      shown: "- one\n- 日本語",
       sent: "- one\n- 日本語",
     },
-    { place: "in a code block", keys: "```\n", shown: "pre(日本語)", sent: "```\n日本語\n```" },
+    {
+      place: "in a code block",
+      keys: "```\n",
+      shown: "```\n日本語\n```",
+      sent: "```\n日本語\n```",
+    },
     {
       place: "on a later line of a code block",
       keys: "```\none\n",
-      shown: "pre(one\n日本語)",
+      shown: "```\none\n日本語\n```",
       sent: "```\none\n日本語\n```",
     },
     {
@@ -374,9 +379,9 @@ test.describe("Korean input with Hangul", { tag: "@long" }, () => {
   test("Enter during a composition continues a list and a code block", async () => {
     const { box, ime, expectSent } = await open();
     for (const [keys, shown] of [
-      ["- gksk\r", "ul(li(하나)li())"],
-      ["enf\r\r```\r", "ul(li(하나)li(둘))pre()"],
-      ["tpt\r", "ul(li(하나)li(둘))pre(셋\n)"],
+      ["- gksk\r", "- 하나\n- "],
+      ["enf\r\r```\r", "- 하나\n- 둘\n```\n\n```"],
+      ["tpt\r", "- 하나\n- 둘\n```\n셋\n\n```"],
     ] as const) {
       await ime.type(keys, null);
       await expectShown(box, shown);

@@ -59,7 +59,9 @@ test("writes formatting, chips, a list and code, and an edit that changes nothin
   await page.keyboard.press("Enter");
   await page.keyboard.press("Shift+Enter");
   await page.keyboard.type("- rake\nhoe\n\n```sh\nls *.txt\n```docs");
-  await expect.poll(() => textIn(box)).toBe(`Hi @Ken see #${name} \nrake\nhoe\nls *.txt\ndocs`);
+  await expect
+    .poll(() => textIn(box))
+    .toBe(`_Hi_ @Ken see #${name} \n- rake\n- hoe\n\`\`\`sh\nls *.txt\n\`\`\`\ndocs`);
   await page.keyboard.press("Shift+Home");
   await page.keyboard.press("Control+k");
   await page.getByLabel("Link address").fill("example.com");
@@ -70,7 +72,7 @@ test("writes formatting, chips, a list and code, and an edit that changes nothin
   await storedMessage(page, "rake").waitFor();
   const [sent] = await stored();
   expect(sent).toMatchObject({
-    content: `*Hi* @${ken.username} see [#${name}](${url}/r/${channel.roomId}) \n- rake\n- hoe\n\`\`\`sh\nls *.txt\n\`\`\`\n[docs](https://example.com/)`,
+    content: `_Hi_ @${ken.username} see [#${name}](${url}/r/${channel.roomId}) \n- rake\n- hoe\n\`\`\`sh\nls *.txt\n\`\`\`\n[docs](https://example.com/)`,
     mentions: [{ userId: ken.userId }],
   });
 
@@ -121,7 +123,7 @@ test("formats Japanese text during an IME composition, and undo reverts a shortc
     selectionEnd: 2,
   });
   await button(page, "Block quote").click();
-  await expect.poll(() => box.locator("blockquote").textContent()).toBe("これは大事");
+  await expect.poll(() => box.locator("[data-quote]").textContent()).toBe("> これは大事");
 
   await box.press("Shift+ArrowLeft");
   await box.press("Shift+ArrowLeft");

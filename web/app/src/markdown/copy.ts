@@ -4,6 +4,7 @@ import {
   parseWithSource,
   type Range,
   sources,
+  withoutMarkers,
 } from "@kodama/chat/markdown";
 
 const MESSAGES = "[data-typed]";
@@ -34,9 +35,9 @@ export function installCopyHandler(): void {
       .map((element) => selectedIn(element, range));
     // Leave interface text, and text replaced by browser translation, to the browser.
     if (texts.some((text) => text !== "") && !texts.includes(null)) {
-      event.clipboardData.setData("text/plain", texts.filter((text) => text !== "").join("\n"));
-      // The attribute makes the composer paste the text as typed, instead of converting the HTML.
-      event.clipboardData.setData("text/html", `<div data-as-typed>${htmlOf(range)}</div>`);
+      const source = texts.filter((text) => text !== "").join("\n");
+      event.clipboardData.setData("text/plain", withoutMarkers(source));
+      event.clipboardData.setData("text/html", htmlOf(range, source));
       event.preventDefault();
     }
   });
@@ -158,8 +159,9 @@ function without(parts: readonly Range[], source: string, begin: number, end: nu
 
 /**
  * Returns the selection as HTML for rich text targets, with structure and links but no styling.
+ * The composer pastes the source instead of converting the HTML.
  */
-function htmlOf(range: globalThis.Range): string {
+function htmlOf(range: globalThis.Range, source: string): string {
   const holder = document.createElement("div");
   holder.append(range.cloneContents());
   for (const element of holder.querySelectorAll(`${DECORATION}, button, svg, img`)) {
@@ -172,5 +174,6 @@ function htmlOf(range: globalThis.Range): string {
       }
     }
   }
-  return holder.innerHTML;
+  holder.setAttribute("data-as-typed", source);
+  return holder.outerHTML;
 }

@@ -3,8 +3,10 @@ import { Engine, type InputSource, KEYS, type Script } from "./engine.js";
 
 const KEY_NAMES: Readonly<Record<string, string>> = {
   [KEYS.backspace]: "Backspace",
+  [KEYS.tab]: "Tab",
   [KEYS.enter]: "Enter",
   [KEYS.shift]: "Shift",
+  [KEYS.control]: "Control",
   [KEYS.escape]: "Escape",
   [KEYS.up]: "ArrowUp",
   [KEYS.down]: "ArrowDown",

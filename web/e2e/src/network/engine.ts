@@ -3,14 +3,16 @@ import { eventually } from "../test.js";
 /** WebDriver's codes for keys without a character. */
 export const KEYS = {
   backspace: "\uE003",
+  tab: "\uE004",
   enter: "\uE007",
   shift: "\uE008",
+  control: "\uE009",
   escape: "\uE00C",
   up: "\uE013",
   down: "\uE015",
 } as const;
-/** One key, which may be pressed together with Shift. */
-const KEY_PRESS = new RegExp(`${KEYS.shift}?.`, "gsu");
+/** One key, which may be pressed together with Shift or Control. */
+const KEY_PRESS = new RegExp(`[${KEYS.shift}${KEYS.control}]?.`, "gsu");
 
 export type Script<A, R> = ((argument: A) => R) | string;
 

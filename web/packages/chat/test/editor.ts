@@ -3,6 +3,7 @@ import { TextSelection } from "prosemirror-state";
 import { onTestFinished } from "vitest";
 import { roomIdOfLink } from "../src/features/channels/channelLinks";
 import type { Names } from "../src/features/input/names";
+import { type Format, toggleFormat } from "../src/features/input/rich/editing/formats";
 import { MarkdownEditor, type PasteNotice } from "../src/features/input/rich/MarkdownEditor";
 
 const USERS = { ann: "Ann Lee", anna: "Anna Berg", haru: "佐藤 はる" };
@@ -52,23 +53,33 @@ export class TestEditor {
     return this.editor.view.state.doc;
   }
 
-  /** The editor's HTML without attributes. */
-  get html(): string {
-    return this.editor.element.innerHTML
-      .replace(/<br[^>]*>|<img class="ProseMirror[^>]*>|<\/?tbody>/g, "")
-      .replace(/<span data-(?:mention|channel)[^>]*>(.*?)<\/span>/g, "{$1}")
-      .replace(/<\/?span[^>]*>/g, "")
-      .replace(/<(\w+) [^>]*>/g, "<$1>");
+  /** Toggles a format, as its shortcut does. */
+  format(format: Format): this {
+    this.editor.run(toggleFormat(format));
+    return this;
   }
 
-  /** Types key by key. A line break is Shift+Enter, ⌫ is Backspace and ⇥ is Tab. */
+  /** Returns the clipboard after copying the selection. */
+  copy(): { text: string; html: string } {
+    const { view } = this.editor;
+    const { text, dom } = view.serializeForClipboard(view.state.selection.content());
+    return { text, html: dom.innerHTML };
+  }
+
+  /** Selects the action of the notice about the last paste. */
+  pasteAgain(): this {
+    this.notice?.pasteAgain?.();
+    return this;
+  }
+
+  /** Types key by key. ⏎ is Enter, a line break is Shift+Enter, ⌫ is Backspace and ⇥ is Tab. */
   type(keys: string): this {
     const { view } = this.editor;
     for (const key of keys) {
       const { from, to, $from } = view.state.selection;
       const insert = () => view.state.tr.insertText(key);
-      if (key === "\n" || key === "⇥") {
-        this.press(key === "\n" ? "Enter" : "Tab", { shiftKey: key === "\n" });
+      if ("\n⏎⇥".includes(key)) {
+        this.press(key === "⇥" ? "Tab" : "Enter", { shiftKey: key === "\n" });
       } else if (key === "⌫") {
         const size = [...($from.nodeBefore?.text ?? " ")].at(-1)?.length ?? 1;
         if (!this.press("Backspace") && $from.parentOffset > 0) {
@@ -91,6 +102,7 @@ export class TestEditor {
   }
 
   paste(text: string, html = ""): this {
+    this.notice = undefined;
     const clipboardData = {
       files: [],
       getData: (type: string) => (type === "text/html" ? html : text),

@@ -8,6 +8,7 @@ import {
   useDraftKeys,
   useStoredDraft,
 } from "@kodama/chat/drafts";
+import { withoutMarkers } from "@kodama/chat/markdown";
 import type { Room } from "@kodama/client";
 import { Button, copyToClipboard, focusPage, Link, plainName } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
@@ -55,7 +56,9 @@ function Item({ draftKey }: { readonly draftKey: string }) {
     ...(details.files ?? []).map(({ name }) => plainName(name)),
   ];
   const copy = async () =>
-    chat.notify(t((await copyToClipboard(typed)) ? "message.copied" : "message.copyFailed"));
+    chat.notify(
+      t((await copyToClipboard(withoutMarkers(typed))) ? "message.copied" : "message.copyFailed"),
+    );
   const discard = () => {
     focusPage();
     drafts.discard(draftKey);

@@ -116,7 +116,7 @@ describe("the text area", () => {
 describe("a key that arrives before the selectionchange event", () => {
   async function pressAfterSelecting(text: string, key: KeyboardEventInit) {
     const input = await showWith(true, text);
-    const firstLine = input.box.querySelector("p")?.firstChild as Text;
+    const firstLine = input.box.querySelector("p")?.lastChild as Text;
     getSelection()?.setBaseAndExtent(firstLine, 0, firstLine, firstLine.length);
     fireEvent.keyDown(input.box, key);
     return input;

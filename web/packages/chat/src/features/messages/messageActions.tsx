@@ -27,6 +27,7 @@ import {
 import type { ReactNode } from "react";
 import type { Chat } from "../../chat/chat";
 import { fullText } from "../../content/parts";
+import { withoutMarkers } from "../../markdown/markers";
 import { draftKeyOf } from "../drafts/draftKey";
 import { startEdit } from "../drafts/editing";
 import { draftsOf } from "../drafts/plugin";
@@ -192,7 +193,7 @@ export function messageActions(
       name: "copy",
       label: "message.copyText",
       icon: <Copy size={17} aria-hidden="true" />,
-      run: () => showToast(chat, fullText(message), "message.copied"),
+      run: () => showToast(chat, withoutMarkers(fullText(message)), "message.copied"),
     },
     {
       name: "copyLink",

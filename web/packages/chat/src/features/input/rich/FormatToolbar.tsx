@@ -15,18 +15,11 @@ import {
   Strikethrough,
   TextQuote,
 } from "lucide-react";
-import { chainCommands } from "prosemirror-commands";
 import type { EditorState } from "prosemirror-state";
-import {
-  addColumnAfter,
-  deleteColumn,
-  deleteRow,
-  deleteTable,
-  isInTable,
-} from "prosemirror-tables";
 import { Toolbar } from "radix-ui";
 import type { ComponentProps } from "react";
 import { hasFormat } from "./editing/formats";
+import { addColumn, cellAt, deleteColumn, deleteRow } from "./editing/tables";
 import type { MarkdownEditor } from "./MarkdownEditor";
 
 const FORMATS = [
@@ -43,9 +36,9 @@ const FORMATS = [
 ] as const;
 
 const TABLE_ACTIONS = [
-  ["format.table.addColumn", BetweenVerticalStart, addColumnAfter],
-  ["format.table.deleteColumn", Columns2, chainCommands(deleteColumn, deleteTable)],
-  ["format.table.deleteRow", Rows2, chainCommands(deleteRow, deleteTable)],
+  ["format.table.addColumn", BetweenVerticalStart, addColumn],
+  ["format.table.deleteColumn", Columns2, deleteColumn],
+  ["format.table.deleteRow", Rows2, deleteRow],
 ] as const;
 
 /** The formatting buttons. The toolbar is one tab stop, with arrow keys inside. */
@@ -81,7 +74,7 @@ export function FormatToolbar({
           </ToolbarButton>
         );
       })}
-      {isInTable(state) &&
+      {cellAt(state) &&
         TABLE_ACTIONS.map(([label, Icon, command]) => (
           <ToolbarButton
             key={label}
@@ -92,7 +85,7 @@ export function FormatToolbar({
             <Icon
               size={16}
               aria-hidden="true"
-              className={command === addColumnAfter ? undefined : "text-danger"}
+              className={command === addColumn ? undefined : "text-danger"}
             />
           </ToolbarButton>
         ))}

@@ -4,23 +4,19 @@ import { sanitizeText } from "../../drafts/sanitize";
 import { type ArrivedText, withArrived } from "../arrivedText";
 import type { CaretContext, Field } from "../field";
 import type { Names } from "../names";
-import { readTransfer, type Transferred } from "../paste";
-import { isParsable } from "./clipboard/cleanHtml";
-import { copiedText, pasteFormatted, pasteText } from "./clipboard/paste";
-import { continuesBlock, indent, redundantSyntax, unindent } from "./editing/blocks";
-import { createState } from "./editing/state";
-import {
-  markdownOf,
-  openMarkdown,
-  snapshotOf,
-  wasConverted,
-  withHint,
-} from "./markdown/conversion";
-import { marks, nodes } from "./schema";
+import { readTransfer } from "../paste";
+import { COPYING } from "./clipboard/copy";
+import { type Paste, paste } from "./clipboard/paste";
+import { redraw } from "./drawing/drawing";
+import { codeBlockAt } from "./editing/codeBlocks";
+import { continuesBlock, createState, retypedSyntax, shiftTab, tab } from "./editing/state";
+import { marks } from "./schema";
+import { write } from "./source/write";
 
-/** The notice about the last paste. */
-export type PasteNotice =
-  { readonly kind: "formatted"; readonly asText: () => void } | { readonly kind: "tooComplex" };
+export interface PasteNotice {
+  readonly kind: NonNullable<Paste["notice"]>;
+  readonly pasteAgain: (() => void) | undefined;
+}
 
 export interface EditorOwner {
   names(): Names;
@@ -40,6 +36,10 @@ export class MarkdownEditor implements Field {
   /** The text that the owner has. */
   #text: string;
   #arrived: ArrivedText | undefined;
+  /** The state after the last paste outside a block. */
+  #pasted: EditorState | undefined;
+  /** The states around the last replacement that the user did not ask for. */
+  #automatic: { readonly before: EditorState; readonly after: EditorState } | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(element: HTMLElement, text: string, owner: EditorOwner) {
@@ -50,10 +50,11 @@ export class MarkdownEditor implements Field {
       { mount: element },
       {
         state: this.#stateOf(text),
-        dispatchTransaction: (tr) => this.#dispatch(tr),
-        clipboardTextSerializer: copiedText,
+        dispatchTransaction: (tr) => this.#show(this.view.state.apply(tr), tr.docChanged),
+        ...COPYING,
+        handleKeyDown: (_, event) => this.#revertAutomatic(event),
         handleTextInput: ({ state, dispatch, composing }, _from, _to, typed) => {
-          const tr = composing ? undefined : redundantSyntax(state, typed);
+          const tr = composing ? undefined : retypedSyntax(state, typed);
           if (tr) {
             dispatch(tr);
           }
@@ -87,16 +88,16 @@ export class MarkdownEditor implements Field {
     }
     this.#text = text;
     if (this.view.composing) {
-      this.#arrived = { remote: text, base: markdownOf(this.view.state) };
+      this.#arrived = { remote: text, base: write(this.view.state.doc).text };
     } else {
       this.#open(text);
     }
   }
 
-  /** Checks the document again, for example after names have loaded. */
+  /** Draws the document again, for example after names have loaded. */
   refresh(): void {
     if (this.#text !== "") {
-      this.view.dispatch(withHint(this.view.state.tr));
+      this.view.dispatch(redraw(this.view.state));
     }
   }
 
@@ -109,16 +110,10 @@ export class MarkdownEditor implements Field {
   /** Selects what a range of the Markdown shows. */
   select(from: number, to: number): void {
     const { state } = this.view;
-    const posOf = (offset: number) =>
-      offset >= this.#text.length
-        ? Selection.atEnd(state.doc).head
-        : Math.min(
-            Selection.atEnd(openMarkdown(this.#text.slice(0, offset), this.#owner.names())).head,
-            state.doc.content.size,
-          );
-    const $from = state.doc.resolve(posOf(from));
+    const { positions } = write(state.doc);
+    const posOf = (offset: number) => positions[offset] ?? state.doc.content.size - 1;
     this.view.dispatch(
-      state.tr.setSelection(TextSelection.between($from, state.doc.resolve(posOf(to)))),
+      state.tr.setSelection(TextSelection.create(state.doc, posOf(from), posOf(to))),
     );
   }
 
@@ -131,30 +126,36 @@ export class MarkdownEditor implements Field {
   }
 
   context(): CaretContext | undefined {
-    const { $head, empty } = this.view.state.selection;
-    if (
-      !empty ||
-      $head.parent.type !== nodes.paragraph ||
-      marks.code.isInSet($head.nodeBefore?.marks ?? [])
-    ) {
+    const { state } = this.view;
+    const { $head, empty } = state.selection;
+    if (!empty || codeBlockAt(state) || marks.code.isInSet($head.nodeBefore?.marks ?? [])) {
       return undefined;
     }
-    // A slash command is suggested only at the start of the message.
-    const text =
-      ($head.start() > 1 ? "\n" : "") + $head.parent.textBetween(0, $head.parentOffset, "", " ");
+    const text = state.doc.textBetween(0, $head.pos, "\n");
     return { text, caret: text.length };
   }
 
   insert(markdown: string, replaced = 0, isAutomatic = false): void {
+    const before = this.view.state;
     this.run((state) => {
       const { from, to } = state.selection;
-      const tr = state.tr.insertText(markdown, from - replaced, to).scrollIntoView();
-      return withHint(tr, { revert: isAutomatic ? snapshotOf(state) : null });
+      let start = from;
+      // A chip has one position for all its characters.
+      while (start > 1 && state.doc.textBetween(start, from).length < replaced) {
+        start--;
+      }
+      return state.tr.insertText(markdown, start, to).scrollIntoView();
     });
+    this.#automatic = isAutomatic ? { before, after: this.view.state } : undefined;
   }
 
   usesKey(key: "Enter" | "Tab" | "Shift+Tab"): boolean {
-    return { Enter: continuesBlock, Tab: indent, "Shift+Tab": unindent }[key](this.readState());
+    const state = this.readState();
+    if (key !== "Enter") {
+      return (key === "Tab" ? tab : shiftTab)(state);
+    }
+    // A pasted list is complete, so Enter sends it.
+    return continuesBlock(state) && !isAt(state, this.#pasted);
   }
 
   /**
@@ -184,27 +185,26 @@ export class MarkdownEditor implements Field {
   #stateOf(text: string): EditorState {
     return createState(text, {
       names: () => this.#owner.names(),
-      isComposing: () => this.view.composing,
+      // The first state is drawn before the view exists.
+      isComposing: () => this.view?.composing === true,
     });
   }
 
   #open(text: string): void {
     this.#arrived = undefined;
-    this.view.updateState(this.#stateOf(text));
-    this.#owner.onUpdate(this.view.state, false);
+    this.#show(this.#stateOf(text), false);
   }
 
-  #dispatch(tr: Transaction): void {
-    const state = this.view.state.apply(tr);
+  #show(state: EditorState, isChanged: boolean): void {
     this.view.updateState(state);
-    if (tr.docChanged) {
-      const text = sanitizeText(withArrived(this.#arrived, markdownOf(state)));
+    if (isChanged) {
+      const text = sanitizeText(withArrived(this.#arrived, write(state.doc).text));
       if (text !== this.#text) {
         this.#text = text;
         this.#owner.onChange(text);
       }
     }
-    this.#owner.onUpdate(state, tr.docChanged);
+    this.#owner.onUpdate(state, isChanged);
   }
 
   #afterComposition(): void {
@@ -230,19 +230,28 @@ export class MarkdownEditor implements Field {
       return false;
     }
     event.preventDefault();
-    this.view.dispatch(pasteText(this.readState(), sanitizeText(text.replace(/\r\n?/g, "\n"))));
+    this.#paste(paste(this.readState(), sanitizeText(text.replace(/\r\n?/g, "\n")), ""));
     return true;
   }
 
-  #toggleCheckbox(event: MouseEvent): boolean {
-    const item = event.target instanceof HTMLInputElement && event.target.closest("li");
-    if (item) {
-      const $item = this.view.state.doc.resolve(this.view.posAtDOM(item.lastChild as Node, 0));
-      this.run(({ tr }) =>
-        tr.setNodeAttribute($item.before(), "checked", !$item.parent.attrs["checked"]),
-      );
+  /** Backspace directly after an automatic replacement restores the typed text. */
+  #revertAutomatic({ key }: KeyboardEvent): boolean {
+    const { before, after } = this.#automatic ?? {};
+    if (key !== "Backspace" || !before || !isAt(this.view.state, after)) {
+      return false;
     }
-    return !!item;
+    this.#show(before, true);
+    return true;
+  }
+
+  #toggleCheckbox({ target }: MouseEvent): boolean {
+    const chip = target instanceof HTMLInputElement ? target.parentElement : null;
+    if (chip) {
+      const pos = this.view.posAtDOM(chip, 0);
+      const isChecked = this.view.state.doc.nodeAt(pos)?.textContent !== "[ ]";
+      this.run(({ tr }) => tr.insertText(isChecked ? "[ ]" : "[x]", pos, pos + 1));
+    }
+    return chip !== null;
   }
 
   /** Dropped files are left to the composer. */
@@ -258,29 +267,29 @@ export class MarkdownEditor implements Field {
   #transfer(event: Event, data: DataTransfer | null): boolean {
     event.preventDefault();
     if (data && this.view.editable) {
-      this.#paste(readTransfer(data));
+      const { text, html } = readTransfer(data);
+      this.#paste(paste(this.readState(), text, html));
     }
     return true;
   }
 
-  #paste({ text, html }: Transferred): void {
-    const { view } = this;
-    const before = this.readState();
-    const isTooComplex = !isParsable(html);
-    const formatted = pasteFormatted(before, text, isTooComplex ? "" : html, this.#owner.names());
-    // A spreadsheet ends even one cell with a line break.
-    const plain = /<table\b/i.test(html) ? text.replace(/\n$/, "") : text;
-    if (formatted || plain !== "") {
-      view.dispatch(formatted ?? pasteText(before, plain));
-    }
-    if (isTooComplex) {
-      this.#owner.onPaste({ kind: "tooComplex" });
-    } else if (formatted || wasConverted(view.state)) {
-      const asText = () => {
-        view.updateState(before);
-        this.run((state) => pasteText(state, plain, true));
-      };
-      this.#owner.onPaste({ kind: "formatted", asText });
+  #paste({ tr, notice, next }: Paste): void {
+    const before = this.view.state;
+    const after = before.apply(tr);
+    this.#pasted = continuesBlock(before) ? undefined : after;
+    this.#show(after, true);
+    const pasteAgain = () => {
+      this.view.updateState(before);
+      this.#paste(next?.() ?? { tr });
+      this.view.focus();
+    };
+    if (notice) {
+      this.#owner.onPaste({ kind: notice, pasteAgain: next && pasteAgain });
     }
   }
+}
+
+/** Whether neither the text nor the caret has changed since an earlier state. */
+function isAt({ doc, selection }: EditorState, earlier: EditorState | undefined): boolean {
+  return doc === earlier?.doc && selection.eq(earlier.selection);
 }

@@ -12,7 +12,6 @@ import type { Node } from "prosemirror-model";
 import type { EditorState } from "prosemirror-state";
 import {
   type KeyboardEvent,
-  type ReactNode,
   type RefObject,
   useEffect,
   useImperativeHandle,
@@ -37,7 +36,7 @@ export interface RichFieldProps extends FieldProps {
   readonly initialSelection: () => readonly [number, number] | undefined;
 }
 
-/** The rich text editor, which shows a message as its recipients will see it. */
+/** The rich text editor, which draws over a message's Markdown what its recipients will see. */
 export default function RichField(props: RichFieldProps) {
   const { ref, text, names, attributes, hasToolbar, toolsContainer } = props;
   const { placeholder, readOnly, "data-autofocus": isAutofocused, ...aria } = attributes;
@@ -107,9 +106,8 @@ export default function RichField(props: RichFieldProps) {
       format(name);
     }
   };
-  const { childCount, firstChild } = state?.doc ?? {};
   const isEmpty = state
-    ? childCount === 1 && firstChild?.type.name === "paragraph" && firstChild.childCount === 0
+    ? state.doc.childCount === 1 && state.doc.child(0).childCount === 0
     : text === "";
 
   return (
@@ -133,39 +131,32 @@ export default function RichField(props: RichFieldProps) {
         onKeyDownCapture={onKeyDown}
         className={cx(FIELD_CLASS, "rich-text")}
       />
-      {editor && state && toolsContainer.current && (
-        <Portal container={toolsContainer.current}>
-          {notice?.kind === "formatted" && (
-            <InputNotice
-              text={t("composer.formatted")}
-              action={t("composer.asText")}
-              onAction={notice.asText}
-            />
-          )}
-          {notice?.kind === "tooComplex" && <InputNotice text={t("composer.paste.tooComplex")} />}
-          {(isLinking || link) && (
-            <LinkBar
-              editor={editor}
-              href={link?.href}
-              isEditing={isLinking}
-              onEditingChange={setLinking}
-            />
-          )}
-          {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
-        </Portal>
-      )}
+      {editor &&
+        state &&
+        toolsContainer.current &&
+        createPortal(
+          <>
+            {notice && (
+              <InputNotice
+                text={t(notice.pasteAgain ? "composer.formatted" : "composer.paste.tooComplex")}
+                action={notice.kind === "asCode" ? t("composer.asCode") : t("composer.asText")}
+                onAction={notice.pasteAgain}
+              />
+            )}
+            {(isLinking || link) && (
+              <LinkBar
+                editor={editor}
+                href={link?.href}
+                isEditing={isLinking}
+                onEditingChange={setLinking}
+              />
+            )}
+            {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
+          </>,
+          toolsContainer.current,
+        )}
     </>
   );
-}
-
-function Portal({
-  container,
-  children,
-}: {
-  readonly container: Element;
-  readonly children: ReactNode;
-}) {
-  return createPortal(children, container);
 }
 
 function formatShortcutOf(event: KeyboardEvent): FormatShortcut | undefined {

@@ -1,116 +1,150 @@
-import { describe, expect, test } from "vitest";
+import { redo, undo } from "prosemirror-history";
+import { expect, test } from "vitest";
 import { TestEditor } from "../../../../test/editor";
-import { type Format, toggleFormat } from "./editing/formats";
+import { ITEM, PIN } from "../../../markdown/markers";
+import type { Format } from "./editing/formats";
 import { hrefOf } from "./editing/links";
+import { addColumn, deleteColumn, deleteRow } from "./editing/tables";
 
-const list = (tag: string, ...items: string[]) =>
-  `<${tag}>${items.map((item) => `<li><p>${item}</p></li>`).join("")}</${tag}>`;
+/** Shows a pinned delimiter as `‹*›`, and the item marker as `·`. */
+const readable = ({ text }: TestEditor) =>
+  text.replace(new RegExp(`${PIN}([*~]+)${PIN}`, "g"), "‹$1›").replaceAll(ITEM, "·");
 
-describe("typed Markdown", () => {
-  test.each([
-    ["a **b** c", "<p>a <strong>b</strong> c</p>"],
-    ["_a_ ~~b~~ `c`.", "<p><em>a</em> <s>b</s> <code>c</code>.</p>"],
-    ["***a*** b", "<p><em><strong>a</strong></em> b</p>"],
-    ["これは**大事**です", "<p>これは<strong>大事</strong>です</p>"],
-    ["[a](https://example.com/) b", "<p><a>a</a> b</p>"],
-    ["see https://example.com/a_b_ now", "<p>see <a>https://example.com/a_b_</a> now</p>"],
-    ["> a", "<blockquote><p>a</p></blockquote>"],
-    ["hi @ann and @anna!", "<p>hi {@Ann Lee} and {@Anna Berg}!</p>"],
-    ["@ann", "<p>@ann</p>"],
-    ["`@ann `", "<p><code>@ann </code></p>"],
-    ["- a", "<p>- a</p>"],
-    ["- a\nb", list("ul", "a", "b"), "- a\n- b"],
-    ["- a\n- b\n\nc", `${list("ul", "a", "b")}<p>c</p>`, "- a\n- b\nc"],
-    ["9) a\nb", list("ol", "a", "b"), "9) a\n10) b"],
-    ["1. a\n⇥b\nc", `<ol><li><p>a</p>${list("ol", "b", "c")}</li></ol>`, "1. a\n   1. b\n   2. c"],
-    ["> a\n> b\n\nc", "<blockquote><p>a</p><p>b</p></blockquote><p>c</p>", "> a\n> b\nc"],
-    [
-      "```js\n**a**\n\nb\n```c",
-      "<pre><code>**a**\n\nb</code></pre><p>c</p>",
-      "```js\n**a**\n\nb\n```\nc",
-    ],
-    ["```\na\n\n\nb", "<pre><code>a</code></pre><p>b</p>", "```\na\n```\nb"],
-    [
-      "| a | b |\n| --- | --: |\n| 1 | 2 |",
-      "<table><tr><td><p>a</p></td><td><p>b</p></td></tr><tr><td><p>1</p></td><td><p>2</p></td></tr></table>",
-    ],
-  ])("%j", (keys, html, text = keys) => {
-    const typed = new TestEditor().type(keys);
-    expect([typed.html, typed.text]).toEqual([html, text]);
-  });
+test.each([
+  ["- a⏎b", "- a\n- b"],
+  ["- a⏎", "- a\n- ·"],
+  ["- a⏎- b⏎⏎c", "- a\n- b\nc"],
+  ["- a⏎⌫b", "- a\nb"],
+  ["- a⏎b\nmore⏎c", "- a\n- b\n  more\n- c"],
+  ["- name: web⏎  image: nginx", "- name: web\n  image: nginx"],
+  ["* * * * * a⏎* * * * * b", "* * * * * a\n* * * * * b"],
+  ["* Backend⏎⇥API done", "* Backend\n  * ·API done"],
+  ["8) a\n9) b⏎c", "8) a\n9) b\n10) c"],
+  ["1. a⏎⇥b⏎c⏎⏎d", "1. a\n   1. b\n   2. c\n2. d"],
+  ["- [x] a⏎b", "- [x] a\n- [ ] b"],
+  ["> a⏎> b\nc", "> a\n> b\nc"],
+  ["> a⏎b⏎⏎c", "> a\n> b\nc"],
+  ["```js⏎**a**⏎⏎b⏎```c", "```js\n**a**\n\nb\n```\nc"],
+  ["```⏎a⏎⏎⏎b", "```\na\n```\nb"],
+  ["- a⏎b⏎```⏎c", "- a\n- b\n```\nc\n```"],
+  ["- a⏎run ```sh⏎c", "- a\n- run \n```sh\nc\n```"],
+  ["a | b\n-|-⏎1⇥2⏎⏎end", "a | b\n-|-\n| 1 | 2 |\n\nend"],
+  ["a | b\n-|-⏎| 1 | 2 |", "a | b\n-|-\n| 1 | 2 |"],
+  ["hi @ann⌫!", "hi !"],
+])("the keys %j give %j", (keys, text) => {
+  expect(readable(new TestEditor().type(keys))).toBe(text);
+});
 
-  test("continues a checklist", () => {
-    expect(new TestEditor().type("- [x] a\nb").text).toBe("- [x] a\n- [ ] b");
-  });
+test("a new item renumbers the items below it", () => {
+  expect(new TestEditor("1. a\n2. b\n3. c").select(5).type("⏎x").text).toBe(
+    "1. a\n2. x\n3. b\n4. c",
+  );
+});
 
-  test.each([
-    ["**a**⌫ b", "<p>**a** b</p>", "\\*\\*a\\*\\* b"],
-    ["*a* `b`⌫", "<p><em>a</em> `b`</p>", "*a* \\`b\\`"],
-    ["[a](https://example.com/a-b)⌫", "<p>[a](<a>https://example.com/a-b</a>)</p>", undefined],
-    ["> a⌫b", "<p>&gt; ab</p>", "\\> ab"],
-    ["- a\n⌫b", "<p>- a</p><p>b</p>", "- a\nb"],
-    ["```js\n⌫", "<p>```js</p>", "```js"],
-    ["@ann ⌫e", "<p>@anne</p>", "@anne"],
-    ["\\*a\\*⌫", "<p>\\*a\\</p>", "\\*a\\"],
-    ["**a** b⌫⌫⌫", "<p></p>", ""],
-  ])("Backspace reverts only a conversion: %j", (keys, html, text) => {
-    const typed = new TestEditor().type(keys);
-    expect(typed.html).toBe(html);
-    expect(typed.text).toBe(text ?? typed.text);
-    expect(new TestEditor(typed.text).html).toBe(html);
-  });
+test.each([
+  ["hi @ann", "hi @Ann Lee"],
+  ["@anna!", "@Anna Berg!"],
+  ["@annex", "@annex"],
+  ["`@ann`", "`@ann`"],
+])("%j is shown as %j", (keys, shown) => {
+  const { editor, text } = new TestEditor().type(keys);
+  expect([text, editor.element.textContent]).toEqual([keys, shown]);
+});
 
-  test.each([
-    ["hello", false],
-    ["12. Dezember", false],
-    ["> a", false],
-    ["use ``` for code", false],
-    ["```\na\n```", false],
-    ["- a", true],
-    ["1. a\nb", true],
-    ["```js", true],
-    ["```\na", true],
-    ["```a(", true],
-  ])("after %j, Enter continues the block: %s", (keys, continues) => {
-    expect(new TestEditor().type(keys).editor.usesKey("Enter")).toBe(continues);
-  });
+test("a channel link is a chip without dimmed syntax", () => {
+  const { element } = new TestEditor(`[#old](${location.origin}/r/7)`).editor;
+  expect([element.textContent, element.querySelector("[data-syntax]")]).toEqual(["#general", null]);
+});
 
-  test("Enter and Tab move through a table, and an empty row ends it", () => {
-    const typed = new TestEditor("a | b\n-|-").type("\n1⇥2\n\nend");
-    expect(typed.text).toBe("| a | b |\n| --- | --- |\n| 1 | 2 |\n\nend");
-  });
+test("a suggestion replaces a mention that is already a chip", () => {
+  const typed = new TestEditor().type("hi @ann");
+  typed.editor.insert("@anna ", "@ann".length);
+  expect(typed.text).toBe("hi @anna ");
+});
+
+test("Backspace reverts an automatic replacement", () => {
+  const typed = new TestEditor().type("a :tada:");
+  typed.editor.insert("🎉", ":tada:".length, true);
+  expect(typed.type("⌫").text).toBe("a :tada:");
+});
+
+test("undo and redo restore chips, cells and formats", () => {
+  const typed = new TestEditor("**a**").type("/ @ann\n\nb | c\n-|-⏎d");
+  const { text, editor } = typed;
+  while (undo(editor.view.state, editor.view.dispatch));
+  expect(typed.text).toBe("**a**");
+  while (redo(editor.view.state, editor.view.dispatch));
+  expect(typed.text).toBe(text);
+});
+
+test.each([
+  ["hello", false],
+  ["12. Dezember", false],
+  ["> a", false],
+  ["use ``` for code", false],
+  ["```\na\n```", false],
+  ["```⏎a⏎```", false],
+  ["- a\n- b\n  c: d", false],
+  ["- a", true],
+  ["1. a⏎b", true],
+  ["```js", true],
+  ["```⏎a", true],
+  ["```\na", true],
+  ["```a(", true],
+])("after %j, Enter continues the block: %s", (keys, continues) => {
+  expect(new TestEditor().type(keys).editor.usesKey("Enter")).toBe(continues);
+});
+
+test.each([
+  ["adds a column", addColumn, "a", "| a |  | b |\n|-| --- |-|\n| c |  | d |"],
+  ["adds a last column", addColumn, "d", "| a | b |  |\n|-|-| --- |\n| c | d |  |"],
+  ["deletes a column", deleteColumn, "d", "| a |\n|-|\n| c |"],
+  ["deletes a row", deleteRow, "d", "| a | b |\n|-|-|"],
+  ["deletes the header", deleteRow, "a", "| c | d |\n|-|-|"],
+])("%s", (_, command, cell, text) => {
+  const typed = new TestEditor("| a | b |\n|-|-|\n| c | d |").select(cell);
+  typed.editor.run(command);
+  expect(typed.text).toBe(text);
 });
 
 test.each<[Format, string, string, string]>([
   ["bold", "a b c", "b", "a **b** c"],
   ["bold", "これは大事です", "大事", "これは**大事**です"],
-  ["italic", "これは大事です", "大事", "これは *大事*です"],
-  ["italic", "unbelievable", "believ", "un *believ* able"],
-  ["italic", "a 1 b", "1", "a _1_ b"],
+  ["italic", "これは大事です", "大事", "これは‹*›大事‹*›です"],
+  ["italic", "unbelievable", "believ", "un‹*›believ‹*›able"],
+  ["italic", "a _b_ c", "b", "a b c"],
   ["bold", "a, b", "a, ", "**a,** b"],
   ["bold", "**a b**", "b", "**a** b"],
+  ["bold", "1. Scope", "1. Scope", "**1. Scope**"],
+  ["bold", "- a\n- b", "- a", "- **a**\n- b"],
   ["code", "it is", "t", "i``t`` is"],
   ["code", "a`b", "a`b", "``a`b``"],
   ["codeBlock", "a\nb", "b", "a\n```\nb\n```"],
-  ["codeBlock", "- a\n- b\n- c", "c", "- a\n- b\n```\nc\n```"],
-  ["codeBlock", "```\n*a*\n```", "a", "\\*a\\*"],
-  ["quote", "- a\n- b", "a", "> - a\n> - b"],
+  ["codeBlock", "```\n*a*\n```", "a", "*a*"],
+  ["quote", "a", "a", "> a"],
   ["quote", "> a", "a", "a"],
-  ["numbers", "- a\n- b", "a", "1. a\n2. b"],
+  ["numbers", "a", "a", "1. ·a"],
   ["checklist", "a", "a", "- [ ] a"],
-  ["bullets", "a", "a", "- a"],
+  ["bullets", "a", "a", "- ·a"],
   ["bullets", "- a\n- b\n- c", "c", "- a\n- b\nc"],
 ])("%s in %j on %j gives %j", (format, text, selected, expected) => {
-  const typed = new TestEditor(text).select(selected);
-  typed.editor.run(toggleFormat(format));
-  expect(typed.text).toBe(expected);
+  expect(readable(new TestEditor(text).select(selected).format(format))).toBe(expected);
 });
 
-test("emphasis continues after a comma, and the text after it is plain", () => {
-  const typed = new TestEditor();
-  typed.editor.run(toggleFormat("italic"));
-  typed.type("well, yes ").editor.run(toggleFormat("italic"));
-  expect(typed.type("ok").text).toBe("*well, yes* ok");
+test.each([
+  ["CI/CD status", "**CI/CD status** ok"],
+  ["https://example.com/a", "**https://example.com/a** ok"],
+  ["<5 min", "‹**›<5 min‹**› ok"],
+])("%j is typed in bold, and the text after it is plain", (keys, text) => {
+  expect(readable(new TestEditor().format("bold").type(keys).format("bold").type(" ok"))).toBe(
+    text,
+  );
+});
+
+test("an edit keeps the formatting of a sent message", () => {
+  const typed = new TestEditor("**Release blocked by CI**").type("/");
+  expect(readable(typed)).toBe("‹**›Release blocked by CI/‹**›");
+  expect(new TestEditor(typed.text).type("CD").text).toBe("**Release blocked by CI/CD**");
 });
 
 test.each([

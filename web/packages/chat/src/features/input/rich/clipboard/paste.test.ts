@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { TestEditor } from "../../../../../test/editor";
-import { copiedText } from "./paste";
+import { withoutMarkers } from "../../../../markdown/markers";
 
 const docsText = (text: string, style = "") =>
   `<span style="font-size:11pt;font-family:Arial,sans-serif;font-weight:400;font-style:normal;text-decoration:none;white-space:pre;white-space:pre-wrap;${style}">${text}</span>`;
@@ -15,6 +15,8 @@ const wordItem = (level: number, marker: string, text: string) =>
 const LINK = '<a href="https://example.com/p">plan</a>';
 
 const pasted = (html: string, text = "plain") => new TestEditor().paste(text, html).text.trimEnd();
+const mono = (html: string) =>
+  `<div style="font-family: Consolas, monospace;white-space: pre;">${html}</div>`;
 
 test("converts Google Docs", () => {
   const html = docs(
@@ -24,26 +26,28 @@ test("converts Google Docs", () => {
     "<br />",
     `<ul>${docsItem("rake")}<ul>${docsItem("wide")}</ul>${docsItem("hoe")}</ul>`,
   );
-  expect(pasted(html)).toBe("**Read** [the plan](https://example.com/p)\n- rake\n  - wide\n- hoe");
+  expect(pasted(html)).toBe(
+    "**Read** [the plan](https://example.com/p)\n\n- rake\n  - wide\n- hoe",
+  );
 });
 
 test("converts Word", () => {
   const html = `<html><head><style><!-- p.MsoNormal {margin:0} --></style></head><body><!--StartFragment-->
     <p class=MsoNormal>Due\r\non <b>Fri</b><b>day</b><o:p></o:p></p><p class=MsoNormal><o:p>&nbsp;</o:p></p>
     ${wordItem(1, "1.", "Dig")}${wordItem(2, "o", "deep")}${wordItem(1, "2.", "Sow")}<!--EndFragment--></body></html>`;
-  expect(pasted(html)).toBe("Due on **Friday**\n1. Dig\n   - deep\n2. Sow");
+  expect(withoutMarkers(pasted(html))).toBe("Due on **Friday**\n\n1. Dig\n   - deep\n2. Sow");
 });
 
 test.each([
   [
     "<h2>Plan</h2><p>a_b 2*3 *c*</p><p><i>new</i> <s>old</s> <b><i>both</i></b></p>",
-    "**Plan**\na_b 2*3 \\*c\\*\n\n*new* ~~old~~ ***both***",
+    "**Plan**\na_b 2*3 *c*\n\n*new* ~~old~~ ***both***",
   ],
   ["締切は<b>金曜日</b>です", "締切は**金曜日**です"],
-  ["un<i>believ</i>able", "unbelievable"],
+  ["un<i>believ</i>able", "un*believ*able"],
   [
     '<b><a href="https://example.com/A_(b">A [1] ]</a></b>',
-    "[**A \\[1\\] \\]**](https://example.com/A_%28b)",
+    "[**A [1] ]**](https://example.com/A_%28b)",
   ],
   [
     'Run <code>a`b</code><pre><code class="language-js">if (a)\n  b()</code></pre>',
@@ -60,14 +64,40 @@ test.each([
   ],
   ["<table><tr><td colspan=2>a<tr><td>b<td>c</table>", "| a |  |\n| --- | --- |\n| b | c |"],
   ["<table role=presentation><tr><td><b>a</b><td>b<tr><td>c<td>d</table>", "**a**\nb\nc\nd"],
+  ["due in <del>30</del><ins>45</ins> days", "due in ~~30~~ 45 days"],
+  ["会議は<s>月曜</s>火曜です。", "会議は~~月曜~~火曜です。"],
+  ["10<sup>6</sup>, $500<sup>2</sup>, H<sub>2</sub>O, 1<sup>st</sup>", "10⁶, $500², H₂O, 1st"],
+  ['e<span style="vertical-align:super">x+1</span>', "e^(x+1)"],
+  [
+    wordItem(1, "3.1", "Pay") + wordItem(1, "3.2", "Ship") + wordItem(2, "(a)", "soon"),
+    "3.1 Pay\n3.2 Ship\n    (a) soon",
+  ],
+  ['<ol type="I" start="4"><li>a<li value="9">b</ol>', "IV. a\nIX. b"],
+  ["<ol reversed><li>a<li>b</ol>", "2. a\n1. b"],
+  [
+    "<table><tr><td colspan=3>Q1<tr><td colspan=3>draft<tr><td>a<td><td>c</table>",
+    "| Q1 |  |  |\n| --- | --- | --- |\n| draft |  |  |\n| a |  | c |",
+  ],
 ])("converts %s", (html, markdown) => {
-  expect(pasted(html)).toBe(markdown);
+  expect(withoutMarkers(pasted(html))).toBe(markdown);
 });
 
 test.each([
   ["unformatted text", docs(docsLine(docsText("a")), docsLine(docsText("b")))],
   ["a copied message", "<div data-as-typed>Hello <b>@Mei Sato</b></div>"],
   ["words from a heading", '<span style="font-weight: 700;">Plan</span>'],
+  ["a link that shows its URL", 'See <a href="https://example.com/">https://example.com</a>'],
+  ["unsafe and relative links", '<a href="javascript:void 0">a</a> <a href="/b">b</a>'],
+  ["one row of cells", "<table><tr><td>a<td>b</table>"],
+])("leaves %s as plain text", (_, html) => {
+  expect(pasted(html)).toBe("plain");
+});
+
+const CODE = "if (a)\n  b(`c`)";
+const codeRow = (number: string, line: string) =>
+  `<tr><td>${number}<td style="font-family:ui-monospace">${line}`;
+
+test.each([
   [
     "VS Code",
     `<div style="font-family: Consolas, 'Courier New', monospace;white-space: pre;"><div><span style="font-style: italic;">if</span> a</div></div>`,
@@ -76,22 +106,22 @@ test.each([
     "IntelliJ",
     `<div><pre style="font-family:'JetBrains Mono',monospace;"><span style="font-weight:bold;">if</span>&#32;a<br></pre></div>`,
   ],
-  ["a link that shows its URL", 'See <a href="https://example.com/">https://example.com</a>'],
-  ["unsafe and relative links", '<a href="javascript:void 0">a</a> <a href="/b">b</a>'],
-  ["one row of cells", "<table><tr><td>a<td>b</table>"],
-])("leaves %s as plain text", (_, html) => {
-  expect(pasted(html)).toBe("plain");
+  ["a terminal", mono("if (a)<br>  b(`c`)")],
+])("pastes code from %s as a code block", (_, html) => {
+  expect(pasted(html, CODE)).toBe(`\`\`\`\n${CODE}\n\`\`\``);
 });
 
 test.each([
-  [
-    '部材\t数量\r\n杉 | 柱\t48\r\n"二行\nです"\t1,200\r\n',
-    "| 部材 | 数量 |\n| --- | --: |\n| 杉 \\| 柱 | 48 |\n| 二行 です | 1,200 |",
-  ],
-  ["if x:\n\treturn 1\n\n\t\tpass", "if x:\n\treturn 1\n\n\t\tpass"],
-  ["\ta\n\tb", "\ta\n\tb"],
-])("text with tabs is a table only if it has cells: %j", (text, markdown) => {
-  expect(pasted("", text)).toBe(markdown);
+  ["", ""],
+  ["9", "10"],
+])("pastes the table of a code viewer without the line numbers %j and %j", (first, second) => {
+  const html = `<table>${codeRow(first, "if (a)")}${codeRow(second, "  b(`c`)")}</table>`;
+  expect(pasted(html)).toBe(`\`\`\`\n${CODE}\n\`\`\``);
+});
+
+test("text with tabs stays text", () => {
+  const log = '12:00\t"GET /"\t200\n12:01\t"GET /a"\t404';
+  expect(pasted("", log)).toBe(log);
 });
 
 test("a URL links the selected text", () => {
@@ -100,23 +130,28 @@ test("a URL links the selected text", () => {
 });
 
 test("a paste inside code stays text", () => {
-  expect(new TestEditor().type("```\n").paste("*plan*", LINK).text).toBe("```\n*plan*\n```");
+  expect(new TestEditor().type("```⏎").paste("*plan*", LINK).text).toBe("```\n*plan*\n```");
 });
 
 test.each([
   ["plan", LINK, "See [plan](https://example.com/p)", "See plan"],
-  ["*plan*", "", "See *plan*", "See \\*plan\\*"],
-])("the paste of %j can be turned into text", (text, html, formatted, plain) => {
+  ["rm _a_", "", "See rm _a_", "See `rm _a_`"],
+  ["* * a\n* * b", "", "See * * a\n* * b", "See * * a\n* * b"],
+  ["`date`\nls", "", "See `date`\nls", "See \n```\n`date`\nls\n```\n"],
+])("%j can be pasted again without formatting", (text, html, formatted, plain) => {
   const typed = new TestEditor("See ").paste(text, html);
   expect(typed.text).toBe(formatted);
-  typed.notice?.kind === "formatted" && typed.notice.asText();
-  expect(typed.text).toBe(plain);
+  expect(typed.pasteAgain().text).toBe(plain);
+});
+
+test("Enter continues a list after a paste in its item", () => {
+  expect(new TestEditor().type("- a⏎").paste("b").editor.usesKey("Enter")).toBe(true);
 });
 
 test("Enter sends after a pasted list or table", () => {
   for (const [text, html] of [
     ["- a\n- b", ""],
-    ["a\tb\nc\td", ""],
+    ["a\tb\nc\td", "<table><tr><td>a<td>b<tr><td>c<td>d</table>"],
     ["a b", "<ul><li>a<li>b</ul>"],
   ] as const) {
     expect(new TestEditor().paste(text, html).editor.usesKey("Enter")).toBe(false);
@@ -124,11 +159,12 @@ test("Enter sends after a pasted list or table", () => {
 });
 
 test.each([
+  ["wide", `<table>${"<tr><td colspan=999>a<td>b".repeat(99)}</table>`],
   ["deep", `${"<div><b>".repeat(50_000)}text`],
   ["large", `<b>text</b>${"<i></i>".repeat(750_000)}`],
 ])("a %s paste keeps its text and the typed text", (_, html) => {
   const typed = new TestEditor("typed ").paste("text", html);
-  expect([typed.text, typed.notice]).toEqual(["typed text", { kind: "tooComplex" }]);
+  expect([typed.text, typed.notice?.kind]).toEqual(["typed text", "tooComplex"]);
 });
 
 test("any pasted HTML gives only the elements and safe links of a message", () => {
@@ -174,5 +210,5 @@ test.each([
 ])("copying from %j gives Markdown", (text, selected, copied) => {
   const typed = new TestEditor(text);
   selected ? typed.select(selected) : typed.select(0, typed.doc.content.size);
-  expect(copiedText(typed.editor.view.state.selection.content())).toBe(copied);
+  expect(typed.copy().text).toBe(copied);
 });

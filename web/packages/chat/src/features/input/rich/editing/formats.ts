@@ -1,16 +1,17 @@
 import type { FormatShortcut } from "@kodama/ui";
-import { toggleMark } from "prosemirror-commands";
-import type { MarkType, NodeType, ResolvedPos } from "prosemirror-model";
-import { wrapRangeInList } from "prosemirror-schema-list";
-import { type Command, type EditorState, TextSelection, type Transaction } from "prosemirror-state";
-import { isInTable } from "prosemirror-tables";
-import { findWrapping, liftTarget } from "prosemirror-transform";
-import { toMarkdown } from "../markdown/toMarkdown";
-import { isList, marks, nodes, schema } from "../schema";
-import { codeToParagraphs, isInItem, outdent } from "./blocks";
+import type { Mark, MarkType } from "prosemirror-model";
+import type { Command, EditorState, Transaction } from "prosemirror-state";
+import type { Marks } from "../../../../markdown/tree";
+import { marks } from "../schema";
+import { absorb } from "../source/open";
+import { inDocument, rangesOf, write } from "../source/write";
+import { codeBlockAt, toggleCodeBlock } from "./codeBlocks";
+import { caretLine, type Line, linesBetween, setManaged, setSyntax } from "./lines";
 
 /** The formats that need no further input. A link needs its address. */
 export type Format = Exclude<FormatShortcut, "link"> | "checklist";
+
+type ListFormat = "bullets" | "numbers" | "checklist";
 
 const MARKS = {
   bold: marks.strong,
@@ -21,163 +22,103 @@ const MARKS = {
 
 /** Returns the command that adds a format to the selection, or removes it if it is there. */
 export function toggleFormat(format: Format): Command {
-  switch (format) {
-    case "bold":
-    case "italic":
-    case "strike":
-      return toggleEmphasis(MARKS[format]);
-    case "code":
-      return (state, dispatch) => {
-        const { $from, $to } = state.selection;
-        const isInline = $from.sameParent($to) && $from.parent.type === nodes.paragraph;
-        return (isInline ? toggleMark(marks.code) : toggleCodeBlock)(state, dispatch);
-      };
-    case "codeBlock":
-      return toggleCodeBlock;
-    case "quote":
-      return toggleQuote;
-    default:
-      return toggleList(format);
-  }
-}
-
-export function hasFormat({ doc, selection, storedMarks }: EditorState, format: Format): boolean {
-  const { $from, from, to, empty } = selection;
-  switch (format) {
-    case "codeBlock":
-      return $from.parent.type === nodes.code_block;
-    case "quote":
-      return depthOf($from, nodes.quote) > 0;
-    case "bullets":
-    case "numbers":
-    case "checklist":
-      return isInItem($from) && listFormatAt($from) === format;
-    default:
-      return empty
-        ? !!MARKS[format].isInSet(storedMarks ?? $from.marks())
-        : doc.rangeHasMark(from, to, MARKS[format]);
-  }
-}
-
-/** The spaces to try before and after new emphasis. */
-const PADDINGS = [
-  ["", ""],
-  [" ", ""],
-  ["", " "],
-  [" ", " "],
-] as const;
-
-/** Most emphasis needs a word boundary. Inside a word or a Japanese sentence, a space makes one. */
-function toggleEmphasis(type: MarkType): Command {
   return (state, dispatch) => {
-    const { $from, $to, from, to, empty } = state.selection;
-    const isRemoval = empty
-      ? type.isInSet(state.storedMarks ?? $from.marks())
-      : state.doc.rangeHasMark(from, to, type);
-    if (isRemoval || !$from.sameParent($to) || !$from.parent.type.allowsMarkType(type)) {
-      return toggleMark(type)(state, dispatch);
+    const isMultiline = selectedLines(state).length > 1;
+    if (format === "codeBlock" || (format === "code" && (isMultiline || codeBlockAt(state)))) {
+      return toggleCodeBlock(state, dispatch);
     }
-    const padded = ([before, after]: readonly [string, string]): Transaction => {
-      const tr = state.tr
-        .insert(to, after ? schema.text(after) : [])
-        .insert(from, before ? schema.text(before) : []);
-      const [start, end] = [from + before.length, to + before.length];
-      tr.setSelection(TextSelection.create(tr.doc, start, end)).addMark(start, end, type.create());
-      return empty
-        ? tr.setStoredMarks(type.create().addToSet(state.storedMarks ?? $from.marks()))
-        : tr;
-    };
-    // Delimiters only work around text, so a caret is tested with a letter.
-    const works = (tr: Transaction) => !toMarkdown((empty ? tr.insertText("a") : tr).doc).isLossy;
-    dispatch?.(padded(PADDINGS.find((padding) => works(padded(padding))) ?? PADDINGS[0]));
-    return true;
-  };
-}
-
-/** A list item cannot hold a code block, so the selected items become its lines. */
-const toggleCodeBlock: Command = (state, dispatch) => {
-  const { $from, $to } = state.selection;
-  if (isInTable(state) || !$from.parent.isTextblock || !$to.parent.isTextblock) {
-    return false;
-  }
-  if ($from.parent.type === nodes.code_block) {
-    dispatch?.(codeToParagraphs(state));
-    return true;
-  }
-  const text = state.doc.textBetween($from.start(), $to.end(), "\n");
-  const tr = state.tr.delete($from.start(), $to.end());
-  for (let $line = tr.selection.$from; isInItem($line); $line = tr.selection.$from) {
-    const range = $line.blockRange();
-    const target = range && liftTarget(range);
-    if (!range || target === null) {
+    if (codeBlockAt(state)) {
       return false;
     }
-    tr.lift(range, target);
-  }
-  tr.setBlockType(tr.selection.from, tr.selection.from, nodes.code_block).insertText(text);
-  dispatch?.(tr.scrollIntoView());
-  return true;
-};
-
-/** A quote goes around whole lists and tables. */
-const toggleQuote: Command = (state, dispatch) => {
-  const { $from, $to } = state.selection;
-  const quoted = $from.blockRange($to, ({ type }) => type === nodes.quote);
-  if (quoted) {
-    dispatch?.(state.tr.lift(quoted, quoted.depth - 1).scrollIntoView());
-    return true;
-  }
-  const range = $from.blockRange($to, ({ type }) => type === nodes.doc);
-  const wrapping = range && findWrapping(range, nodes.quote);
-  if (range && wrapping) {
-    dispatch?.(state.tr.wrap(range, wrapping).scrollIntoView());
-  }
-  return !!wrapping;
-};
-
-function toggleList(format: "bullets" | "numbers" | "checklist"): Command {
-  const type = format === "numbers" ? nodes.ordered_list : nodes.bullet_list;
-  return (state, dispatch) => {
-    const { $from, $to } = state.selection;
-    if (hasFormat(state, format)) {
-      return outdent(state, dispatch);
-    }
+    const isOn = hasFormat(state, format);
     const { tr } = state;
-    const list = $from.blockRange($to, isList);
-    const range = $from.blockRange($to);
-    if (list && list.parent.type !== type) {
-      tr.setNodeMarkup(list.$from.before(list.depth), type, {});
-    } else if (
-      !list &&
-      !(range && $from.parent.type === nodes.paragraph && wrapRangeInList(tr, range, type))
-    ) {
-      return false;
+    if (format === "quote") {
+      setQuote(tr, !isOn);
+    } else if (format === "bullets" || format === "numbers" || format === "checklist") {
+      setList(tr, isOn ? undefined : format);
+    } else {
+      setMark(tr, MARKS[format], !isOn, typedPairs(state, MARKS[format]));
     }
-    const items = tr.selection.$from.blockRange(tr.selection.$to, isList);
-    items?.parent.forEach(({ attrs }, offset, index) => {
-      const isSelected = items.startIndex <= index && index < items.endIndex;
-      const own = format === "checklist" ? (attrs["checked"] ?? false) : null;
-      const checked = isSelected ? own : attrs["checked"];
-      tr.setNodeMarkup(items.$from.start(items.depth) + offset, null, { checked });
-    });
     dispatch?.(tr.scrollIntoView());
     return true;
   };
 }
 
-function listFormatAt($pos: ResolvedPos): Format {
-  const hasCheckbox = $pos.node(-1).attrs["checked"] !== null;
-  return hasCheckbox
-    ? "checklist"
-    : $pos.node(-2).type === nodes.ordered_list
-      ? "numbers"
-      : "bullets";
+export function hasFormat(state: EditorState, format: Format): boolean {
+  const { $from, from, to, empty } = state.selection;
+  switch (format) {
+    case "codeBlock":
+      return codeBlockAt(state) !== undefined;
+    case "quote":
+      return caretLine(state).quote !== "";
+    case "bullets":
+    case "numbers":
+    case "checklist":
+      return listFormatOf(caretLine(state)) === format;
+    default:
+      return (
+        typedPairs(state, MARKS[format]).length > 0 ||
+        (empty
+          ? !!MARKS[format].isInSet(state.storedMarks ?? $from.marks())
+          : state.doc.rangeHasMark(from, to, MARKS[format]))
+      );
+  }
 }
 
-function depthOf($pos: ResolvedPos, type: NodeType): number {
-  let depth = $pos.depth;
-  while (depth > 0 && $pos.node(depth).type !== type) {
-    depth--;
+/** Returns the typed delimiters of a format that apply to the selection. */
+function typedPairs({ doc, selection }: EditorState, { name }: MarkType) {
+  const source = write(doc);
+  return source.parsed.marks.filter(({ kind, open, close }) => {
+    const [first, last] = [inDocument(source, open), inDocument(source, close)];
+    const isTyped = first.from < first.to;
+    return kind === name && isTyped && first.from < selection.to && selection.from < last.to;
+  });
+}
+
+function setMark(tr: Transaction, type: MarkType, isOn: boolean, typed: readonly Marks[]): void {
+  absorb(tr, write(tr.doc), typed);
+  const { from, to, empty } = tr.selection;
+  if (empty) {
+    isOn ? tr.addStoredMark(type.create()) : tr.removeStoredMark(type);
+  } else if (isOn) {
+    formatContent(tr, from, to, type.create());
+  } else {
+    tr.removeMark(from, to, type);
   }
-  return depth;
+}
+
+/** Adds a mark to a range, except to the syntax of its list items and quotes. */
+export function formatContent(tr: Transaction, from: number, to: number, mark: Mark): Transaction {
+  const markers = rangesOf(tr.doc, "marker").map((marker) => marker.from);
+  for (const { markerAt, contentAt, end } of linesBetween(tr.doc, from, to)) {
+    const start = Math.max(from, markers.includes(markerAt) ? contentAt : markerAt);
+    tr.addMark(start, Math.max(start, Math.min(to, end)), mark);
+  }
+  return tr;
+}
+
+function selectedLines({ doc, selection }: EditorState | Transaction): Line[] {
+  return linesBetween(doc, selection.from, selection.to);
+}
+
+function setQuote(tr: Transaction, isOn: boolean): void {
+  for (const line of selectedLines(tr).reverse()) {
+    const outer = isOn ? "" : (/^ *> ?/.exec(line.quote)?.[0] ?? "");
+    setManaged(setSyntax(tr, line.start, line.start + outer.length, isOn ? "> " : ""), line, isOn);
+  }
+}
+
+function listFormatOf({ marker, hasCheckbox }: Line): ListFormat | undefined {
+  return hasCheckbox ? "checklist" : /\d/.test(marker) ? "numbers" : marker ? "bullets" : undefined;
+}
+
+function setList(tr: Transaction, format: ListFormat | undefined): void {
+  const selected = selectedLines(tr);
+  const lines = selected.filter(({ markerAt, end }) => selected.length === 1 || markerAt < end);
+  for (const [index, line] of [...lines.entries()].reverse()) {
+    const number = lines.slice(0, index + 1).filter(({ indent }) => indent === line.indent).length;
+    const syntax = { bullets: "- ", numbers: `${number}. `, checklist: "- [ ] " };
+    setSyntax(tr, line.markerAt, line.contentAt, format ? syntax[format] : "");
+    setManaged(tr, line, format !== undefined || line.quote !== "");
+  }
 }

@@ -1,26 +1,23 @@
+import type { Mark } from "prosemirror-model";
 import type { EditorState, Transaction } from "prosemirror-state";
 import { safeHref } from "../../../../markdown/links";
 import type { Range } from "../../../../markdown/tree";
 import { marks, schema } from "../schema";
+import { rangesOf } from "../source/write";
+import { formatContent } from "./formats";
 
 export interface Link extends Range {
   readonly href: string;
 }
 
 /** Returns the link that contains the selection. Its ends do not count. */
-export function linkAt({ selection: { $from, from, to, empty } }: EditorState): Link | undefined {
-  const links: Link[] = [];
-  $from.parent.forEach((node, offset) => {
-    const href = marks.link.isInSet(node.marks)?.attrs["href"];
-    const start = $from.start() + offset;
-    const previous = links.at(-1);
-    const joined = previous?.to === start && previous.href === href ? links.pop() : undefined;
-    if (href) {
-      links.push({ href, from: joined?.from ?? start, to: start + node.nodeSize });
-    }
-  });
+export function linkAt({ doc, selection: { from, to, empty } }: EditorState): Link | undefined {
   const margin = empty ? 1 : 0;
-  return links.find((link) => link.from + margin <= from && to + margin <= link.to);
+  const range = rangesOf(doc, "link").find(
+    (link) => link.from + margin <= from && to + margin <= link.to,
+  );
+  const href = range && marks.link.isInSet(doc.nodeAt(range.from)?.marks ?? [])?.attrs["href"];
+  return range && href ? { ...range, href } : undefined;
 }
 
 /** Returns the URL for a typed address, or null if it cannot be linked. The scheme is optional. */
@@ -39,5 +36,14 @@ export function setLink(state: EditorState, href: string | null): Transaction {
   }
   return from === to
     ? state.tr.replaceSelectionWith(schema.text(href))
-    : state.tr.addMark(from, to, marks.link.create({ href }));
+    : formatContent(state.tr, from, to, linkTo(href));
+}
+
+/** Encodes the characters that would end the destination of a Markdown link, or start syntax in it. */
+export function linkTo(url: string): Mark {
+  const href = url.replace(
+    /[()`|\\ ]/g,
+    (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
+  );
+  return marks.link.create({ href });
 }
