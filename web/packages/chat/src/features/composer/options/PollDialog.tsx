@@ -1,5 +1,5 @@
 import type { DraftPoll } from "@kodama/client";
-import { Button, Field, isComposing, TextAreaField } from "@kodama/ui";
+import { Button, Field, isComposing } from "@kodama/ui";
 import { useDates, useT } from "@kodama/ui/i18n";
 import { FormDialog, TimeDialog } from "@kodama/ui/requests";
 import { textDirection } from "@kodama/ui/text";
@@ -13,6 +13,7 @@ import { useStoredDraft } from "../../drafts/hooks";
 import { draftsOf } from "../../drafts/plugin";
 import { sanitizeText } from "../../drafts/sanitize";
 import { codePoints } from "../../input/content";
+import { MessageField } from "../../input/MessageField";
 import { canSchedule } from "../../scheduled/canSchedule";
 import { scheduleMessage } from "../../scheduled/scheduleMessage";
 import { Option } from "../Option";
@@ -104,13 +105,13 @@ export function PollDialog({ room, content, options, onClose }: DraftDialogProps
       onSubmit={send}
       onClose={onClose}
     >
-      <TextAreaField
+      <MessageField
         data-autofocus
-        rows={2}
+        room={room}
         label={t("newPoll.question")}
-        value={question}
+        text={question}
         error={questionError}
-        onChange={({ target }) => change({ question: target.value })}
+        onChange={(typed) => change({ question: typed })}
       />
       <div ref={list} className="space-y-3">
         {poll.options.map((text, index) => (
