@@ -110,6 +110,24 @@ describe("the scroll anchor", () => {
     expect(list.offset).toBe(1_571);
   });
 
+  it("returns to an unseen message after the virtualizer scrolls to a stale offset", () => {
+    const anchor = new ScrollAnchor();
+    const list = new FakeList(many(20));
+    anchor.toEnd(list);
+    const stale = list.offset;
+    for (let seq = 1; seq <= 15; seq++) {
+      list.heights.push([`m${seq}`, 100]);
+    }
+    anchor.rowsChanged(list);
+
+    list.scrollTo(stale);
+    anchor.adjusted();
+    anchor.rowsChanged(list);
+    anchor.scrolled(list);
+
+    expect([anchor.stoppedAt, list.seen("m1")]).toEqual([1, 250]);
+  });
+
   it("keeps a row clear of a bar that appears above the list", () => {
     const anchor = new ScrollAnchor();
     const list = new FakeList(many(20));

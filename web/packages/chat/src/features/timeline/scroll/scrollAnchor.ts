@@ -142,9 +142,12 @@ export class ScrollAnchor {
     this.#position = this.#apply(list);
   }
 
-  /** Call when the virtualizer has scrolled the list. It may have used a stale offset and missed the end. */
+  /**
+   * Call when the virtualizer has scrolled the list. It may have used a stale offset, and missed the end
+   * or the message at which the list has stopped.
+   */
   adjusted(): void {
-    if (this.atEnd) {
+    if (this.atEnd || this.stoppedAt) {
       this.#position = null;
     }
   }
