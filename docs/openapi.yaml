@@ -431,7 +431,8 @@ paths:
       description: |
         Sets a new password with a reset code from `POST /admin/users/{user_id}/reset` or `./kodama user reset NAME`. The code is valid
         for one use within a day. All of the user's other sessions and reset codes are revoked. A rejected request does not consume the
-        code.
+        code. If the user has an authenticator app, the response is 401 `second_step_required`, and nothing changes until
+        `POST /auth/two-factor/sign-in` accepts its ticket.
       security: [{}]
       requestBody:
         required: true
@@ -7526,6 +7527,37 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/owned-rooms:
+    get:
+      operationId: listOwnedRooms
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the rooms that users own
+      description: |
+        Returns the channels and groups that lose their owner if these users are deactivated, newest first. Archived and managed rooms are omitted.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: user_ids
+          in: query
+          required: true
+          description: 1 to 100 user IDs, separated by commas.
+          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          example: "1,2"
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+      responses:
+        "200":
+          description: Up to `limit` rooms.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OwnedRoomList"}
+              examples: {one: {value: {rooms: [{room_id: "5", name: Design}]}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
   /admin/rooms/{room_id}/successors:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -10093,6 +10125,8 @@ components:
         | `account_exists` | An account already has the verified or invited email address. |
         | `setup_code` | Creating the first administrator requires a valid setup code. |
         | `encoding` | A user list is not valid text in its character encoding. Set `encoding`. |
+        | `invalid_url` | The URL of a webhook or bot is not an HTTP or HTTPS URL with a host, or it contains a username or password. |
+        | `bot_error` | The bot responded, but with an error status or an invalid body. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |
@@ -13067,6 +13101,17 @@ components:
     AccountExpiry:
       type: [string, "null"]
       description: An RFC 3339 time. The server deactivates the account within 5 seconds of it. An empty string removes the end date.
+    OwnedRoom:
+      type: object
+      required: [room_id]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string, description: Absent if the room has no name.}
+    OwnedRoomList:
+      type: object
+      required: [rooms]
+      properties:
+        rooms: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/OwnedRoom"}}
     DefaultChannels:
       type: object
       required: [channels]
@@ -13912,7 +13957,7 @@ components:
             required: [room_id]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: string, description: The current name. Absent if the room has none or was deleted.}
+              name: {type: string, description: "The current name, or the last one of a deleted room. Absent if the room has none."}
         changes:
           type: array
           description: |
@@ -14004,6 +14049,10 @@ components:
         oldest_backup_at:
           description: When the oldest remaining backup was created. Backups can still contain data that was deleted after this time.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+        backup_keep_s:
+          type: integer
+          format: int64
+          description: The retention period of backups (`backup.keep`), in seconds. Absent unless the server schedules its own backups.
     Sample:
       type: object
       description: "One interval, aggregated over all processes: counters for the interval and gauges at its end."

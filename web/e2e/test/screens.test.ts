@@ -2,6 +2,7 @@ import { randomUUID } from "node:crypto";
 import { type Account, account } from "../src/accounts.js";
 import { violations } from "../src/axe.js";
 import {
+  closeDialog,
   details,
   dialogClosed,
   message,
@@ -128,8 +129,9 @@ async function* screens(visitor: Visitor, ken: Account): AsyncGenerator<string> 
   yield "invite people";
   await page.getByRole("button", { name: "Create link" }).click();
   await dialog.getByRole("img", { name: "QR" }).waitFor();
+  await page.keyboard.press("Escape");
   yield "an invitation to send";
-  await giveUp();
+  await closeDialog(page, "Close anyway");
   await page.goto("/share?text=Shared");
   await page.getByRole("heading", { name: "Share" }).waitFor();
   yield "share";

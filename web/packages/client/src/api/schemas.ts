@@ -196,7 +196,7 @@ export interface AuditEntry {
   /** The affected rooms. */
   readonly rooms?: readonly {
     readonly roomId: string;
-    /** The current name. Absent if the room has none or was deleted. */
+    /** The current name, or the last one of a deleted room. Absent if the room has none. */
     readonly name?: string;
   }[];
   /**
@@ -2225,6 +2225,16 @@ export interface OutgoingWebhookSummary {
   readonly paused?: "owner_lost_access" | "gone" | (string & {});
 }
 
+export interface OwnedRoom {
+  readonly roomId: string;
+  /** Absent if the room has no name. */
+  readonly name?: string;
+}
+
+export interface OwnedRoomList {
+  readonly rooms: readonly OwnedRoom[];
+}
+
 export interface Passkey {
   readonly passkeyId: string;
   /** The `User-Agent` of the client that created the passkey. */
@@ -2387,6 +2397,11 @@ export interface ProcessMetrics {
    * deleted after this time.
    */
   readonly oldestBackupAt: string | null;
+  /**
+   * The retention period of backups (`backup.keep`), in seconds. Absent unless the server
+   * schedules its own backups.
+   */
+  readonly backupKeepS?: number;
 }
 
 /** Absent fields are unchanged. `null` clears `status` and `workingHours`. */
