@@ -12,6 +12,10 @@ import { DEFAULT_OPTIONS, describeSignInError, useSignInOptions } from "./policy
 import { SsoOnlySignIn } from "./SsoOnlySignIn";
 import { useTwoFactor } from "./useTwoFactor";
 
+function isSecondStep(error: unknown): error is ProblemError {
+  return error instanceof ProblemError && error.code === "second_step_required";
+}
+
 /** The landing page of a password reset link. */
 export default function ResetPasswordPage({
   session,
@@ -24,8 +28,9 @@ export default function ResetPasswordPage({
   const [password, setPassword] = useState("");
   const [tried, setTried] = useState(false);
   const [over, setOver] = useState(false);
+  const [isChanged, setChanged] = useState(false);
   const saving = useAction(describeSignInError);
-  const second = useTwoFactor(session);
+  const second = useTwoFactor(session, { needsCode: true });
   const first = useRef<HTMLInputElement>(null);
 
   const { ssoOnly, minPasswordLength } = useSignInOptions(session.api.baseUrl) ?? DEFAULT_OPTIONS;
@@ -39,16 +44,27 @@ export default function ResetPasswordPage({
   const problem = isPassword(password, minPasswordLength)
     ? undefined
     : t("auth.password.range", { min: minPasswordLength });
+  const reset = () =>
+    session.resetPassword({ code, password }).catch((rejection: unknown) => {
+      // The sign-in policy asks for its second factor after the change.
+      setChanged(isSecondStep(rejection) && rejection.policy !== undefined);
+      throw rejection;
+    });
   const submit = (event: FormEvent) => {
     event.preventDefault();
     setTried(true);
     if (problem === undefined) {
       void saving.run(async () => {
         try {
-          await second.enter(() => session.resetPassword({ code, password }));
+          await second.enter(reset);
         } catch (rejection) {
-          setOver(rejection instanceof ProblemError && rejection.code === "reset_invalid");
-          throw rejection;
+          if (!isSecondStep(rejection)) {
+            setOver(rejection instanceof ProblemError && rejection.code === "reset_invalid");
+            throw rejection;
+          }
+          if (rejection.policy === undefined) {
+            return; // The user went back from the code, and the link is still valid.
+          }
         }
         navigate({ page: "home" }, "replace");
       });
@@ -71,6 +87,11 @@ export default function ResetPasswordPage({
   }
   return (
     <AuthLayout>
+      {isChanged && (
+        <p role="status" className="mb-4 text-ink-soft">
+          {t("reset.changed")}
+        </p>
+      )}
       {second.form !== null && <div>{second.form}</div>}
       <form onSubmit={submit} noValidate hidden={second.form !== null} className="space-y-4">
         <h1 className="text-lg font-bold">{t("reset.title")}</h1>

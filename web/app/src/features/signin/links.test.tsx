@@ -142,6 +142,24 @@ describe("a password reset link", () => {
     expect(location.pathname).toBe("/");
   });
 
+  it.each([
+    [undefined, "/reset/xyz"],
+    ["passkey", "/"],
+  ])("goes back from the second factor of the policy %s to %s", async (policy, path) => {
+    history.replaceState(null, "", "/reset/xyz");
+    const { session, calls } = open(200, {});
+    const challenge = new ProblemError(401, "second_step_required", "", undefined);
+    calls.resetPassword.mockRejectedValue(Object.assign(challenge, { policy }));
+    render(<ResetPasswordPage session={session} code="xyz" />);
+    await userEvent.type(screen.getByLabelText("New password"), "long enough{Enter}");
+    const back = await screen.findByRole("button", { name: "Back" });
+    expect(screen.queryAllByText("Your password was changed.")).toHaveLength(policy ? 1 : 0);
+
+    await userEvent.click(back);
+    expect(screen.queryByRole("alert")).toBeNull();
+    expect(location.pathname).toBe(path);
+  });
+
   it("explains that it has expired", async () => {
     const { session, calls } = open(200, {});
     calls.resetPassword.mockRejectedValue(new ProblemError(403, "reset_invalid", "", undefined));

@@ -19,8 +19,12 @@ interface Challenge {
 /**
  * Adds two-factor authentication to a sign-in page. If the server requires a code, a passkey or an
  * enrollment, `form` asks for it and should replace the page's content. The sign-in then continues.
+ * With `needsCode`, a passkey cannot replace the code, because the ticket carries more than a sign-in.
  */
-export function useTwoFactor(session: Session): {
+export function useTwoFactor(
+  session: Session,
+  { needsCode = false } = {},
+): {
   readonly form: ReactNode;
   readonly enter: (signIn: () => Promise<unknown>) => Promise<void>;
 } {
@@ -56,7 +60,10 @@ export function useTwoFactor(session: Session): {
   }
   const form = waiting && (
     <CodeForm
-      passkeySlot={canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />}
+      passkeySlot={
+        !needsCode &&
+        canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />
+      }
       onBack={waiting.cancel}
       onCode={async (code) => {
         await session.enter((api) => api.access.signInByTwoFactor(waiting.ticket, code));

@@ -51,6 +51,8 @@ public final class SignInTickets {
     IDENTITY,
     /** Continuing with a two-factor code after the password. */
     SECOND_STEP,
+    /** Completing a password reset with a two-factor code. */
+    RESET,
     /** Enrolling an authenticator app. */
     SETUP,
     /** Adding the second factor that the sign-in policy requires, after the password. */

@@ -5,6 +5,7 @@ import io.kodama.core.auth.AccessTokens;
 import io.kodama.core.auth.AccountRules;
 import io.kodama.core.auth.Secrets;
 import io.kodama.core.auth.SignInOrigin;
+import io.kodama.core.auth.SignInTickets;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.store.Credential;
 import io.kodama.core.store.TokenHash;
@@ -45,6 +46,7 @@ public final class AccountService {
   private final TokenStore tokens;
   private final PasswordResetStore resets;
   private final AccessTokens accessTokens;
+  private final SignInTickets tickets;
   private final PasswordService passwords;
   private final PasswordVerifier verifier;
   private final SessionService sessions;
@@ -65,6 +67,7 @@ public final class AccountService {
     this.tokens = new TokenStore(database);
     this.resets = new PasswordResetStore(database);
     this.accessTokens = accessTokens;
+    this.tickets = accessTokens.tickets(tokens);
     this.passwords = passwords;
     this.verifier = new PasswordVerifier(users, passwords, rules, directory);
     this.sessions = sessions;
@@ -185,11 +188,7 @@ public final class AccountService {
    */
   public PasswordResetResult resetPassword(String code, String newPassword, SignInOrigin origin) {
     TokenHash hash = Secrets.hash(code);
-    Optional<User> user =
-        resets
-            .find(hash, clock.instant())
-            .filter(link -> !accessTokens.isRevoked(link.issuer()))
-            .map(PasswordResetStore.Link::user);
+    Optional<User> user = findResetUser(hash);
     if (user.isEmpty()) {
       return new PasswordResetResult.Rejected();
     }
@@ -199,20 +198,53 @@ public final class AccountService {
     }
     return switch (passwords.hashNewPassword(newPassword, user.get().username())) {
       case HashResult.Hashed(String passwordHash) ->
-          resets
-              .redeem(hash, passwordHash, origin.network(), clock.instant())
-              .map(found -> signInAfterReset(found, origin))
-              .orElseGet(PasswordResetResult.Rejected::new);
+          resetOrChallenge(user.get().userId(), hash, passwordHash, origin);
       case HashResult.TooShort tooShort -> throw ApiException.invalid(tooShort.reason());
       case HashResult.TooCommon() -> new PasswordResetResult.CommonPassword();
       case HashResult.Busy() -> new PasswordResetResult.Busy();
     };
   }
 
-  private PasswordResetResult signInAfterReset(User user, SignInOrigin origin) {
+  private Optional<User> findResetUser(TokenHash link) {
+    return resets
+        .find(link, clock.instant())
+        .filter(found -> !accessTokens.isRevoked(found.issuer()))
+        .map(PasswordResetStore.Link::user);
+  }
+
+  /** With an authenticator app, the link alone changes nothing and stays valid. */
+  private PasswordResetResult resetOrChallenge(
+      UserId id, TokenHash link, String passwordHash, SignInOrigin origin) {
+    if (twoFactor.findEnrollment(id).isPresent()) {
+      var signIn = new PendingSignIn(id, origin.device(), tokens.getEpoch(id), byPassword());
+      String ticket = new PendingReset(signIn, link, passwordHash).toTicket(tickets);
+      return new PasswordResetResult.Done(new SignInResult.TwoFactorRequired(ticket));
+    }
+    return redeem(link, passwordHash, origin)
+        .map(user -> completeSignIn(user, origin, byPassword(), tokens.getEpoch(id)))
+        .<PasswordResetResult>map(PasswordResetResult.Done::new)
+        .orElseGet(PasswordResetResult.Rejected::new);
+  }
+
+  /** Returns the reset of a ticket, or empty if the ticket or its reset link is invalid. */
+  Optional<PendingReset> findPendingReset(String ticket) {
+    return PendingReset.fromTicket(tickets, ticket)
+        .filter(reset -> findResetUser(reset.link()).isPresent());
+  }
+
+  /** Sets the password and starts a session. The caller has verified the two-factor code. */
+  Optional<SessionTokens> completeReset(PendingReset reset, SignInOrigin origin) {
+    UserId id = reset.signIn().user();
+    rules.requireLocalSignIn(id);
+    return redeem(reset.link(), reset.passwordHash(), origin)
+        .flatMap(
+            _ -> sessions.start(id, origin, byPassword().withSecondFactor(), tokens.getEpoch(id)));
+  }
+
+  private Optional<User> redeem(TokenHash link, String passwordHash, SignInOrigin origin) {
+    Optional<User> user = resets.redeem(link, passwordHash, origin.network(), clock.instant());
     accessTokens.refreshRevocations();
-    return new PasswordResetResult.Done(
-        completeSignIn(user, origin, byPassword(), tokens.getEpoch(user.userId())));
+    return user;
   }
 
   private PasswordChangeResult setPassword(

@@ -6,6 +6,7 @@ import static io.kodama.core.rest.Permission.USER_WRITE;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.Exemption;
+import io.kodama.core.auth.SignInOrigin;
 import io.kodama.core.auth.TeamSettingsService;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
@@ -44,7 +45,11 @@ public record TwoFactorRoutes(
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.unauthenticated("POST", "/auth/two-factor/sign-in", this::signIn)
-            .audited(Action.SIGNED_IN, Action.SIGN_IN_REFUSED, Action.RECOVERY_CODE_USED)
+            .audited(
+                Action.SIGNED_IN,
+                Action.SIGN_IN_REFUSED,
+                Action.RECOVERY_CODE_USED,
+                Action.PASSWORD_RESET)
             .alsoAt("/auth/second-step/sign-in"),
         Endpoint.of("GET", "/auth/two-factor", USER_READ, this::getStatus)
             .alsoAt("/auth/second-step"),
@@ -79,13 +84,24 @@ public record TwoFactorRoutes(
     CodeRequest body = request.body(CodeRequest.class);
     String ticket = RequestFields.required(body.ticket(), "ticket");
     String code = RequestFields.required(body.code(), "code");
+    Optional<PendingReset> reset = accounts.findPendingReset(ticket);
     PendingSignIn pending =
-        twoFactor.findPendingSignIn(ticket).orElseThrow(TwoFactorRoutes::ticketExpired);
+        reset
+            .map(PendingReset::signIn)
+            .or(() -> twoFactor.findPendingSignIn(ticket))
+            .orElseThrow(TwoFactorRoutes::ticketExpired);
     String username =
         users.find(pending.user()).orElseThrow(TwoFactorRoutes::ticketExpired).username();
     signInLimits.checkTwoFactorCode(username, request);
-    Optional<SessionTokens> grant =
-        twoFactor.signIn(ticket, pending, code, AuthRoutes.origin(request, pending.device()));
+    SignInOrigin origin = AuthRoutes.origin(request, pending.device());
+    Optional<SessionTokens> grant;
+    if (reset.isEmpty()) {
+      grant = twoFactor.signIn(ticket, pending, code, origin);
+    } else if (twoFactor.verify(ticket, pending, code, origin)) {
+      grant = accounts.completeReset(reset.get(), origin);
+    } else {
+      grant = Optional.empty();
+    }
     if (grant.isEmpty()) {
       failures.record(request, username);
       throw wrongCode();

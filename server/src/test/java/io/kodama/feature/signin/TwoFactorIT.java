@@ -121,10 +121,38 @@ class TwoFactorIT {
     List<String> codes = enableTwoFactor();
     String ticket = login().text("ticket");
     String link = api.admin().post("/admin/users/" + ann.id() + "/reset").text("code");
-    api.client.call(
-        null, "POST", "/auth/reset", Map.of("code", link, "password", "staple in the rain"));
+    submitCode(reset(link, "staple in the rain").text("ticket"), codes.getLast());
 
     assertThat(submitCode(ticket, codes.getFirst()).code()).isEqualTo("identity_invalid");
+  }
+
+  @Test
+  void shouldResetPasswordOnlyWithTheCode() {
+    List<String> codes = enableTwoFactor();
+    String link = api.admin().post("/admin/users/" + ann.id() + "/reset").text("code");
+    String abandoned = reset(link, "first thoughts of rain").text("ticket");
+
+    assertThat(submitCode(abandoned, "no code").code()).isEqualTo("wrong_code");
+    assertThat(ann.get("/users/me").status()).isEqualTo(200);
+    assertThat(login().code()).isEqualTo("second_step_required");
+
+    TestResponse session =
+        submitCode(reset(link, "staple in the rain").text("ticket"), codes.getFirst());
+
+    assertThat(api.client.call(session.text("access_token"), "GET", "/users/me", null).status())
+        .isEqualTo(200);
+    assertThat(ann.get("/users/me").status()).isEqualTo(401);
+    assertThat(login().code()).isEqualTo("wrong_credentials");
+    assertThat(submitCode(abandoned, codes.getLast()).code()).isEqualTo("identity_invalid");
+    assertThat(reset(link, "staple in the rain").code()).isEqualTo("reset_invalid");
+    Map<String, String> login =
+        Map.of("username", ann.username(), "password", "staple in the rain");
+    assertThat(api.client.call(null, "POST", "/auth/login", login).code())
+        .isEqualTo("second_step_required");
+  }
+
+  private TestResponse reset(String link, String password) {
+    return api.client.call(null, "POST", "/auth/reset", Map.of("code", link, "password", password));
   }
 
   @Test

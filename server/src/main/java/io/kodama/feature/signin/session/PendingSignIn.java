@@ -27,7 +27,12 @@ public record PendingSignIn(
   private static final String PROVIDER_SESSION = "provider_session";
 
   public String toTicket(SignInTickets tickets, SignInTickets.Purpose purpose) {
-    Map<String, Object> claims = new HashMap<>();
+    return toTicket(tickets, purpose, Map.of());
+  }
+
+  public String toTicket(
+      SignInTickets tickets, SignInTickets.Purpose purpose, Map<String, ?> otherClaims) {
+    Map<String, Object> claims = new HashMap<>(otherClaims);
     claims.put(USER, user.toString());
     claims.put(DEVICE, device == null ? null : device.value());
     claims.put(METHOD, authentication.method().name());

@@ -79,11 +79,16 @@ public final class TwoFactorService {
     return tickets.read(Purpose.SECOND_STEP, ticket).map(PendingSignIn::of);
   }
 
+  /** Consumes the code and the ticket of a pending sign-in. Returns false if either is invalid. */
+  public boolean verify(String ticket, PendingSignIn pending, String code, SignInOrigin origin) {
+    Actor actor = new Actor(pending.user(), null, origin.network());
+    return consumeCode(pending.user(), code, actor) && tickets.consume(ticket);
+  }
+
   /** Completes a sign-in. Returns empty if the code is wrong or the user is deactivated. */
   public Optional<SessionTokens> signIn(
       String ticket, PendingSignIn pending, String code, SignInOrigin origin) {
-    Actor actor = new Actor(pending.user(), null, origin.network());
-    return consumeCode(pending.user(), code, actor) && tickets.consume(ticket)
+    return verify(ticket, pending, code, origin)
         ? sessions.complete(pending, origin)
         : Optional.empty();
   }
