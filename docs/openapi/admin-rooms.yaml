@@ -195,6 +195,37 @@ paths:
         "429": {$ref: "#/components/responses/RateLimited"}
         "500": {$ref: "#/components/responses/Internal"}
         "503": {$ref: "#/components/responses/Busy"}
+  /admin/owned-rooms:
+    get:
+      operationId: listOwnedRooms
+      x-permission: admin_read
+      tags: [administration]
+      summary: List the rooms that users own
+      description: |
+        Returns the channels and groups that lose their owner if these users are deactivated, newest first. Archived and managed rooms are omitted.
+      security: [{access_token: []}, {api_key: []}]
+      parameters:
+        - name: user_ids
+          in: query
+          required: true
+          description: 1 to 100 user IDs, separated by commas.
+          schema: {type: string, pattern: "^[1-9][0-9]{0,18}(,[1-9][0-9]{0,18}){0,99}$"}
+          example: "1,2"
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 20}}
+      responses:
+        "200":
+          description: Up to `limit` rooms.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/OwnedRoomList"}
+              examples: {one: {value: {rooms: [{room_id: "5", name: Design}]}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403": {$ref: "#/components/responses/NotAllowed"}
+        "422": {$ref: "#/components/responses/Invalid"}
+        "429": {$ref: "#/components/responses/RateLimited"}
+        "500": {$ref: "#/components/responses/Internal"}
+        "503": {$ref: "#/components/responses/Busy"}
+
   /admin/rooms/{room_id}/successors:
     parameters:
       - $ref: "#/components/parameters/RoomId"
@@ -233,6 +264,17 @@ paths:
 
 components:
   schemas:
+    OwnedRoom:
+      type: object
+      required: [room_id]
+      properties:
+        room_id: {$ref: "#/components/schemas/Id"}
+        name: {type: string, description: Absent if the room has no name.}
+    OwnedRoomList:
+      type: object
+      required: [rooms]
+      properties:
+        rooms: {type: array, maxItems: 100, items: {$ref: "#/components/schemas/OwnedRoom"}}
     DefaultChannels:
       type: object
       required: [channels]

@@ -274,6 +274,8 @@ components:
         | `account_exists` | An account already has the verified or invited email address. |
         | `setup_code` | Creating the first administrator requires a valid setup code. |
         | `encoding` | A user list is not valid text in its character encoding. Set `encoding`. |
+        | `invalid_url` | The URL of a webhook or bot is not an HTTP or HTTPS URL with a host, or it contains a username or password. |
+        | `bot_error` | The bot responded, but with an error status or an invalid body. |
         | `file_type` | The file type is not allowed. |
         | `malware` | The virus scanner found malware. |
         | `encrypted_file` | The virus scanner cannot check the file, because it is encrypted. |

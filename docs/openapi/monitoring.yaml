@@ -374,6 +374,10 @@ components:
         oldest_backup_at:
           description: When the oldest remaining backup was created. Backups can still contain data that was deleted after this time.
           oneOf: [{$ref: "#/components/schemas/Timestamp"}, {type: "null"}]
+        backup_keep_s:
+          type: integer
+          format: int64
+          description: The retention period of backups (`backup.keep`), in seconds. Absent unless the server schedules its own backups.
     Sample:
       type: object
       description: "One interval, aggregated over all processes: counters for the interval and gauges at its end."

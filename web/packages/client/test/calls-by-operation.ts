@@ -222,6 +222,7 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
   listDefaultChannels: (api) => api.admin.rooms.defaultChannels(),
   putDefaultChannels: (api, { roomIds }: { roomIds: string[] }) =>
     api.admin.rooms.setDefaultChannels(roomIds),
+  listOwnedRooms: (api) => api.admin.rooms.ownedBy(["1", "2"]),
   findSuccessors: (api) => api.admin.rooms.successors("5", "a"),
   nameAdmins: (api, { usernames }: { usernames: string[] }) => api.admin.nameAdmins(usernames),
   listGroups: (api) => api.groups.list(),

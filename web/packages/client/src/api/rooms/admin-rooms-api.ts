@@ -7,6 +7,7 @@ import type {
   AdminRoomChange,
   AdminRoomPage,
   DefaultChannel,
+  OwnedRoom,
   User,
 } from "../schemas.js";
 import type { AdminRoomRange } from "./types.js";
@@ -19,6 +20,16 @@ export class AdminRoomsApi extends ApiBase {
   /** Lists rooms, optionally by a substring of the name. `limit` is 1 to 200, default 50. */
   list(range: AdminRoomRange = {}, options?: CallOptions): Promise<AdminRoomPage> {
     return this.http.get(withQuery("/admin/rooms", { ...range }), options);
+  }
+
+  /** Lists the active rooms that up to 100 users own. `limit` is 1 to 100, default 20. */
+  ownedBy(
+    userIds: readonly string[],
+    limit?: number,
+    options?: CallOptions,
+  ): Promise<readonly OwnedRoom[]> {
+    const path = withQuery("/admin/owned-rooms", { user_ids: userIds.join(","), limit });
+    return this.http.list(path, "rooms", options);
   }
 
   /** Changes the owner or the application data of a room, archives it or unarchives it. */

@@ -114,7 +114,8 @@ final class MaintenanceMonitor implements Supplier<MaintenanceStatus> {
         certificate == null ? null : certificate.expiresAt(),
         certificate == null ? null : certificate.overdueAt(),
         backups.newest().orElse(null),
-        backups.oldest().orElse(null));
+        backups.oldest().orElse(null),
+        nightly.isPresent() ? config.get(BackupSettings.GROUP).keep().toSeconds() : null);
   }
 
   /**

@@ -13,6 +13,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.Times;
 import io.kodama.model.UserId;
 import io.kodama.model.VisibleText;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.i18n.Language;
 import io.kodama.platform.i18n.Languages;
 import java.net.URI;
@@ -107,20 +108,24 @@ public final class RequestFields {
     try {
       url = URI.create(text.strip());
     } catch (IllegalArgumentException e) {
-      throw ApiException.invalid("url is not a valid URL");
+      throw invalidUrl("url is not a valid URL");
     }
     if (!"https".equals(url.getScheme()) && !"http".equals(url.getScheme())) {
-      throw ApiException.invalid("url must start with https:// and include a host");
+      throw invalidUrl("url must start with https:// and include a host");
     }
     if (url.getRawAuthority() != null && url.getRawAuthority().contains("@")) {
-      throw ApiException.invalid(
+      throw invalidUrl(
           "url must not contain a username or password. Verify the request's signature instead.");
     }
     if (url.getHost() == null) {
-      throw ApiException.invalid(
+      throw invalidUrl(
           "url must include a host name of ASCII letters, digits, hyphens and dots, or an IP address");
     }
     return url.toString();
+  }
+
+  private static ApiException invalidUrl(String detail) {
+    return ApiException.invalid(detail).withReason(ErrorReason.INVALID_URL);
   }
 
   /** Validates the buttons of a message. */

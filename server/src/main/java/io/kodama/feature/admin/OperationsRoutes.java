@@ -54,7 +54,8 @@ record OperationsRoutes(SystemSampler samples, InstantSource clock) implements R
       @Nullable Instant certificateEndsAt,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant certificateOverdueAt,
       @Nullable Instant backupAt,
-      @Nullable Instant oldestBackupAt) {
+      @Nullable Instant oldestBackupAt,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long backupKeepS) {
 
     static ProcessView of(ProcessSample sample) {
       ProcessSample.Identity identity = sample.identity();
@@ -84,7 +85,8 @@ record OperationsRoutes(SystemSampler samples, InstantSource clock) implements R
           maintenance.certificateEndsAt(),
           maintenance.certificateOverdueAt(),
           maintenance.backupAt(),
-          maintenance.oldestBackupAt());
+          maintenance.oldestBackupAt(),
+          maintenance.backupKeepS());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.kodama.feature.rooms;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.core.audit.Action;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.room.MembershipChange;
@@ -19,6 +20,7 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.NameSearchKey;
+import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlValues;
@@ -41,6 +43,7 @@ public record RoomAdminStore(ChatDatabase database) {
 
   private static final Sql LIST = Sql.of("list_rooms");
   private static final Sql FIND = Sql.of("find_room");
+  private static final Sql LIST_OWNED = Sql.of("list_owned_rooms");
   private static final Sql LIST_OWNER_CANDIDATES = Sql.of("list_owner_candidates");
   private static final Sql HAS_ELIGIBLE_MEMBERS = Sql.of("has_eligible_members");
   private static final Sql FIND_OWNER_CANDIDATE = Sql.of("find_owner_candidate");
@@ -105,6 +108,18 @@ public record RoomAdminStore(ChatDatabase database) {
             .all(RoomAdminStore::readRoomDetails),
         limit,
         details -> details.room().roomId().value());
+  }
+
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record OwnedRoom(RoomId roomId, @Nullable String name) {}
+
+  /** Lists the rooms that lose their owner if these users are deactivated, newest first. */
+  List<OwnedRoom> listOwned(List<UserId> owners, int limit) {
+    return database
+        .read(LIST_OWNED)
+        .setLongs("user_ids", owners, UserId::value)
+        .set("limit", limit)
+        .all(Query.mapTo(OwnedRoom.class));
   }
 
   public Optional<RoomDetails> find(RoomId room) {

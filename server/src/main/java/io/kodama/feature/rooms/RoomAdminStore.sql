@@ -69,6 +69,13 @@ LEFT JOIN users u ON u.user_id = o.user_id
 LEFT JOIN file_figures f ON f.kind = 'room' AND f.id = r.room_id
 WHERE r.room_id = :room_id AND {administered}
 
+-- name: list_owned_rooms
+-- The rooms that need an active owner: neither archived nor managed by a backend.
+SELECT r.room_id, r.name FROM (
+  SELECT room_id FROM room_members WHERE user_id = ANY (:user_ids::bigint[]) AND left_at IS NULL AND role || '' = 'owner' OFFSET 0) m
+CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = m.room_id OFFSET 0) r
+WHERE {administered} AND r.archived_at IS NULL AND NOT r.managed ORDER BY r.room_id DESC LIMIT :limit
+
 -- name: list_owner_candidates
 -- Members other than the owner whose names contain a folded text. The role 'admin' sorts before 'member'. If the first members in that order do
 -- not fill the page, the search starts from the names instead.

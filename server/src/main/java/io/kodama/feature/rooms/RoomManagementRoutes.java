@@ -30,6 +30,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +41,16 @@ public record RoomManagementRoutes(
     RoomAdminStore store, UserStore users, RoomViews views, RoomAdminService roomAdmin)
     implements Routes {
 
+  private static final int MAX_OWNERS = 100;
+
+  /** An ID has at most 19 digits, and is followed by a comma. */
+  private static final int MAX_OWNERS_LENGTH = MAX_OWNERS * 20;
+
   @Override
   public List<Endpoint> endpoints() {
     return List.of(
         Endpoint.of("GET", "/admin/rooms", ADMIN_READ, this::list),
+        Endpoint.of("GET", "/admin/owned-rooms", ADMIN_READ, this::listOwned),
         Endpoint.of("PATCH", "/admin/rooms/:room_id", ADMIN_MANAGE, this::update)
             .readOnly(readOnlyFields())
             .audited(
@@ -139,6 +146,19 @@ public record RoomManagementRoutes(
             request.limit(200, 50));
     return ApiResponse.ok(
         new Page(slice.items().stream().map(AdminRoomView::of).toList(), slice.nextCursor()));
+  }
+
+  record OwnedRoomList(List<RoomAdminStore.OwnedRoom> rooms) {}
+
+  private ApiResponse listOwned(ApiRequest request) {
+    String ids =
+        RequestFields.required(request.queryText("user_ids", MAX_OWNERS_LENGTH), "user_ids");
+    List<UserId> owners =
+        Stream.of(ids.split(",", -1)).map(id -> RequestFields.user(id, "user_ids")).toList();
+    if (owners.size() > MAX_OWNERS) {
+      throw ApiException.invalid("user_ids must have at most " + MAX_OWNERS + " items");
+    }
+    return ApiResponse.ok(new OwnedRoomList(store.listOwned(owners, request.limit(100, 20))));
   }
 
   private static State parseState(@Nullable String text) {

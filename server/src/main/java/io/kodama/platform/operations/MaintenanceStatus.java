@@ -12,16 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param certificateOverdueAt when renewal of that certificate becomes overdue
  * @param backupAt when the newest backup was created
  * @param oldestBackupAt when the oldest remaining backup was created
+ * @param backupKeepS the retention period of the backups that the server creates itself, in seconds
  */
 public record MaintenanceStatus(
     @Nullable Disk disk,
     @Nullable Instant certificateEndsAt,
     @Nullable Instant certificateOverdueAt,
     @Nullable Instant backupAt,
-    @Nullable Instant oldestBackupAt) {
+    @Nullable Instant oldestBackupAt,
+    @Nullable Long backupKeepS) {
 
   /** All values are unknown. */
-  public static final MaintenanceStatus NONE = new MaintenanceStatus(null, null, null, null, null);
+  public static final MaintenanceStatus NONE =
+      new MaintenanceStatus(null, null, null, null, null, null);
 
   /** Disk space in bytes. */
   public record Disk(long free, long total) {}

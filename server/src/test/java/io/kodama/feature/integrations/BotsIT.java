@@ -256,7 +256,9 @@ class BotsIT {
     createBot("/");
     status = 500;
     responseBody = "out of disk";
-    assertFailed(runCommand(ann), "500 out of disk");
+    TestResponse failed = runCommand(ann);
+    assertFailed(failed, "500 out of disk");
+    assertThat(failed.text("reason")).isEqualTo("bot_error");
     status = 200;
     assertFailed(runCommand(ann), "JSON");
     for (String wrong :

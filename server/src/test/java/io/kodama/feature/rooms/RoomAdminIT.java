@@ -80,6 +80,20 @@ class RoomAdminIT {
   }
 
   @Test
+  void shouldListTheActiveRoomsThatUsersOwn() {
+    RoomId anns = api.createChannel("owned", ann, bob);
+    RoomId bobs = api.createChannel("other", bob, ann);
+    updateRoom(api.createChannel("archived", ann, bob), Map.of("archived", true));
+    ann.post("/rooms", Map.of("room_type", "direct", "member_ids", List.of(bob.id())));
+    String path = "/admin/owned-rooms?user_ids=" + ann.id();
+
+    assertThat(api.admin().get(path).fieldValues("rooms", "name")).containsExactly("owned");
+    assertThat(api.admin().get(path + "," + bob.id()).fieldValues("rooms", "room_id"))
+        .containsExactly(bobs.toString(), anns.toString());
+    assertThat(api.admin().get(path + ",x").status()).isEqualTo(422);
+  }
+
+  @Test
   void shouldReassignRoomOfDeactivatedOwnerToMember() {
     ApiUser owner = api.registerUser();
     RoomId room = api.createGroup(owner, ann, bob);

@@ -5,6 +5,7 @@ authorization: |
   GET /rooms                            | 200 200 200 403
   GET /channels                         | 200 200 200 403
   GET /admin/rooms                      | 403 403 200 200
+  GET /admin/owned-rooms?user_ids=1     | 403 403 200 200
   PATCH /admin/rooms/{room_id}          | 403 403 200 200
   DELETE /admin/rooms/{room_id}         | 403 403 204 404
   GET /admin/rooms/{room_id}/successors | 403 403 200 200
@@ -80,6 +81,7 @@ valid_requests: |
   user PUT /rooms/{room_id}/members/{member_id}
   user DELETE /rooms/{room_id}/members/{member_id}
   user PUT /rooms/{room_id}/direct-members/{member_id}
+  admin GET /admin/owned-rooms?user_ids={member_id}
   admin PUT /admin/default-channels {'room_ids':[]}
   user DELETE /rooms/{room_id}/direct-members/{member_id} => 422
 
@@ -100,6 +102,7 @@ list_parameters:
   listRooms.query: team
   findChannels.query: team quiz
   listAllRooms.query: team quiz
+  listOwnedRooms.user_ids: 31,32,33
   getRoom.include: threads
   from_seq: '100'
   to_seq: '100'

@@ -20,7 +20,8 @@ public abstract class ProcessSampleRegistryContractTest {
           null,
           Instant.parse("2026-06-01T00:00:00Z"),
           Instant.parse("2026-05-01T03:00:00Z"),
-          Instant.EPOCH);
+          Instant.EPOCH,
+          1_209_600L);
 
   protected abstract ProcessSampleRegistry board(InstantSource clock);
 

@@ -61,6 +61,9 @@ public final class BotClient implements AutoCloseable {
      */
     record Failed(String reason) implements CallResult {}
 
+    /** The integration responded with an error status. */
+    record Rejected(String reason) implements CallResult {}
+
     /** Too many calls are in progress. */
     record Busy() implements CallResult {}
 
@@ -69,7 +72,7 @@ public final class BotClient implements AutoCloseable {
         case Result.Accepted(String body, String bodyError) ->
             bodyError == null ? new Responded(body.strip()) : new Failed(bodyError);
         case Result.Rejected(var response) ->
-            new Failed("The bot returned " + BoundedHttpClient.describe(response).strip());
+            new Rejected("The bot returned " + BoundedHttpClient.describe(response).strip());
         case Result.Failed(String reason) -> new Failed(reason);
       };
     }

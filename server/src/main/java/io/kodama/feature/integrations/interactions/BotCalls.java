@@ -8,6 +8,7 @@ import io.kodama.feature.integrations.bots.BotClient.CallResult;
 import io.kodama.feature.integrations.bots.BotStore.Bot;
 import io.kodama.feature.integrations.bots.CallbackEndpoint;
 import io.kodama.model.UserId;
+import io.kodama.platform.http.ErrorReason;
 import io.kodama.platform.telemetry.Meter;
 import io.kodama.platform.telemetry.Metrics;
 import java.time.Duration;
@@ -53,12 +54,13 @@ public record BotCalls(BotClient client, Metrics metrics) {
     metrics.increment(
         switch (result) {
           case CallResult.Responded _ -> Outcome.RESPONDED;
-          case CallResult.Failed _ -> Outcome.FAILED;
+          case CallResult.Failed _, CallResult.Rejected _ -> Outcome.FAILED;
           case CallResult.Busy _ -> Outcome.BUSY;
         });
     return switch (result) {
       case CallResult.Responded(String body) -> body;
       case CallResult.Failed(String reason) -> throw botFailed(reason);
+      case CallResult.Rejected(String reason) -> throw botError(reason);
       case CallResult.Busy() ->
           throw ApiException.busy(
               "Too many commands and buttons are waiting for a response. Try again later.",
@@ -76,9 +78,14 @@ public record BotCalls(BotClient client, Metrics metrics) {
   public static ApiException asBotFailure(ApiException problem) {
     return switch (problem.code()) {
       case INVALID, BLOCKED_WORD, TOO_LARGE, NOT_ALLOWED ->
-          botFailed("The bot's response is invalid: " + problem.detail());
+          botError("The bot's response is invalid: " + problem.detail());
       default -> problem;
     };
+  }
+
+  /** The bot has responded, but with an error or an invalid body. */
+  public static ApiException botError(String reason) {
+    return botFailed(reason).withReason(ErrorReason.BOT_ERROR);
   }
 
   public static ApiException botFailed(String reason) {

@@ -1,7 +1,7 @@
 package io.kodama.feature.integrations.interactions;
 
 import static io.kodama.feature.integrations.interactions.BotCalls.asBotFailure;
-import static io.kodama.feature.integrations.interactions.BotCalls.botFailed;
+import static io.kodama.feature.integrations.interactions.BotCalls.botError;
 import static io.kodama.feature.integrations.interactions.BotCalls.requireWriteRight;
 
 import io.kodama.core.api.MessageChangeService;
@@ -121,7 +121,7 @@ public record KodamaInteractionHandler(
       }
       case null -> new Reply(response.text());
       case "caller" -> new Reply(response.text());
-      default -> throw botFailed("The bot's response is invalid: to must be caller or room");
+      default -> throw botError("The bot's response is invalid: to must be caller or room");
     };
   }
 

@@ -142,7 +142,7 @@ record SlackInteractionHandler(
     try {
       return apply.apply(BotResponse.ofAcknowledgement(body));
     } catch (SlackException e) {
-      throw BotCalls.botFailed("The bot's response could not be applied: " + e.error());
+      throw BotCalls.botError("The bot's response could not be applied: " + e.error());
     } catch (ApiException e) {
       throw BotCalls.asBotFailure(e);
     }

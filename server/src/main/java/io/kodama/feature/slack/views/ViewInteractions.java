@@ -172,7 +172,7 @@ record ViewInteractions(ViewStore store, ViewParser parser, SlackInteractions in
       return List.of();
     } catch (SlackException e) {
       String detail = e.toJson().at("/response_metadata/messages/0").asText();
-      throw BotCalls.botFailed(
+      throw BotCalls.botError(
           RemoteText.sanitize(
               "The bot's response could not be applied: " + e.error() + " " + detail));
     } catch (ApiException e) {
