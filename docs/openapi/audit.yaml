@@ -63,7 +63,7 @@ components:
             required: [room_id]
             properties:
               room_id: {$ref: "#/components/schemas/Id"}
-              name: {type: string, description: The current name. Absent if the room has none or was deleted.}
+              name: {type: string, description: "The current name, or the last one of a deleted room. Absent if the room has none."}
         changes:
           type: array
           description: |

@@ -4,16 +4,18 @@ import { type Translate, useCurrentLanguage, useDates, useFormatSize, useT } fro
 import { duration } from "../../../i18n/duration";
 import { ACTIONS } from "./actions";
 import { FieldChange } from "./FieldChange";
-import { RoomName, UserName, UserText } from "./names";
+import { ChannelName, RoomName, UserName, UserText } from "./names";
 import { describeSettingChanges } from "./settingChanges";
 
 /** Actions whose target is a user ID. */
 const USER_ACTIONS =
-  /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed|group_member|member|message_sent|signed)_/;
+  /^(user|admin|reset|password|identity|second|recovery|passkey|room_handed|group_member|member|message_sent|signed|token|credential|data_exported|delivery|bot|assistant|hold)(_|$)/;
 /** The target of an email is a user ID, or an address without an account. */
 const ID = /^\d+$/;
 /** Actions whose target is the ID of an invitation, room, group or report, which is meaningless to readers. */
 const ACTIONS_WITH_IDS = /^(invite|room|group|message|report|reported|directory)_/;
+/** Actions whose target is a name, even if it consists of digits. */
+const ACTIONS_WITH_NAMES = /^(api_key|emoji|sign_in_refused)/;
 /** A registration by invitation. The invitation's ID appears only in the exported log. */
 const INVITED = /^invitation \d+$/;
 
@@ -81,20 +83,23 @@ export function AuditItem({ entry }: { readonly entry: AuditEntry }) {
 }
 
 function Target({ entry: { action, target, rooms } }: { readonly entry: AuditEntry }) {
+  if (target === "" || rooms?.some((room) => room.roomId === target)) {
+    return null;
+  }
   if (USER_ACTIONS.test(action)) {
     return <UserName userId={target} />;
   }
-  if (
-    target === "" ||
-    rooms?.some((room) => room.roomId === target) ||
-    ACTIONS_WITH_IDS.test(action)
-  ) {
+  if (ACTIONS_WITH_IDS.test(action)) {
     return null;
   }
   if (action === "slow_mode_changed") {
-    return <RoomName roomId={target} />;
+    return <ChannelName roomId={target} />;
   }
-  return ID.test(target) ? <UserName userId={target} /> : <UserText text={target} />;
+  return ID.test(target) && !ACTIONS_WITH_NAMES.test(action) ? (
+    <UserName userId={target} />
+  ) : (
+    <UserText text={target} />
+  );
 }
 
 /** Returns the detail, unless it only repeats the changes or the rooms. */
@@ -114,14 +119,15 @@ function Detail({ entry }: { readonly entry: AuditEntry }) {
   const language = useCurrentLanguage();
   const size = useFormatSize();
   const detail = ownDetail(entry);
-  if (detail === undefined) {
+  // The ID of a revoked credential appears only in the exported log.
+  if (detail === undefined || entry.action === "credential_revoked") {
     return null;
   }
   if (INVITED.test(detail)) {
     return <span>{t("audit.invited")}</span>;
   }
   if (entry.action.endsWith("banned")) {
-    return <RoomName roomId={detail} />;
+    return <ChannelName roomId={detail} />;
   }
   if (entry.action === "slow_mode_changed") {
     return <span>{detail === "0" ? t("slowMode.off") : duration(Number(detail), language)}</span>;

@@ -1,4 +1,4 @@
-import { useChat, useChatState } from "@kodama/chat";
+import { useChat } from "@kodama/chat";
 import type { AuditEntry, AuditPage, AuditRange } from "@kodama/client";
 import { Button, Empty, ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
@@ -7,8 +7,9 @@ import { useCallback, useState } from "react";
 import { downloadCsv } from "../../../browser/csv";
 import { useDebounced } from "../../../requests/useDebounced";
 import { AuditFilter, DEFAULT_QUERY, rangeOf } from "./AuditFilter";
-import { AuditItem, actionLabel, ownDetail } from "./AuditItem";
+import { AuditItem } from "./AuditItem";
 import { AuditStreamSetting } from "./AuditStreamSetting";
+import { auditRows } from "./auditRows";
 
 /** The server's maximum page size, and the maximum number of entries per export. */
 const PAGE_SIZE = 200;
@@ -18,7 +19,7 @@ const MAX_EXPORTED = 20_000;
 export default function AuditLog() {
   const t = useT();
   const { api } = useChat().client;
-  const users = useChatState((state) => state.users);
+  const [isTruncated, setTruncated] = useState(false);
   const [filter, setFilter] = useState(DEFAULT_QUERY);
   const { action, from, to } = filter;
   const typed = useDebounced(filter.user.trim());
@@ -53,40 +54,8 @@ export default function AuditLog() {
       all.push(...page.entries);
       cursor = page.nextCursor;
     } while (cursor !== undefined && all.length < MAX_EXPORTED);
-    const name = (id: string) => users.get(id)?.username ?? id;
-    downloadCsv("kodama-log.csv", [
-      [
-        t("audit.time"),
-        t("audit.action"),
-        t("audit.by"),
-        t("audit.target"),
-        t("audit.detail"),
-        "IP",
-        t("audit.rooms"),
-        t("audit.operation"),
-      ],
-      ...all.map((entry) => [
-        entry.timestamp,
-        actionLabel(entry.action, t),
-        joinKnown([
-          entry.userId && name(entry.userId),
-          entry.application,
-          entry.issuerId && t("audit.issuedBy", { name: name(entry.issuerId) }),
-        ]),
-        name(entry.target),
-        joinKnown([
-          ownDetail(entry),
-          ...(entry.changes ?? []).map(
-            ({ field, before = "", after = "" }) => `${field}: ${before && `${before} → `}${after}`,
-          ),
-          entry.lastRepeatedAt &&
-            t("audit.repeats", { count: entry.repeats ?? 0, time: entry.lastRepeatedAt }),
-        ]),
-        entry.address,
-        (entry.rooms ?? []).map((room) => room.roomId).join(" "),
-        entry.operation ?? "",
-      ]),
-    ]);
+    downloadCsv("kodama-log.csv", await auditRows(api, all, t));
+    setTruncated(cursor !== undefined);
   };
   return (
     <>
@@ -98,6 +67,7 @@ export default function AuditLog() {
         </Button>
       </div>
       {saving.error !== null && <ErrorNotice>{saving.error}</ErrorNotice>}
+      {isTruncated && <ErrorNotice>{t("audit.truncated", { limit: MAX_EXPORTED })}</ErrorNotice>}
       {pages.items.length === 0 && !pages.loading && pages.failure == null && (
         <Empty title={t("audit.none")} />
       )}
@@ -113,8 +83,4 @@ export default function AuditLog() {
       <LoadMore pages={pages} />
     </>
   );
-}
-
-function joinKnown(parts: readonly (string | null | undefined)[]): string {
-  return parts.filter(Boolean).join("; ");
 }

@@ -2,14 +2,12 @@ import { roomTitle, useChat, useChatState, useName } from "@kodama/chat";
 import { useT } from "@kodama/ui/i18n";
 import { useLoad } from "@kodama/ui/requests";
 
+/** Entries store only IDs, so an erased user has no name here either. The tooltip has the ID. */
 export function UserName({ userId }: { readonly userId: string }) {
-  const name = useName(userId);
-  // The target of some actions is the ID of something else.
-  const isUnknown = useChatState((state) => state.hiddenUsers.has(userId));
-  return <UserText text={isUnknown ? userId : name} />;
+  return <UserText text={useName(userId)} id={userId} />;
 }
 
-/** Falls back to the name in the entry, or the ID, for a room that the administrator is not in. */
+/** Uses the name in the entry for a room that the administrator is not in. A direct room has none. */
 export function RoomName({
   roomId,
   name,
@@ -19,7 +17,9 @@ export function RoomName({
 }) {
   const t = useT();
   const room = useChatState((state) => state.rooms.get(roomId));
-  return <UserText text={room ? roomTitle(room, t) : (name ?? t("adminRooms.id", { roomId }))} />;
+  return (
+    <UserText text={room ? roomTitle(room, t) : (name ?? t("audit.unnamedRoom"))} id={roomId} />
+  );
 }
 
 /** A public channel whose name is not in the entry. */
@@ -34,9 +34,9 @@ export function ChannelName({ roomId }: { readonly roomId: string }) {
 }
 
 /** Renders text supplied by a user or an integration. */
-export function UserText({ text }: { readonly text: string }) {
+export function UserText({ text, id }: { readonly text: string; readonly id?: string }) {
   return (
-    <bdi translate="no" className="min-w-0 wrap-anywhere">
+    <bdi translate="no" title={id} className="min-w-0 wrap-anywhere">
       {text}
     </bdi>
   );

@@ -207,9 +207,7 @@ public final class MessageChangeService {
                     event.apply(message).stream()
                         .map(
                             one ->
-                                one.in(message.roomId())
-                                    .with("author_id", message.userId())
-                                    .with("seq", message.seq()))
+                                one.aboutMessage(message.roomId(), message.userId(), message.seq()))
                         .toList(),
                     clock.instant()));
     publish(List.of(outcome));

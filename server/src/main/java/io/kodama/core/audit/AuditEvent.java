@@ -2,6 +2,7 @@ package io.kodama.core.audit;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.kodama.model.RoomId;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.SqlValues;
 import java.util.Collection;
 import java.util.List;
@@ -57,6 +58,11 @@ public record AuditEvent(
 
   public AuditEvent in(Collection<RoomId> affected) {
     return new AuditEvent(action, target, detail, List.copyOf(affected), changes);
+  }
+
+  /** Identifies a message by its room, author and sequence number. */
+  public AuditEvent aboutMessage(RoomId room, UserId author, long seq) {
+    return in(room).with("author_id", author).with("seq", seq);
   }
 
   /** Adds a value that has no predecessor, unless it is null or empty. */

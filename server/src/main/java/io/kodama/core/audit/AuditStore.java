@@ -185,7 +185,7 @@ public record AuditStore(ChatDatabase database) {
       int repeats,
       @Nullable Instant lastRepeatedAt) {}
 
-  /** A room with its current name, which is null if the room has none or was deleted. */
+  /** A room with its current name or, once deleted, its last one. Null if it has none. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record RoomName(String roomId, @Nullable String name) {}
 }

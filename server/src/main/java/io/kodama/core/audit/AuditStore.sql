@@ -37,9 +37,8 @@ page AS (
                ORDER BY number + 0 DESC LIMIT :limit)) e
   WHERE before IS NOT NULL)
 SELECT number, at, user_id, application, action, target, address, detail, operation, issuer_id,
-       (SELECT json_agg(json_build_object('roomId', id::text, 'name', (SELECT name FROM rooms WHERE room_id = id))) FROM unnest(room_ids) AS id) AS rooms,
-       changes, repeats, last_repeated_at
-FROM (SELECT DISTINCT ON (number) * FROM page ORDER BY number DESC LIMIT :limit) entries ORDER BY number DESC
+       {audit_subjects}, repeats, last_repeated_at
+FROM (SELECT DISTINCT ON (number) * FROM page ORDER BY number DESC LIMIT :limit) e ORDER BY number DESC
 
 -- name: take_queued_entries
 -- Has the columns of list_audit_entries.
@@ -47,9 +46,8 @@ WITH taken AS (
   DELETE FROM audit_log_queue WHERE id = ANY (ARRAY(SELECT id FROM audit_log_queue ORDER BY id LIMIT :limit FOR UPDATE SKIP LOCKED))
   RETURNING number)
 SELECT number, at, user_id, application, action, target, address, detail, operation, issuer_id,
-       (SELECT json_agg(json_build_object('roomId', id::text, 'name', (SELECT name FROM rooms WHERE room_id = id))) FROM unnest(room_ids) AS id) AS rooms,
-       changes, repeats, last_repeated_at
-FROM audit_log WHERE number = ANY (ARRAY(SELECT number FROM taken)) ORDER BY number
+       {audit_subjects}, repeats, last_repeated_at
+FROM audit_log e WHERE number = ANY (ARRAY(SELECT number FROM taken)) ORDER BY number
 
 -- name: discard_queued_entries
 DELETE FROM audit_log_queue WHERE queued_at < :time

@@ -123,8 +123,7 @@ public final class LegalHoldRoutes implements Routes {
         store
             .find(request.idInPath("hold_id"))
             .orElseThrow(() -> ApiException.notFound("legal hold"));
-    String target = String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
-    audit.add(ComplianceAction.HOLD_EXPORTED.on(target), clock.instant());
+    audit.add(hold.auditEvent(ComplianceAction.HOLD_EXPORTED), clock.instant());
     return new ApiResponse(
         200,
         new ApiResponse.Stream(ZipArchiveWriter.CONTENT_TYPE, out -> write(hold, out)),

@@ -1,5 +1,6 @@
 package io.kodama.feature.compliance;
 
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
@@ -83,12 +84,8 @@ public record LegalHoldStore(ChatDatabase database) {
             .set("now", now)
             .single(Query.mapTo(LegalHold.class));
     new AuditLogWriter(connection, by, now)
-        .add(ComplianceAction.HOLD_MADE, auditTarget(hold), reason);
+        .add(hold.auditEvent(ComplianceAction.HOLD_MADE).withDetail(reason));
     return hold;
-  }
-
-  private static String auditTarget(LegalHold hold) {
-    return String.valueOf(hold.roomId() == null ? hold.userId() : hold.roomId());
   }
 
   /** Returns the active holds, newest first. */
@@ -119,7 +116,7 @@ public record LegalHoldStore(ChatDatabase database) {
             return false;
           }
           new AuditLogWriter(connection, by, now)
-              .add(ComplianceAction.HOLD_RELEASED, auditTarget(hold.get()));
+              .add(hold.get().auditEvent(ComplianceAction.HOLD_RELEASED));
           return true;
         });
   }
@@ -175,5 +172,11 @@ public record LegalHoldStore(ChatDatabase database) {
       @Nullable UserId userId,
       String name,
       String reason,
-      Instant createdAt) {}
+      Instant createdAt) {
+
+    /** Omits {@link #name}, which would outlive the erasure of a user. */
+    AuditEvent auditEvent(ComplianceAction action) {
+      return roomId == null ? action.on(String.valueOf(userId)) : action.on(roomId).in(roomId);
+    }
+  }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kodama.core.audit.Action;
+import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.records.MessageRecord;
 import io.kodama.core.records.MessageRecordReader;
@@ -121,7 +122,10 @@ public record ReportStore(ChatDatabase database) {
                       .updateAny();
               if (added) {
                 new AuditLogWriter(connection, by, now)
-                    .add(Action.MESSAGE_REPORTED, Long.toString(id));
+                    .add(
+                        Action.MESSAGE_REPORTED
+                            .on(id)
+                            .aboutMessage(message.roomId(), message.userId(), message.seq()));
               }
               return added;
             });
@@ -175,16 +179,25 @@ public record ReportStore(ChatDatabase database) {
 
   /** Closes or reopens a report. Returns whether its state changed. */
   public boolean setState(long id, State state, Actor by, Instant now) {
+    Action action = state == State.OPEN ? Action.REPORT_REOPENED : Action.REPORT_CLOSED;
     return database.transact(
         "change report " + id,
         connection -> {
-          boolean changed =
-              SET_REPORT_STATE.on(connection).set("report_id", id).set("state", state).updateAny();
-          if (changed) {
-            Action action = state == State.OPEN ? Action.REPORT_REOPENED : Action.REPORT_CLOSED;
-            new AuditLogWriter(connection, by, now).add(action, Long.toString(id));
-          }
-          return changed;
+          List<AuditEvent> changes =
+              SET_REPORT_STATE
+                  .on(connection)
+                  .set("report_id", id)
+                  .set("state", state)
+                  .all(
+                      row ->
+                          action
+                              .on(id)
+                              .aboutMessage(
+                                  new RoomId(row.getLong("room_id")),
+                                  new UserId(row.getLong("author_id")),
+                                  row.getLong("seq")));
+          new AuditLogWriter(connection, by, now).addAll(changes);
+          return !changes.isEmpty();
         });
   }
 

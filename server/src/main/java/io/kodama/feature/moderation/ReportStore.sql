@@ -28,6 +28,7 @@ SELECT room_id, seq, coalesce(reason, '—'), created_at FROM reports WHERE repo
 
 -- name: set_report_state
 UPDATE reports SET state = :state, state_changed_at = now() WHERE report_id = :report_id AND state <> :state
+RETURNING room_id, author_id, seq
 
 -- name: count_open_reports
 SELECT count(*) FROM reports WHERE state = 'open'

@@ -40,6 +40,20 @@ LEFT JOIN LATERAL (
 -- The room type whose notification rules apply to the room "r". Programs also create large unnamed groups, which are no direct messages.
 CASE WHEN {group_message} AND r.members_count <= 100 THEN 'direct' ELSE r.room_type END
 
+-- name: audit_subjects
+-- The columns "rooms" and "changes" of the audit log entry "e". Rooms have their current names; that of a deleted room is in the
+-- entry of its deletion. Entries of 0.5.0 about legal holds and reports have only a target, from which both are derived.
+(SELECT json_agg(json_build_object('roomId', id::text, 'name', coalesce((SELECT name FROM rooms WHERE room_id = id),
+   (SELECT d.detail FROM audit_log d WHERE d.target = id::text AND length(d.target) < 20 AND d.action || '' = 'room_deleted'
+    ORDER BY d.number + 0 DESC LIMIT 1))))
+ FROM unnest(CASE WHEN cardinality(e.room_ids) > 0 OR e.target !~ '^[0-9]{1,18}$' THEN e.room_ids
+   WHEN e.action ~ '^hold_' THEN ARRAY(SELECT room_id FROM rooms WHERE room_id = e.target::bigint
+     UNION SELECT e.target::bigint FROM audit_log d WHERE d.target = e.target AND length(d.target) < 20 AND d.action || '' = 'room_deleted')
+   WHEN e.action ~ '^(message_reported|report_)' THEN ARRAY(SELECT room_id FROM reports WHERE report_id = e.target::bigint) END) AS id) AS rooms,
+CASE WHEN e.changes IS NULL AND e.action ~ '^(message_reported|report_)' AND e.target ~ '^[0-9]{1,18}$' THEN (
+  SELECT jsonb_build_array(jsonb_build_object('field', 'author_id', 'after', author_id::text), jsonb_build_object('field', 'seq', 'after', seq::text))
+  FROM reports WHERE report_id = e.target::bigint) ELSE e.changes END AS changes
+
 -- name: administered
 -- Whether server administrators can list and manage the room "r".
 (r.room_type <> 'direct' AND NOT {equal_rights})

@@ -18,6 +18,8 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportsIT extends ModerationScenario {
   private static final Map<String, String> SPAM = Map.of("reason", "spam");
@@ -65,6 +67,44 @@ class ReportsIT extends ModerationScenario {
     assertThat(store.countOpen()).isEqualTo(open - 1);
     expect(200, admin.patch("/admin/reports/" + id, Map.of("state", "open")));
     assertThat(audited(id)).containsExactly("message_reported", "report_closed", "report_reopened");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldAuditTheRoomAndAuthorWithoutStoringNames(boolean isFromRelease5) {
+    admin.patch("/admin/reports/" + id, Map.of("state", "closed"));
+    for (var subject :
+        List.of(
+            Map.of("room_id", roomId.toString(), "reason", "case 1"),
+            Map.of("user_id", ben.id(), "reason", "case 1"))) {
+      admin.delete("/admin/holds/" + admin.post("/admin/holds", subject).text("hold_id"));
+    }
+    if (isFromRelease5) {
+      query(
+          "UPDATE audit_log SET room_ids = '{}', changes = NULL WHERE action ~ 'hold|report' AND %s = ANY (room_ids) RETURNING action"
+              .formatted(roomId));
+    }
+    expect(204, owner.delete(room));
+    expect(204, admin.delete("/admin/users/" + ben.id() + "?messages=delete"));
+
+    for (String action :
+        List.of("message_reported", "report_closed", "hold_made", "hold_released")) {
+      JsonNode entry =
+          admin
+              .get("/admin/audit?action=" + action)
+              .json()
+              .get("entries")
+              .valueStream()
+              .filter(one -> List.of(id, roomId.toString()).contains(one.get("target").asText()))
+              .findFirst()
+              .orElseThrow();
+      assertThat(entry.at("/rooms/0/name").asText()).as(action).isEqualTo("moderated");
+      if (action.contains("report")) {
+        assertThat(entry.get("changes").findValuesAsText("after")).containsExactly(ben.id(), "1");
+      }
+    }
+    assertThat(admin.get("/admin/audit?limit=200").body())
+        .doesNotContain(ben.username(), "buy now");
   }
 
   @Test

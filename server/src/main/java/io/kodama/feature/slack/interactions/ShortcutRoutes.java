@@ -129,9 +129,7 @@ public record ShortcutRoutes(
           .add(
               Action.MESSAGE_SENT_TO_BOT
                   .on(bot.userId())
-                  .in(roomId)
-                  .with("author_id", message.userId())
-                  .with("seq", seq),
+                  .aboutMessage(roomId, message.userId(), seq),
               clock.instant());
     }
     ObjectNode json =
