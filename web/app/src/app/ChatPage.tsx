@@ -8,6 +8,7 @@ import { Suspense, useCallback, useState } from "react";
 import { loadOnFirstInput } from "../browser/firstInput";
 import { handleInternalLink } from "../browser/router";
 import { HomeChecklist } from "../features/admin/checklist/HomeChecklist";
+import { OpenReports } from "../features/admin/reports/OpenReports";
 import { CallBackButton } from "../features/calls/CallBackButton";
 import { Calls } from "../features/calls/Calls";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
@@ -78,6 +79,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
   const listAlone = width === "narrow" && route.page === "home";
   // The Administration area has its own navigation in place of the room list.
   const isAdminArea = route.page === "manage";
+  const isInbox = route.page === "inbox" || (route.page === "home" && !listAlone);
   const isCovered = width === "narrow" && panelRoute !== undefined;
   const context = contextOf(route);
   const isSplit = useIsSplit();
@@ -130,6 +132,8 @@ function ChatLayout({ route }: { readonly route: Route }) {
             linksSlot={(rail) => <SidebarLinks rail={rail} />}
             promptSlot={
               <>
+                {/* The inbox and the Administration area have their own. */}
+                {!isAdminArea && !isInbox && <OpenReports className="my-1" />}
                 <NotificationPrompt />
                 {listAlone && <HomeChecklist compact />}
               </>

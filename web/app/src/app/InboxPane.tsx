@@ -2,6 +2,7 @@ import { useChat } from "@kodama/chat";
 import { type InboxRoute, useIsSplit, useWidth } from "@kodama/ui/browser";
 import { useEffect } from "react";
 import { HomeChecklist } from "../features/admin/checklist/HomeChecklist";
+import { OpenReports } from "../features/admin/reports/OpenReports";
 import { InboxPage } from "../features/inbox/InboxPage";
 import { OnboardingLink } from "../features/invitations/OnboardingLink";
 import { dismissNotifications } from "../features/notifications/push";
@@ -27,6 +28,7 @@ export default function InboxPane({ route }: { readonly route: InboxRoute }) {
       Detail={ListConversation}
       // On phones, the checklist is above the room list.
       homeSlot={width !== "narrow" && <HomeChecklist compact={!isSplit} />}
+      noticeSlot={<OpenReports className="mx-3 my-1" />}
       welcomeSlot={<Welcome onlyUserSlot={<OnboardingLink />} />}
     />
   );

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { Checklist, ChecklistHeader } from "./checklist/Checklist";
 import { STEPS } from "./checklist/progress";
 import { useChecklist } from "./checklist/useChecklist";
+import { OpenReports } from "./reports/OpenReports";
 import UsagePage from "./usage/UsagePage";
 
 /** The setup checklist and the usage statistics. A checklist without open steps comes last. */
@@ -30,6 +31,7 @@ export function OverviewPage() {
   );
   return (
     <div className="space-y-7 pt-1">
+      <OpenReports className="max-w-[42rem]" />
       {isFirst && checklistSlot}
       <section aria-label={t("section.usage")}>
         <h2 className="mb-1 text-base font-bold">{t("section.usage")}</h2>

@@ -31,6 +31,7 @@ export function InboxPage({
   Detail,
   welcomeSlot,
   homeSlot,
+  noticeSlot,
 }: {
   readonly route: InboxRoute;
   readonly Detail: ComponentType<DetailProps>;
@@ -38,6 +39,8 @@ export function InboxPage({
   readonly welcomeSlot: ReactNode;
   /** Shown while no conversation is open: beside the list, or above it if there is no space. */
   readonly homeSlot?: ReactNode;
+  /** Shown above the list. */
+  readonly noticeSlot?: ReactNode;
 }) {
   const t = useT();
   const chat = useChat();
@@ -120,6 +123,7 @@ export function InboxPage({
         )
       }
     >
+      {noticeSlot}
       {!isSplit && <div className="px-3">{homeSlot}</div>}
       {filter === "drafts" ? (
         <div className="px-2">
