@@ -103,6 +103,8 @@ test("the focus stays in the sidebar when a section is moved, renamed and delete
   await button(page, "Actions for Work").waitFor({ state: "detached" });
   await expect(focused).toHaveCount(1);
   await sidebar(page).getByRole("link", { name: "Launch" }).waitFor();
+  await button(page, "Undo").click();
+  await button(page, "Actions for Work").waitFor({ state: "attached" });
 });
 
 test("the channel browser shows topics", async () => {

@@ -77,6 +77,19 @@ export function deleteSection(name: string): LayoutChange {
   });
 }
 
+/** Undoes `deleteSection`. A room that has moved elsewhere since then stays there. */
+export function restoreSection(section: SidebarSection, index: number): LayoutChange {
+  return (layout) => {
+    const sections = [...layout.sections];
+    const placed = new Set([...layout.favorites, ...sections.flatMap(({ roomIds }) => roomIds)]);
+    if (!sections.some(({ name }) => name === section.name)) {
+      const roomIds = section.roomIds.filter((roomId) => !placed.has(roomId));
+      sections.splice(index, 0, { ...section, roomIds });
+    }
+    return { ...layout, sections };
+  };
+}
+
 export function moveSection(name: string, step: -1 | 1): LayoutChange {
   return (layout) => {
     const sections = [...layout.sections];

@@ -1,4 +1,4 @@
-import { useChat } from "@kodama/chat";
+import { offerUndo, useChat } from "@kodama/chat";
 import { Menu, MenuItem } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { Ellipsis } from "lucide-react";
@@ -9,6 +9,7 @@ import {
   deleteSection,
   type LayoutChange,
   moveSection,
+  restoreSection,
   updateSection,
 } from "../sidebarChanges";
 import { useSidebarLayout } from "../sidebarLayout";
@@ -40,7 +41,16 @@ export default function SectionControls({ name }: { readonly name: string }) {
   const remove = () => {
     // The focused button disappears with its section.
     holder.current?.closest("nav")?.querySelector<HTMLElement>("a, button")?.focus();
-    apply(deleteSection(name))();
+    const index = sections.findIndex((section) => section.name === name);
+    const section = sections[index];
+    void chat.attempt(async () => {
+      await changeLayout(chat, deleteSection(name));
+      if (section) {
+        offerUndo(chat, t("section.deleted"), () =>
+          chat.attempt(() => changeLayout(chat, restoreSection(section, index))),
+        );
+      }
+    });
   };
 
   return (
