@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { account, direct } from "../src/accounts.js";
-import { button, composer, delivery } from "../src/browser.js";
+import { button, closeDialog, composer, delivery } from "../src/browser.js";
 import { checkScreen } from "../src/screens.js";
 import { KodamaServer } from "../src/server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
@@ -29,6 +29,7 @@ test("an API key restricts the networks and expires, and no message is lost", {
   await page.getByLabel("Name", { exact: true }).press("Enter");
   const key = await page.getByLabel("API key", { exact: true }).inputValue();
   await page.keyboard.press("Escape");
+  await closeDialog(page, "Close anyway");
   await checkScreen(page, "api-keys");
   const allow = async (networks: string | null) => {
     const response = await fetch(`${server.url}/api/v1/admin/config`, {

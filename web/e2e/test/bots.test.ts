@@ -101,7 +101,7 @@ test("a bot handles slash commands and button presses", async () => {
 
   await field.fill("/deploy nowhere");
   await field.press("Enter");
-  await page.getByRole("alert").getByText("The bot did not respond.").waitFor();
+  await page.getByRole("alert").getByText("The bot responded with an error.").waitFor();
   await expect.poll(() => textIn(field)).toBe("/deploy nowhere");
   await field.fill("/etc/hosts");
   await field.press("Enter");

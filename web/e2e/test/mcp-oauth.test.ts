@@ -79,6 +79,8 @@ test("connects after a two-factor sign-in, refreshes, and ends when the user rem
   await grant.waitFor();
   await checkScreen(page, "mcp-grants");
   await button(grant, "Remove").click();
+  await button(page.getByRole("dialog", { name: /^Remove/ }), "Remove").click();
+  await page.getByRole("dialog", { name: /^Remove/ }).waitFor({ state: "detached" });
   await grant.waitFor({ state: "detached" });
   await expect(client.listTools()).rejects.toThrow(UnauthorizedError);
 });

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { promisify } from "node:util";
 import type { Route } from "@playwright/test";
 import { account } from "../src/accounts.js";
-import { details, message, openDetails, Visitor } from "../src/browser.js";
+import { closeDialog, details, message, openDetails, Visitor } from "../src/browser.js";
 import { freePort } from "../src/ports.js";
 import { sharedServer } from "../src/shared-server.js";
 import { expect, onTestFinished, test } from "../src/test.js";
@@ -37,6 +37,7 @@ test("an incoming webhook posts to a conversation until it is deleted", async ()
     .waitFor();
 
   await details(page).getByRole("button", { name: "Delete" }).first().click();
+  await closeDialog(page, "Delete");
   await details(page)
     .getByRole("region", { name: "Incoming webhooks" })
     .getByText("Tanuki CI")

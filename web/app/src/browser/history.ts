@@ -21,7 +21,7 @@ const guards = new Set<{ readonly path: string; ask(leave: () => void): void }>(
  * function that continues the navigation. Returns a function that removes the guard.
  */
 export function guardPage(ask: (leave: () => void) => void): () => void {
-  const guard = { path: location.pathname, ask };
+  const guard = { path: currentAddress(), ask };
   guards.add(guard);
   return () => void guards.delete(guard);
 }

@@ -1,4 +1,4 @@
-import { Button, cx } from "@kodama/ui";
+import { Button, cx, ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { useEffect, useId, useState } from "react";
 
@@ -26,10 +26,14 @@ export function CopyField({
     const timer = copied === null ? undefined : setTimeout(() => setCopied(null), 2000);
     return () => clearTimeout(timer);
   }, [copied]);
+  const [hasFailed, setFailed] = useState(false);
   const copy = () =>
     void navigator.clipboard.writeText(value).then(
-      () => setCopied(value),
-      () => undefined, // The user can still select and copy the text.
+      () => {
+        setCopied(value);
+        setFailed(false);
+      },
+      () => setFailed(true),
     );
   const box = {
     id,
@@ -65,6 +69,7 @@ export function CopyField({
           </Button>
         )}
       </div>
+      {hasFailed && <ErrorNotice>{t("message.copyFailed")}</ErrorNotice>}
     </div>
   );
 }

@@ -1,2 +1,2 @@
-export { click, fill, showInChat } from "./show";
+export { click, confirm, fill, showInChat } from "./show";
 export { entry, joined, member, message, OTHER, room, SELF } from "./values";

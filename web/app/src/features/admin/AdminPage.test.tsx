@@ -1,5 +1,6 @@
 import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
-import { SELF } from "@kodama/chat/testing";
+import { CommandProvider } from "@kodama/chat/commands";
+import { confirm, SELF } from "@kodama/chat/testing";
 import type { AdminRoom, HealthProblem, UserAccount } from "@kodama/client";
 import { NavigationContext, parseRoute, pathOf } from "@kodama/ui/browser";
 import { translator, useLanguage } from "@kodama/ui/i18n";
@@ -63,6 +64,8 @@ const HOLD = {
   createdAt: "2026-01-01T00:00:00.000Z",
 };
 
+const NO_COMMANDS = async () => [];
+
 const usePath = create(() => ({ path: "users" }));
 
 function CurrentSection() {
@@ -99,6 +102,7 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
         ...DESIGN,
         ...(archived ? { archivedAt: "2026-01-02T00:00:00.000Z" } : { owner: BEN }),
       })),
+      ownedBy: async () => [],
       successors: vi.fn(async () => [{ ...BEN, userId: "u-cai", displayName: "Cai" }]),
       delete: vi.fn(async () => undefined),
     },
@@ -111,7 +115,7 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
     apiKeys: { list: async () => ({ apiKeys: [] }) },
     metrics: vi.fn(async () => ({
       timestamp: "2026-01-09T00:00:00.000Z",
-      processes: [{ oldestBackupAt: "2026-01-02T03:00:00.000Z" }, {}],
+      processes: [{ oldestBackupAt: "2026-01-02T03:00:00.000Z", backupKeepS: 14 * 86_400 }, {}],
     })),
     health: vi.fn(async () => ({ problems })),
     holds: vi.fn(async () => [HOLD]),
@@ -148,7 +152,9 @@ function show(admin = true, problems: readonly HealthProblem[] = []) {
   render(
     <ChatProvider value={chat as unknown as Chat}>
       <NavigationContext value={BROWSER_NAVIGATION}>
-        <CurrentSection />
+        <CommandProvider load={NO_COMMANDS} navigate={BROWSER_NAVIGATION.navigate}>
+          <CurrentSection />
+        </CommandProvider>
       </NavigationContext>
     </ChatProvider>,
   );
@@ -391,6 +397,7 @@ it("lists a user's sessions and revokes one", async () => {
   await choose("Sessions and tokens");
   sessions.mockResolvedValue([]);
   await userEvent.click(await screen.findByRole("button", { name: "Sign out" }));
+  await confirm("Sign out");
   expect(endSignIn).toHaveBeenCalledWith("u-ben", "7");
   expect(await screen.findByText("No active sessions")).toBeVisible();
 });
@@ -409,6 +416,7 @@ it("lists every page of credentials and revokes one", async () => {
   await choose("Sessions and tokens");
   expect(await screen.findByText("Assistant token (MCP)")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
+  await confirm("Revoke");
   expect(revokeCredential).toHaveBeenCalledWith("u-ben", "8");
   await waitFor(() => expect(screen.queryByText("Assistant token (MCP)")).toBeNull());
 });
@@ -504,7 +512,7 @@ it("asks for confirmation before shortening retention", async () => {
   const { api } = show();
   await openSection("compliance/retention");
   const stored = await screen.findByLabelText("Message retention");
-  expect(await screen.findByText(/remain in backups for 7 days/)).toBeVisible();
+  expect(await screen.findByText(/remain in backups for 14 days/)).toBeVisible();
   await userEvent.selectOptions(stored, "3 years");
   await save();
   expect(api.changeSettings).toHaveBeenLastCalledWith({ retentionDays: 1095 });
@@ -567,10 +575,13 @@ describe("room administration", () => {
 
 it("places and releases a legal hold on a user", async () => {
   const { api, choose } = show();
+  api.holds.mockResolvedValue([]);
   await choose("Legal hold");
+  api.holds.mockResolvedValue([HOLD]);
   await userEvent.type(screen.getByLabelText(/^Reason/), "Case 26-114");
   await userEvent.click(screen.getByRole("button", { name: "Legal hold" }));
   expect(api.hold).toHaveBeenCalledWith({ userId: "u-ben", reason: "Case 26-114" });
+  expect((await screen.findByText("On legal hold")).closest("tr")).toHaveTextContent("@ben");
   await openSection("compliance/legal-holds");
   expect(await screen.findByText("<i>Ben</i> (@ben)")).toBeVisible();
   await userEvent.click(screen.getByRole("button", { name: "Release" }));

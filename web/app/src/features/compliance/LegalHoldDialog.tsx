@@ -10,10 +10,12 @@ const MAX_REASON_LENGTH = 500;
 export function LegalHoldDialog({
   of,
   name,
+  onPlaced,
   onClose,
 }: {
   readonly of: { readonly roomId: string } | { readonly userId: string };
   readonly name: string;
+  readonly onPlaced: () => void;
   readonly onClose: () => void;
 }) {
   const t = useT();
@@ -23,6 +25,7 @@ export function LegalHoldDialog({
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (await holding.run(() => api.admin.hold({ ...of, reason: reason.trim() }))) {
+      onPlaced();
       onClose();
     }
   };

@@ -10,6 +10,7 @@ import { type CustomEmoji, ProblemError } from "@kodama/client";
 import { Button, cx, Dialog, DialogBody, ErrorNotice, Field, IconButton } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import {
+  ConfirmDialog,
   LoadStatus,
   type PolicyReason,
   policyReasonOf,
@@ -209,15 +210,14 @@ function ImageDropZone({
 function Row({ emoji }: { readonly emoji: CustomEmoji }) {
   const t = useT();
   const chat = useChat();
-  const removing = useAction();
+  const [isAsking, setAsking] = useState(false);
   const self = useChatState((state) => state.self);
   const { mayAdd } = useCustomEmoji(false);
   const { name, url, userId } = emoji;
-  const remove = () =>
-    removing.run(async () => {
-      await chat.client.api.emoji.remove(name);
-      await reloadCustomEmoji(chat);
-    });
+  const remove = async () => {
+    await chat.client.api.emoji.remove(name);
+    await reloadCustomEmoji(chat);
+  };
   return (
     <li>
       <div className="flex min-h-12 items-center gap-3">
@@ -229,16 +229,20 @@ function Row({ emoji }: { readonly emoji: CustomEmoji }) {
         />
         <span translate="no" className="min-w-0 flex-1 truncate">{`:${name}:`}</span>
         {(self.admin === true || (mayAdd && userId === self.userId)) && (
-          <IconButton
-            label={t("emoji.remove", { name })}
-            disabled={removing.busy}
-            onClick={() => void remove()}
-          >
+          <IconButton label={t("emoji.remove", { name })} onClick={() => setAsking(true)}>
             <Trash2 size={17} aria-hidden="true" />
           </IconButton>
         )}
       </div>
-      {removing.error !== null && <ErrorNotice>{removing.error}</ErrorNotice>}
+      {isAsking && (
+        <ConfirmDialog
+          title={t("confirm.remove", { name: `:${name}:` })}
+          hint={t("emoji.remove.hint")}
+          action={t("mcp.remove")}
+          onConfirm={remove}
+          onClose={() => setAsking(false)}
+        />
+      )}
     </li>
   );
 }

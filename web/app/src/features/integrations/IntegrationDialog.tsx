@@ -1,10 +1,18 @@
+import { ProblemError } from "@kodama/client";
 import { Button, Dialog, DialogActions, DialogBody, ErrorNotice, Field } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { useAction } from "@kodama/ui/requests";
+import { describeError, useAction } from "@kodama/ui/requests";
 import { type ComponentProps, type FormEvent, type ReactNode, useState } from "react";
 import { CopyField } from "../../ui/CopyField";
+import { ShownOnce } from "../../ui/ShownOnce";
 
 const MAX_NAME_LENGTH = 64;
+
+/** Without a reason, only the server's text names the field or the limit. */
+const describeRejection: typeof describeError = (error, t) =>
+  error instanceof ProblemError && error.code === "invalid" && !error.reason && error.detail
+    ? t("error.invalid.because", { detail: error.detail })
+    : describeError(error, t);
 
 /** A secret for an integration, which the server returns only once. */
 export interface OneTimeSecret {
@@ -42,7 +50,7 @@ export function IntegrationDialog({
 }) {
   const t = useT();
   const [secrets, setSecrets] = useState<readonly OneTimeSecret[]>();
-  const adding = useAction();
+  const adding = useAction(describeRejection);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     if (isValid) {
@@ -58,6 +66,7 @@ export function IntegrationDialog({
   };
   return (
     <Dialog open onClose={onClose} title={title}>
+      {(adding.busy || secrets !== undefined) && <ShownOnce />}
       {secrets === undefined ? (
         <form onSubmit={submit} className="flex min-h-0 flex-col">
           <DialogBody>

@@ -1,7 +1,13 @@
-import { Button } from "@kodama/ui";
 import { useDates, useT } from "@kodama/ui/i18n";
-import { type LoadState, useAction, useLoad } from "@kodama/ui/requests";
+import {
+  type Confirmation,
+  ConfirmButton,
+  type LoadState,
+  useAction,
+  useLoad,
+} from "@kodama/ui/requests";
 import { type ReactNode, useId } from "react";
+import { usePolling } from "../../requests/usePolling";
 
 export interface ChangeButton {
   readonly busy: boolean;
@@ -20,9 +26,13 @@ export interface Integrations<T> extends LoadState {
   readonly added: (item: T) => void;
 }
 
-/** `load` must be stable. */
-export function useIntegrations<T>(load: () => Promise<readonly T[]>): Integrations<T> {
+/** `load` must be stable. With `pollMs`, a list that is not empty is kept current. */
+export function useIntegrations<T>(
+  load: () => Promise<readonly T[]>,
+  pollMs?: number,
+): Integrations<T> {
   const loaded = useLoad(() => load(), [load]);
+  usePolling(loaded, loaded.value?.length ? pollMs : undefined);
   const { value: items, reload, update } = loaded;
   const { run, isBusy, error } = useAction();
   const change = (key: string, task: () => Promise<unknown>) => ({
@@ -47,7 +57,7 @@ export function IntegrationItem({
   | {
       /** The label of the remove button. */
       readonly removeLabel: string;
-      readonly remove: ChangeButton;
+      readonly remove: Confirmation;
       readonly actionsSlot?: never;
     }
   | { readonly removeLabel?: never; readonly remove?: never; readonly actionsSlot: ReactNode }
@@ -61,10 +71,11 @@ export function IntegrationItem({
         </bdi>
         {children}
       </div>
-      {actionsSlot ?? (
-        <Button kind="quietDanger" size="small" aria-describedby={id} {...remove}>
+      {actionsSlot}
+      {remove && removeLabel !== undefined && (
+        <ConfirmButton size="small" aria-describedby={id} {...remove}>
           {removeLabel}
-        </Button>
+        </ConfirmButton>
       )}
     </li>
   );

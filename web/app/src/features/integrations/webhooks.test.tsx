@@ -1,8 +1,8 @@
-import { member, room, showInChat } from "@kodama/chat/testing";
-import type { IncomingWebhook, OutgoingWebhook } from "@kodama/client";
+import { confirm, member, room, showInChat } from "@kodama/chat/testing";
+import { type IncomingWebhook, type OutgoingWebhook, ProblemError } from "@kodama/client";
 import { act, screen, within } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 
 import { IncomingWebhooks } from "./incoming/IncomingWebhooks";
 import { OutgoingWebhooks, OutgoingWebhooksNotice } from "./outgoing/OutgoingWebhooks";
@@ -17,7 +17,7 @@ const ARCHIVE: OutgoingWebhook = {
 };
 
 function show(api: object, Part: typeof OutgoingWebhooksNotice) {
-  showInChat(<Part room={room()} />, api);
+  showInChat(<Part room={room()} />, api, { users: new Map([["u1", member("u1")]]) });
 }
 
 test("an admin without the permission can only delete webhooks", async () => {
@@ -48,11 +48,16 @@ test("a new incoming webhook shows its URL once", async () => {
   expect(await dialog.findByLabelText("Webhook URL")).toHaveValue("https://chat.example/hook");
   expect(dialog.getByLabelText("Signing secret")).toHaveValue("whsec_1");
   expect(makeWebhook).toHaveBeenCalledWith("r1", "Alarms", { url: "https://ci.example/" });
+  await userEvent.keyboard("{Escape}");
+  expect(dialog.getByRole("alert")).toHaveTextContent("shown only once");
   await userEvent.click(dialog.getAllByRole("button", { name: "Close" }).at(-1) as HTMLElement);
   expect(screen.getByText("Alarms")).toBeVisible();
 
   webhooks.mockResolvedValue([]);
   await userEvent.click(screen.getAllByRole("button", { name: "Delete" })[0] as HTMLElement);
+  expect(endWebhook).not.toHaveBeenCalled();
+  expect(screen.getByRole("dialog")).toHaveAccessibleName("Delete CI?");
+  await confirm("Delete");
   expect(endWebhook).toHaveBeenCalledExactlyOnceWith("r1", "7");
   expect(screen.queryByText("CI")).toBeNull();
 });
@@ -61,7 +66,7 @@ test("an outgoing webhook redelivers failed events", async () => {
   const outgoingWebhooks = vi.fn(async () => [ARCHIVE]);
   const retryFailedDeliveries = vi.fn(async () => undefined);
   show({ outgoingWebhooks, retryFailedDeliveries }, OutgoingWebhooks);
-  await screen.findByText("archive.example");
+  await screen.findByText(ARCHIVE.url);
   expect(screen.getByText("2 messages could not be delivered.")).toBeVisible();
 
   outgoingWebhooks.mockResolvedValue([{ ...ARCHIVE, untold: 0 }]);
@@ -98,18 +103,36 @@ test("a member sees that the room has outgoing webhooks", async () => {
   expect(screen.queryByRole("button")).toBeNull();
 });
 
-test("a double click deletes a webhook once, and another row's click is not lost", async () => {
+test("a failed delivery appears without a reload, and is explained", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const outgoingWebhooks = vi.fn(async (): Promise<OutgoingWebhook[]> => [ARCHIVE]);
+  await act(async () => show({ outgoingWebhooks }, OutgoingWebhooks));
+
+  outgoingWebhooks.mockResolvedValue([{ ...ARCHIVE, error: "500 no" }]);
+  await act(() => vi.advanceTimersByTimeAsync(5000));
+  expect(screen.getByRole("listitem")).toHaveTextContent("the receiver returned HTTP 500.no");
+});
+
+test.each([
+  ["invalid_url", "must start with https://"],
+  [undefined, "at most 10 outgoing webhooks"],
+])("a rejection with the reason %s says what to change", async (reason, text) => {
+  const problem = new ProblemError(422, "invalid", "at most 10 outgoing webhooks", undefined);
+  const addOutgoingWebhook = () => Promise.reject(Object.assign(problem, { reason }));
+  show({ outgoingWebhooks: async () => [], addOutgoingWebhook }, OutgoingWebhooks);
+  await userEvent.click(await screen.findByRole("button", { name: "Add an outgoing webhook" }));
+  await userEvent.type(screen.getByLabelText("Webhook URL"), "ftp://a{Enter}");
+  expect(await screen.findByRole("alert")).toHaveTextContent(text);
+});
+
+test("a double click deletes a webhook once", async () => {
   const response = Promise.withResolvers<void>();
   const endWebhook = vi.fn(() => response.promise);
-  show({ webhooks: async () => [CI, { ...CI, webhookId: "9" }], endWebhook }, IncomingWebhooks);
+  show({ webhooks: async () => [CI], endWebhook }, IncomingWebhooks);
 
-  for (const button of await screen.findAllByRole("button", { name: "Delete" })) {
-    await userEvent.dblClick(button);
-    expect(button).toHaveAttribute("aria-disabled", "true");
-  }
+  await userEvent.click(await screen.findByRole("button", { name: "Delete" }));
+  await userEvent.dblClick(screen.getByRole("button", { name: "Delete" }));
   await act(async () => response.resolve());
-  expect(endWebhook.mock.calls).toEqual([
-    ["r1", "7"],
-    ["r1", "9"],
-  ]);
+  expect(endWebhook).toHaveBeenCalledExactlyOnceWith("r1", "7");
 });

@@ -1,7 +1,7 @@
 import { usePermission } from "@kodama/chat";
+import { useCommandContext } from "@kodama/chat/commands";
 import { Button, lazyComponent } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { Suspense, useState } from "react";
 
 const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));
 
@@ -9,15 +9,15 @@ const BulkInviteDialog = lazyComponent(() => import("./BulkInviteDialog"));
 export function BulkInviteButton() {
   const t = useT();
   const mayInvite = usePermission("invite_members");
-  const [open, setOpen] = useState(false);
+  const { showDialog } = useCommandContext();
   return (
     mayInvite && (
-      <>
-        <Button kind="quiet" onClick={() => setOpen(true)}>
-          {t("bulkInvite.open")}
-        </Button>
-        <Suspense>{open && <BulkInviteDialog onClose={() => setOpen(false)} />}</Suspense>
-      </>
+      <Button
+        kind="quiet"
+        onClick={() => void showDialog((close) => <BulkInviteDialog onClose={close} />)}
+      >
+        {t("bulkInvite.open")}
+      </Button>
     )
   );
 }

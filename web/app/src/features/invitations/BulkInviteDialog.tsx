@@ -2,9 +2,10 @@ import { useChat } from "@kodama/chat";
 import type { ListEncoding, UserListEntry, UserListPreview } from "@kodama/client";
 import { Button, cx, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
 import { useLanguage, useT } from "@kodama/ui/i18n";
-import { useAction } from "@kodama/ui/requests";
+import { ConfirmButton, useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { downloadCsv } from "../../browser/csv";
+import { ShownOnce } from "../../ui/ShownOnce";
 import { BulkInviteReview, isRequested, NOT_REVIEWED } from "./BulkInviteReview";
 import { EncodingSelect } from "./EncodingSelect";
 import { inviteAll, type ManualInvitation } from "./inviteAll";
@@ -24,6 +25,8 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
   const [review, setReview] = useState(NOT_REVIEWED);
   const [done, setDone] = useState<ReadonlySet<UserListEntry>>(new Set());
   const [manualInvitations, setManualInvitations] = useState<readonly ManualInvitation[]>([]);
+  const [savedCount, setSavedCount] = useState(0);
+  const hasUnsavedLinks = manualInvitations.length > savedCount;
   const working = useAction();
   const read = (list: File, encoding?: ListEncoding) => {
     void working.run(async () => {
@@ -46,6 +49,13 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
         setManualInvitations((before) => [...before, ...links]);
       }),
     );
+  const saveLinks = () => {
+    downloadCsv("kodama-invitations.csv", [
+      [t("bulkInvite.name"), t("bulkInvite.email"), t("invite.link")],
+      ...manualInvitations.map((manual) => [manual.name, manual.email, manual.url]),
+    ]);
+    setSavedCount(manualInvitations.length);
+  };
   return (
     <Dialog
       open
@@ -53,6 +63,7 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
       title={t(finished ? "bulkInvite.done" : "bulkInvite.title")}
       hint={finished ? undefined : t("bulkInvite.hint")}
     >
+      {(hasUnsavedLinks || (working.busy && left.length > 0)) && <ShownOnce />}
       <DialogBody>
         {done.size === 0 && (
           <input
@@ -89,21 +100,25 @@ export default function BulkInviteDialog({ onClose }: { readonly onClose: () => 
         {manualInvitations.length > 0 && (
           <div className="mt-3 space-y-2">
             <p className="phrases">{t("bulkInvite.handed", { count: manualInvitations.length })}</p>
-            <Button
-              onClick={() =>
-                downloadCsv("kodama-invitations.csv", [
-                  [t("bulkInvite.name"), t("bulkInvite.email"), t("invite.link")],
-                  ...manualInvitations.map((manual) => [manual.name, manual.email, manual.url]),
-                ])
-              }
-            >
+            <Button kind="primary" onClick={saveLinks}>
               {t("bulkInvite.save")}
             </Button>
           </div>
         )}
       </DialogBody>
       <DialogActions>
-        <Button onClick={onClose}>{t(done.size > 0 ? "app.close" : "app.cancel")}</Button>
+        {hasUnsavedLinks ? (
+          <ConfirmButton
+            kind="plain"
+            title={t("bulkInvite.unsaved")}
+            hint={t("dialog.secret")}
+            onConfirm={onClose}
+          >
+            {t("app.close")}
+          </ConfirmButton>
+        ) : (
+          <Button onClick={onClose}>{t(done.size > 0 ? "app.close" : "app.cancel")}</Button>
+        )}
         {left.length > 0 && (
           <Button kind="primary" busy={working.busy} disabled={needsRoom} onClick={go}>
             {t("bulkInvite.invite", { count: left.length })}

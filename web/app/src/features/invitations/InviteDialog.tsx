@@ -12,6 +12,7 @@ import { useAction, useLoad } from "@kodama/ui/requests";
 import { isEmailAddress } from "@kodama/ui/text";
 import { useState } from "react";
 import { DurationSelect } from "../../ui/DurationSelect";
+import { ShownOnce } from "../../ui/ShownOnce";
 import { MAX_ADDRESSES, parseAddresses } from "./emailAddresses";
 import { InvitationLink } from "./InvitationLink";
 import { createInvitation, type ShareableInvitation } from "./invitations";
@@ -77,6 +78,7 @@ export default function InviteDialog({ onClose }: { readonly onClose: () => void
     return (
       <Dialog open onClose={onClose} title={t("invite.send")} hint={t("invite.send.hint")}>
         <DialogBody>
+          <ShownOnce />
           <InvitationLink invitation={created} />
         </DialogBody>
         <DialogActions>

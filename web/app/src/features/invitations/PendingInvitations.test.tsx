@@ -4,18 +4,18 @@ import { userEvent } from "@testing-library/user-event";
 import { expect, test, vi } from "vitest";
 import { PendingInvitations } from "./PendingInvitations";
 
-test("a double click revokes an invitation once, and another row's click is not lost", async () => {
+test("a double click on the confirmation revokes one invitation once", async () => {
   const response = Promise.withResolvers<void>();
   const endInvite = vi.fn(() => response.promise);
   const invite = { userId: SELF, expiresAt: "2027-01-08T03:00:00.000Z" };
   const invites = async () => ["5", "6"].map((inviteId) => ({ ...invite, inviteId }));
   showInChat(<PendingInvitations />, { invites, endInvite });
 
-  for (const button of await screen.findAllByRole("button")) {
-    await userEvent.dblClick(button);
-    expect(button).toHaveAttribute("aria-disabled", "true");
-  }
+  const [first] = await screen.findAllByRole("button");
+  await userEvent.click(first as HTMLElement);
+  expect(endInvite).not.toHaveBeenCalled();
+  await userEvent.dblClick(screen.getByRole("button", { name: "Revoke" }));
   await act(async () => response.resolve());
-  expect(endInvite.mock.calls).toEqual([["5"], ["6"]]);
-  expect(screen.queryByRole("button")).toBeNull();
+  expect(endInvite.mock.calls).toEqual([["5"]]);
+  expect(screen.getAllByRole("button")).toHaveLength(1);
 });

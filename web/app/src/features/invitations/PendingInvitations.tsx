@@ -1,8 +1,7 @@
 import { useChat, useChatState, useName } from "@kodama/chat";
 import type { Invite } from "@kodama/client";
-import { Button, ErrorNotice } from "@kodama/ui";
 import { isolateName, Sentence, useCurrentLanguage, useDates, useT } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useLoad } from "@kodama/ui/requests";
 import { useId } from "react";
 import { duration } from "../../i18n/duration";
 
@@ -15,13 +14,10 @@ export function PendingInvitations() {
   const { api } = useChat().client;
   const loaded = useLoad((signal) => api.invites({ signal }), [api]);
   const invites = loaded.value ?? [];
-  const ending = useAction();
-
-  const end = (inviteId: string) =>
-    void ending.run(async () => {
-      await api.endInvite(inviteId);
-      loaded.update((before) => before.filter((invite) => invite.inviteId !== inviteId));
-    }, inviteId);
+  const end = async (inviteId: string) => {
+    await api.endInvite(inviteId);
+    loaded.update((before) => before.filter((invite) => invite.inviteId !== inviteId));
+  };
   if (invites.length === 0 && loaded.failure == null) {
     return null;
   }
@@ -29,15 +25,10 @@ export function PendingInvitations() {
     <section className="mt-3 border-t border-line pt-3">
       <h3 className="font-semibold">{t("invite.open.links")}</h3>
       <LoadStatus of={loaded} />
-      {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
       <ul>
         {invites.map((invite) => (
           <li key={invite.inviteId} className="flex min-h-11 items-center gap-2">
-            <PendingInvitation
-              invite={invite}
-              busy={ending.isBusy(invite.inviteId)}
-              onRevoke={() => end(invite.inviteId)}
-            />
+            <PendingInvitation invite={invite} onRevoke={() => end(invite.inviteId)} />
           </li>
         ))}
       </ul>
@@ -47,12 +38,10 @@ export function PendingInvitations() {
 
 function PendingInvitation({
   invite,
-  busy,
   onRevoke,
 }: {
   readonly invite: Invite;
-  readonly busy: boolean;
-  readonly onRevoke: () => void;
+  readonly onRevoke: () => Promise<void>;
 }) {
   const t = useT();
   const dates = useDates();
@@ -86,9 +75,15 @@ function PendingInvitation({
           <span>{t("invite.left", { count: invite.usesLeft })}</span>
         )}
       </p>
-      <Button kind="quietDanger" size="small" aria-describedby={id} busy={busy} onClick={onRevoke}>
+      <ConfirmButton
+        size="small"
+        aria-describedby={id}
+        title={t("invite.end.title")}
+        hint={t("invite.end.hint")}
+        onConfirm={onRevoke}
+      >
         {t("invite.end")}
-      </Button>
+      </ConfirmButton>
     </>
   );
 }

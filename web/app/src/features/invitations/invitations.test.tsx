@@ -1,12 +1,13 @@
 import { type Chat, ChatProvider, createChatStore } from "@kodama/chat";
-import { room, SELF } from "@kodama/chat/testing";
+import { confirm, room, SELF, showInChat } from "@kodama/chat/testing";
 import { ProblemError } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
-import { render, screen, waitFor } from "@testing-library/react";
+import { act, render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import BulkInviteDialog from "./BulkInviteDialog";
 import { parseAddresses } from "./emailAddresses";
+import { InviteButton } from "./InviteButton";
 import InviteDialog from "./InviteDialog";
 import { invitationText, mayInviteTo } from "./invitations";
 import OnboardingPage from "./OnboardingPage";
@@ -95,6 +96,17 @@ describe("an invitation", () => {
     ).toEqual(["ann@a.example", "ben@a.example", "cai@a.example"]);
   });
 
+  it("stays on screen when the button that created it disappears", async () => {
+    const { store } = showInChat(<InviteButton />, chat([]).api);
+    await userEvent.click(screen.getByRole("button", { name: "Invite" }));
+    await userEvent.click(await screen.findByRole("button", { name: "Create link" }));
+    await screen.findByLabelText("Invite link");
+
+    act(() => store.setState(({ self }) => ({ self: { ...self, permissions: [] } })));
+    expect(screen.queryByText("Invite")).toBeNull();
+    expect(screen.getByLabelText("Invite link")).toHaveValue(URL);
+  });
+
   it("can be revoked", async () => {
     const { api, value } = chat([]);
     render(
@@ -104,6 +116,7 @@ describe("an invitation", () => {
     );
     expect(await screen.findByText("3 uses left")).toBeVisible();
     await userEvent.click(screen.getByRole("button", { name: "Revoke" }));
+    await confirm("Revoke");
     expect(api.endInvite).toHaveBeenCalledWith("5");
     await waitFor(() => expect(screen.queryByText("Active invite links")).toBeNull());
   });
@@ -159,6 +172,8 @@ describe("a bulk invitation", () => {
     expect(api.sendInvites).toHaveBeenCalledTimes(1);
     expect(api.sendInvites.mock.calls[0]?.[0].emails).toEqual(["ann@a.example"]);
     expect(screen.getByRole("button", { name: "Download links as CSV" })).toBeVisible();
+    await userEvent.keyboard("{Escape}");
+    expect(screen.getByRole("alert")).toHaveTextContent("shown only once");
   });
 
   it("names the encoding to choose for a rejected file, and reads the file with it", async () => {

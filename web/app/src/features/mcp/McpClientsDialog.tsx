@@ -1,6 +1,5 @@
 import { useChat, usePermission } from "@kodama/chat";
 import type { McpClient } from "@kodama/client";
-import { ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { LoadStatus } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
@@ -38,14 +37,17 @@ export function McpClientsDialog({ onClose }: { readonly onClose: () => void }) 
             />
           )}
           <LoadStatus of={clients} quiet />
-          {clients.error !== null && <ErrorNotice>{clients.error}</ErrorNotice>}
           <ul className="divide-y divide-line">
             {clients.items?.map(({ assistantId, name, usedAt, scope, redirectHost }) => (
               <IntegrationItem
                 key={assistantId}
                 name={name}
                 removeLabel={t("mcp.remove")}
-                remove={clients.change(assistantId, () => api.removeMcpClient(assistantId))}
+                remove={{
+                  title: t("confirm.remove", { name }),
+                  hint: t("mcp.remove.hint"),
+                  onConfirm: () => api.removeMcpClient(assistantId).then(clients.reload),
+                }}
               >
                 {scope !== undefined && (
                   <p className="text-fine text-ink-soft wrap-anywhere">

@@ -1,7 +1,8 @@
 import { useChatState, useName } from "@kodama/chat";
 import { AccountBadge } from "@kodama/chat/users";
 import { Avatar, Button, ErrorNotice } from "@kodama/ui";
-import { useAction } from "@kodama/ui/requests";
+import { useT } from "@kodama/ui/i18n";
+import { ConfirmButton, useAction } from "@kodama/ui/requests";
 import { useId } from "react";
 
 /** A user in a dialog's list, with an optional button that removes them from that list. */
@@ -9,14 +10,18 @@ export function UserListItem({
   userId,
   note,
   removeLabel,
+  removeHint,
   onRemove,
 }: {
   readonly userId: string;
   /** Replaces the username in the second line. */
   readonly note?: string;
   readonly removeLabel: string;
+  /** The consequence of the removal, if it needs a confirmation. */
+  readonly removeHint?: string;
   readonly onRemove: (() => Promise<unknown>) | undefined;
 }) {
+  const t = useT();
   const id = useId();
   const name = useName(userId);
   const username = useChatState((state) => state.users.get(userId)?.username);
@@ -36,7 +41,19 @@ export function UserListItem({
             {note ?? (username && `@${username}`)}
           </p>
         </div>
-        {onRemove && (
+        {onRemove && removeHint !== undefined && (
+          <ConfirmButton
+            kind="plain"
+            size="small"
+            aria-describedby={id}
+            title={t("confirm.remove", { name })}
+            hint={removeHint}
+            onConfirm={onRemove}
+          >
+            {removeLabel}
+          </ConfirmButton>
+        )}
+        {onRemove && removeHint === undefined && (
           <Button
             size="small"
             aria-describedby={id}

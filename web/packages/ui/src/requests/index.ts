@@ -1,4 +1,5 @@
-export { ConfirmDialog } from "./ConfirmDialog";
+export { ConfirmButton } from "./ConfirmButton";
+export { type Confirmation, ConfirmDialog } from "./ConfirmDialog";
 export {
   describeError,
   describeRefusal,

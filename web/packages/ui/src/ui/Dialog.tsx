@@ -5,10 +5,16 @@ import { isWithin } from "../browser/inputMode";
 import { useNavigation } from "../browser/navigation";
 import { useT } from "../i18n/i18n";
 import { Button, IconButton } from "./Button";
+import { cx } from "./classes";
 import { isComposing } from "./composing";
 import { focusPage, hasKeyboard } from "./focus";
 import { usePortal } from "./portal";
 import { useTypedText } from "./useTypedText";
+
+const QUESTIONS = {
+  text: { text: "dialog.unsaved", keep: "dialog.keep", close: "dialog.discard" },
+  secret: { text: "dialog.secret", keep: "dialog.secret.keep", close: "dialog.secret.close" },
+} as const;
 
 /**
  * A modal dialog. Radix traps focus in it. On close, focus returns to the opener, or to the page
@@ -16,6 +22,7 @@ import { useTypedText } from "./useTypedText";
  * which the content security policy forbids.
  *
  * While a field holds unsaved text, an outside click, Escape and Back ask before they close it.
+ * While it contains `data-shown-once`, so does the button in its header.
  */
 export function Dialog({
   open,
@@ -41,17 +48,23 @@ export function Dialog({
   const currentPath = () => pathOf(currentRoute());
   const portal = usePortal();
   const [openedAt] = useState(() => ({ path: currentPath(), by: opener() }));
+  const [parent] = useState(() => openedAt.by?.closest<HTMLElement>("[role=dialog]"));
+  const content = useRef<HTMLDivElement>(null);
+  const hasSecret = () => !!content.current?.querySelector("[data-shown-once]");
   const typed = useTypedText();
-  /** Set while the dialog asks whether to discard its text. */
-  const [question, setQuestion] = useState<{ readonly focused: HTMLElement | null }>();
+  /** Set while the dialog asks whether to discard its text or its secret. */
+  const [question, setQuestion] = useState<{
+    readonly about: keyof typeof QUESTIONS;
+    readonly focused: HTMLElement | null;
+  }>();
   if (question && !open) {
     setQuestion(undefined);
   }
   const mayClose = () => {
-    if (keepsInput || !(isUnsaved ?? typed.isUnsaved)()) {
+    if (!hasSecret() && (keepsInput || !(isUnsaved ?? typed.isUnsaved)())) {
       return true;
     }
-    setQuestion(question ?? { focused: opener() });
+    setQuestion(question ?? { about: hasSecret() ? "secret" : "text", focused: opener() });
     return false;
   };
   const keepEditing = () => {
@@ -62,9 +75,13 @@ export function Dialog({
   return (
     <Radix.Root open={open} onOpenChange={(next) => !next && onClose()}>
       <Radix.Portal container={portal}>
-        <div className="fade fixed inset-0 z-40 bg-black/45" aria-hidden="true" />
+        <div
+          className={cx("fade fixed inset-0 bg-black/45", parent ? "z-50" : "z-40")}
+          aria-hidden="true"
+        />
         <div className="pointer-events-none fixed inset-0 z-50 flex items-end justify-center sm:items-center sm:p-6">
           <Radix.Content
+            ref={content}
             onOpenAutoFocus={focusFirst}
             {...typed.handlers}
             onInput={() => setQuestion(undefined)}
@@ -88,6 +105,8 @@ export function Dialog({
               event.preventDefault();
               if (currentPath() === openedAt.path && openedAt.by?.isConnected) {
                 openedAt.by.focus();
+              } else if (parent?.isConnected) {
+                parent.focus();
               } else if (currentPath() !== openedAt.path || !opener()) {
                 // The opener's replacement keeps the focus if it has already taken it.
                 focusPage();
@@ -108,7 +127,11 @@ export function Dialog({
                 )}
               </div>
               <Radix.Close asChild>
-                <IconButton label={t("app.close")} className="-me-2">
+                <IconButton
+                  label={t("app.close")}
+                  className="-me-2"
+                  onClick={(event) => hasSecret() && !mayClose() && event.preventDefault()}
+                >
                   <X size={18} aria-hidden="true" />
                 </IconButton>
               </Radix.Close>
@@ -116,14 +139,14 @@ export function Dialog({
             {question && (
               <div className="mx-5 mb-2 flex flex-wrap items-center gap-2 rounded-lg bg-warn-soft px-3 py-2">
                 <p role="alert" className="phrases flex-auto text-sm text-warn-ink">
-                  {t("dialog.unsaved")}
+                  {t(QUESTIONS[question.about].text)}
                 </p>
                 <div className="flex gap-2">
                   <Button size="small" autoFocus onClick={keepEditing}>
-                    {t("dialog.keep")}
+                    {t(QUESTIONS[question.about].keep)}
                   </Button>
                   <Button size="small" onClick={onClose}>
-                    {t("dialog.discard")}
+                    {t(QUESTIONS[question.about].close)}
                   </Button>
                 </div>
               </div>

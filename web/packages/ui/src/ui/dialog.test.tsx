@@ -64,3 +64,20 @@ it.each([
     expect(onClose).toHaveBeenCalledOnce();
   },
 );
+
+it.each([
+  ["Escape", () => fireEvent.keyDown(screen.getByRole("dialog"), { key: "Escape" })],
+  ["its corner button", () => fireEvent.click(screen.getByRole("button", { name: "Close" }))],
+])("asks before %s discards a secret", (_, dismiss) => {
+  const onClose = vi.fn();
+  render(
+    <Dialog open keepsInput onClose={onClose} title="Token">
+      <span data-shown-once />
+    </Dialog>,
+  );
+  dismiss();
+  expect(screen.getByRole("alert")).toHaveTextContent("shown only once");
+  expect(onClose).not.toHaveBeenCalled();
+  fireEvent.click(screen.getByRole("button", { name: "Close anyway" }));
+  expect(onClose).toHaveBeenCalledOnce();
+});

@@ -76,6 +76,7 @@ export function GroupMembersDialog({
                   key={userId}
                   userId={userId}
                   removeLabel={t("groups.members.remove")}
+                  removeHint={t("groups.members.remove.hint")}
                   onRemove={source === "local" ? () => remove(userId) : undefined}
                 />
               ))}

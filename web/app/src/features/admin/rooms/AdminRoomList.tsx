@@ -5,6 +5,7 @@ import { useT } from "@kodama/ui/i18n";
 import { LoadMore, usePages } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { useDebounced } from "../../../requests/useDebounced";
+import { useLegalHolds } from "../../compliance/useLegalHolds";
 import { AdminRoomRow } from "./AdminRoomRow";
 
 const STATES = ["any", "live", "archived", "ownerless"] as const;
@@ -28,6 +29,7 @@ export default function AdminRoomList() {
     [api, query, state, sort],
   );
   const pages = usePages<AdminRoom>(load);
+  const holds = useLegalHolds();
   const put = (room: AdminRoom) =>
     pages.change((items) => items.map((item) => (item.roomId === room.roomId ? room : item)));
   const remove = (roomId: string) =>
@@ -65,7 +67,13 @@ export default function AdminRoomList() {
       <ul aria-busy={pages.loading} className="mt-2 divide-y divide-line">
         {pages.items.map((room) => (
           <li key={room.roomId}>
-            <AdminRoomRow room={room} onChanged={put} onDeleted={() => remove(room.roomId)} />
+            <AdminRoomRow
+              room={room}
+              isHeld={holds.heldIds.has(room.roomId)}
+              onHeld={holds.reload}
+              onChanged={put}
+              onDeleted={() => remove(room.roomId)}
+            />
           </li>
         ))}
       </ul>

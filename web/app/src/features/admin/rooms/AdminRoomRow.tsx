@@ -6,16 +6,21 @@ import { ConfirmDialog, useAction } from "@kodama/ui/requests";
 import { Archive, ArchiveRestore, Crown, Ellipsis, Hash, Lock, Scale, Trash2 } from "lucide-react";
 import { useState } from "react";
 import { LegalHoldDialog } from "../../compliance/LegalHoldDialog";
+import { Badge } from "../Badge";
 import { ChangeOwnerDialog } from "./ChangeOwnerDialog";
 import { DeleteRoomDialog } from "./DeleteRoomDialog";
 
 /** A channel or group with its administrative actions. */
 export function AdminRoomRow({
   room,
+  isHeld,
+  onHeld,
   onChanged,
   onDeleted,
 }: {
   readonly room: AdminRoom;
+  readonly isHeld: boolean;
+  readonly onHeld: () => void;
   readonly onChanged: (room: AdminRoom) => void;
   readonly onDeleted: () => void;
 }) {
@@ -30,7 +35,7 @@ export function AdminRoomRow({
   return (
     <>
       <div className="flex min-h-15 items-center gap-3 py-2">
-        <RoomDetails room={room} name={name} />
+        <RoomDetails room={room} name={name} isHeld={isHeld} />
         <Menu
           trigger={
             <IconButton label={t("members.actions", { name })}>
@@ -87,7 +92,12 @@ export function AdminRoomRow({
         />
       )}
       {dialog === "hold" && (
-        <LegalHoldDialog of={{ roomId: room.roomId }} name={name} onClose={close} />
+        <LegalHoldDialog
+          of={{ roomId: room.roomId }}
+          name={name}
+          onPlaced={onHeld}
+          onClose={close}
+        />
       )}
       {dialog === "archive" && (
         <ConfirmDialog
@@ -112,7 +122,15 @@ export function AdminRoomRow({
   );
 }
 
-function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: string }) {
+function RoomDetails({
+  room,
+  name,
+  isHeld,
+}: {
+  readonly room: AdminRoom;
+  readonly name: string;
+  readonly isHeld: boolean;
+}) {
   const t = useT();
   const dates = useDates();
   const today = useToday();
@@ -129,6 +147,7 @@ function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: 
             {name}
           </bdi>
           {archivedAt !== undefined && <Badge text={t("adminRooms.archived")} />}
+          {isHeld && <Badge text={t("hold.active")} />}
           {lost && <Badge text={t("adminRooms.state.ownerless")} />}
         </p>
         <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint">
@@ -156,8 +175,4 @@ function RoomDetails({ room, name }: { readonly room: AdminRoom; readonly name: 
       </div>
     </>
   );
-}
-
-function Badge({ text }: { readonly text: string }) {
-  return <span className="rounded-md bg-wash px-1.5 text-xs leading-5 text-ink-soft">{text}</span>;
 }

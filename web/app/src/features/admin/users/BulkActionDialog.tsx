@@ -10,6 +10,7 @@ import { Button, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/
 import { useT } from "@kodama/ui/i18n";
 import { describeError, useAction } from "@kodama/ui/requests";
 import { useEffect, useRef, useState } from "react";
+import { OwnedRooms } from "./OwnedRooms";
 
 /** Small enough for a request to finish quickly, even if it deletes users. */
 const BATCH_SIZE = 25;
@@ -73,6 +74,7 @@ export function BulkActionDialog({
               .join(", ")}
           </p>
           {count > MAX_NAMES && <p>{t("audit.more", { count: count - MAX_NAMES })}</p>}
+          {action === "deactivate" && !hasStarted && <OwnedRooms users={users} />}
           {action === "set_role" && (
             <select
               aria-label={t("bulk.role")}

@@ -1,6 +1,6 @@
 import type { UserCredential } from "@kodama/client";
-import { Button } from "@kodama/ui";
 import { useDates, useT, useToday } from "@kodama/ui/i18n";
+import { ConfirmButton } from "@kodama/ui/requests";
 
 const KINDS = [
   "access_token",
@@ -15,12 +15,10 @@ const KINDS = [
 /** A user's tokens, links and webhooks, each with a button that revokes it. */
 export function CredentialList({
   credentials,
-  isBusy,
   onRevoke,
 }: {
   readonly credentials: readonly UserCredential[];
-  readonly isBusy: (credentialId: string) => boolean;
-  readonly onRevoke: (credentialId: string) => void;
+  readonly onRevoke: (credentialId: string) => Promise<unknown>;
 }) {
   const t = useT();
   const dates = useDates();
@@ -41,13 +39,13 @@ export function CredentialList({
                 {`${dates.brief(new Date(createdAt), today)} ${name ?? ""}`}
               </p>
             </div>
-            <Button
-              kind="quietDanger"
-              busy={isBusy(credentialId)}
-              onClick={() => onRevoke(credentialId)}
+            <ConfirmButton
+              title={t("credentials.revoke.title", { name: name ?? label(kind) })}
+              hint={t("credentials.revoke.hint")}
+              onConfirm={() => onRevoke(credentialId)}
             >
               {t("credentials.revoke")}
-            </Button>
+            </ConfirmButton>
           </li>
         ))}
       </ul>

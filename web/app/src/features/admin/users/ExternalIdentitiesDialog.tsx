@@ -2,7 +2,7 @@ import { useChat } from "@kodama/chat";
 import { type IdentityProvider, ProblemError, type UserAccount } from "@kodama/client";
 import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice, Field } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { describeError, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, describeError, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { type FormEvent, useState } from "react";
 
 /** Only the server's text names the account that has the identity. */
@@ -30,13 +30,10 @@ export function ExternalIdentitiesDialog({
   const identities = loaded.value;
   const [typed, setTyped] = useState("");
   const [providerId, setProviderId] = useState(providers[0]?.providerId ?? "");
-  const { run, busy, isBusy, error } = useAction(describeLinkError);
+  const { run, busy, error } = useAction(describeLinkError);
 
   const end = (identityId: string) =>
-    void run(async () => {
-      await admin.endIdentity(user.userId, identityId);
-      await loaded.reload();
-    }, identityId);
+    admin.endIdentity(user.userId, identityId).then(loaded.reload);
   const add = (event: FormEvent) => {
     event.preventDefault();
     const mark = typed.trim();
@@ -45,7 +42,7 @@ export function ExternalIdentitiesDialog({
         const who = mark.includes("@") ? { email: mark } : { subject: mark };
         loaded.set(await admin.expectIdentity(user.userId, { providerId, ...who }));
         setTyped("");
-      }, "add");
+      });
     }
   };
   return (
@@ -70,9 +67,13 @@ export function ExternalIdentitiesDialog({
                   {expected && <span>{t("identities.expected")}</span>}
                 </p>
               </div>
-              <Button kind="quietDanger" busy={isBusy(identityId)} onClick={() => end(identityId)}>
+              <ConfirmButton
+                title={t("sso.unlink.title", { name: label })}
+                hint={t("sso.unlink.hint")}
+                onConfirm={() => end(identityId)}
+              >
                 {t("identities.end")}
-              </Button>
+              </ConfirmButton>
             </li>
           ))}
         </ul>
@@ -101,12 +102,7 @@ export function ExternalIdentitiesDialog({
             onChange={(event) => setTyped(event.target.value)}
             className="min-w-0 flex-1"
           />
-          <Button
-            kind="primary"
-            type="submit"
-            busy={isBusy("add")}
-            className="mt-6.5 min-h-11 md:min-h-11"
-          >
+          <Button kind="primary" type="submit" busy={busy} className="mt-6.5 min-h-11 md:min-h-11">
             {t("identities.add")}
           </Button>
         </form>

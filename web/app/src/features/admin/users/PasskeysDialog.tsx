@@ -1,8 +1,8 @@
 import { useChat, useChatState } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
-import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice } from "@kodama/ui";
+import { Button, Dialog, DialogActions, DialogBody, Empty } from "@kodama/ui";
 import { useDates, useT, useToday } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useLoad } from "@kodama/ui/requests";
 import { clientName } from "../../../browser/clientName";
 import { describeSignInError } from "../../signin/policy";
 
@@ -21,24 +21,21 @@ export function PasskeysDialog({
   const isAdmin = useChatState((state) => state.self.admin === true);
   const dates = useDates();
   const today = useToday();
-  const { run, busy, error } = useAction(describeSignInError);
   const { userId } = user;
   const loaded = useLoad((signal) => admin.passkeys(userId, { signal }), [admin, userId]);
   const { passkeys, authenticatorApp = false } = loaded.value ?? {};
-  const remove = (passkeyId: string) =>
-    void run(async () => {
-      await admin.removePasskey(userId, passkeyId);
-      const hasOthers = passkeys?.some((other) => other.passkeyId !== passkeyId) === true;
-      onChanged({ ...user, twoFactor: authenticatorApp || hasOthers });
-      await loaded.reload();
-    });
+  const remove = async (passkeyId: string) => {
+    await admin.removePasskey(userId, passkeyId);
+    const hasOthers = passkeys?.some((other) => other.passkeyId !== passkeyId) === true;
+    onChanged({ ...user, twoFactor: authenticatorApp || hasOthers });
+    await loaded.reload();
+  };
   return (
     <Dialog open onClose={onClose} title={t("admin.passkeys.title", { name: user.displayName })}>
       <DialogBody>
         <LoadStatus of={loaded} />
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         {passkeys?.length === 0 && <Empty title={t("admin.passkeys.none")} />}
-        <ul aria-busy={busy || loaded.loading} className="divide-y divide-line">
+        <ul aria-busy={loaded.loading} className="divide-y divide-line">
           {passkeys?.map(({ passkeyId, client, createdAt, lastUsedAt }) => (
             <li key={passkeyId} className="flex items-center gap-3 py-2 text-sm">
               <div className="min-w-0 flex-1">
@@ -50,16 +47,20 @@ export function PasskeysDialog({
                 </p>
               </div>
               {isAdmin && (
-                <Button kind="quietDanger" busy={busy} onClick={() => remove(passkeyId)}>
+                <ConfirmButton
+                  title={t("passkey.remove.title", {
+                    name: clientName(client) || t("security.unknown"),
+                  })}
+                  hint={t("admin.passkeys.hint")}
+                  describeError={describeSignInError}
+                  onConfirm={() => remove(passkeyId)}
+                >
                   {t("passkey.remove")}
-                </Button>
+                </ConfirmButton>
               )}
             </li>
           ))}
         </ul>
-        {isAdmin && Boolean(passkeys?.length) && (
-          <p className="phrases text-fine text-ink-soft">{t("admin.passkeys.hint")}</p>
-        )}
       </DialogBody>
       <DialogActions>
         <Button onClick={onClose}>{t("app.close")}</Button>

@@ -1,10 +1,11 @@
 import { useChat } from "@kodama/chat";
 import type { ResetLink, UserAccount } from "@kodama/client";
-import { Button, Dialog, DialogActions, DialogBody, ErrorNotice } from "@kodama/ui";
+import { Button, Dialog, DialogActions, DialogBody } from "@kodama/ui";
 import { isolateName, Sentence, useDates, useT } from "@kodama/ui/i18n";
-import { useAction } from "@kodama/ui/requests";
+import { ConfirmButton } from "@kodama/ui/requests";
 import { useState } from "react";
 import { CopyField } from "../../../ui/CopyField";
+import { ShownOnce } from "../../../ui/ShownOnce";
 import { describeSignInError } from "../../signin/policy";
 
 /** Shows a user's password reset link. The administrator never sees the new password. */
@@ -23,7 +24,6 @@ export function PasswordResetDialog({
   const dates = useDates();
   const { api } = useChat().client;
   const [ended, setEnded] = useState(false);
-  const ending = useAction(describeSignInError);
   return (
     <Dialog
       open
@@ -31,6 +31,7 @@ export function PasswordResetDialog({
       title={t("admin.reset.title", { name: user.displayName })}
       hint={t("admin.reset.hint")}
     >
+      <ShownOnce />
       <DialogBody>
         <CopyField
           label={t("admin.reset.link")}
@@ -43,21 +44,21 @@ export function PasswordResetDialog({
           </p>
         )}
         <p className="phrases mt-5 text-fine text-ink-faint">{t("admin.twoFactor.hint")}</p>
-        <Button
+        <ConfirmButton
+          kind="plain"
           className="mt-2"
-          busy={ending.busy}
           disabled={ended}
-          onClick={() =>
-            void ending.run(async () => {
-              await api.admin.disableTwoFactor(user.userId);
-              setEnded(true);
-              onChanged({ ...user, twoFactor: false });
-            })
-          }
+          title={t("admin.twoFactor.title", { name: user.displayName })}
+          hint={t("admin.twoFactor.consequence")}
+          describeError={describeSignInError}
+          onConfirm={async () => {
+            await api.admin.disableTwoFactor(user.userId);
+            setEnded(true);
+            onChanged({ ...user, twoFactor: false });
+          }}
         >
           {t(ended ? "admin.twoFactor.done" : "admin.twoFactor.reset")}
-        </Button>
-        {ending.error !== null && <ErrorNotice>{ending.error}</ErrorNotice>}
+        </ConfirmButton>
       </DialogBody>
       <DialogActions>
         <Button onClick={onClose}>{t("app.close")}</Button>

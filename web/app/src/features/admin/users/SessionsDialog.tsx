@@ -1,8 +1,8 @@
 import { useChat, useChatState } from "@kodama/chat";
 import type { UserAccount, UserCredential } from "@kodama/client";
-import { Button, Dialog, DialogActions, DialogBody, Empty, ErrorNotice } from "@kodama/ui";
+import { Button, Dialog, DialogActions, DialogBody, Empty } from "@kodama/ui";
 import { useDates, useT, useToday } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useLoad } from "@kodama/ui/requests";
 import { clientName } from "../../../browser/clientName";
 import { CredentialList } from "./CredentialList";
 
@@ -22,7 +22,6 @@ export function SessionsDialog({
   const isAdmin = useChatState((state) => state.self.admin === true);
   const dates = useDates();
   const today = useToday();
-  const { run, busy, isBusy, error } = useAction();
   const { userId } = user;
   const loaded = useLoad(
     async (signal) => {
@@ -42,17 +41,14 @@ export function SessionsDialog({
     [admin, userId, isAdmin],
   );
   const { sessions, credentials = [] } = loaded.value ?? {};
-  const end = (signInId?: string) =>
-    void run(() => admin.endSignIn(userId, signInId).then(loaded.reload), signInId ?? "all");
-  const revoke = (id: string) =>
-    void run(() => admin.revokeCredential(userId, id).then(loaded.reload), `credential ${id}`);
+  const end = (signInId?: string) => admin.endSignIn(userId, signInId).then(loaded.reload);
+  const revoke = (id: string) => admin.revokeCredential(userId, id).then(loaded.reload);
   return (
     <Dialog open onClose={onClose} title={t("devices.title", { name: user.displayName })}>
       <DialogBody>
         <LoadStatus of={loaded} />
-        {error !== null && <ErrorNotice>{error}</ErrorNotice>}
         {sessions?.length === 0 && <Empty title={t("devices.none")} />}
-        <ul aria-busy={busy || loaded.loading} className="divide-y divide-line">
+        <ul aria-busy={loaded.loading} className="divide-y divide-line">
           {sessions?.map((signIn) => (
             <li key={signIn.signInId} className="flex items-center gap-3 py-2 text-sm">
               <div className="min-w-0 flex-1">
@@ -61,30 +57,30 @@ export function SessionsDialog({
                   {`${dates.brief(new Date(signIn.lastUsedAt), today)} ${signIn.address}`}
                 </p>
               </div>
-              <Button
-                kind="quietDanger"
-                busy={isBusy(signIn.signInId) || isBusy("all")}
-                onClick={() => end(signIn.signInId)}
+              <ConfirmButton
+                title={t("devices.end.title", {
+                  name: clientName(signIn.client) || t("security.unknown"),
+                })}
+                hint={t("devices.end.hint")}
+                onConfirm={() => end(signIn.signInId)}
               >
                 {t("devices.end")}
-              </Button>
+              </ConfirmButton>
             </li>
           ))}
         </ul>
-        {credentials.length > 0 && (
-          <CredentialList
-            credentials={credentials}
-            isBusy={(id) => isBusy(`credential ${id}`)}
-            onRevoke={revoke}
-          />
-        )}
-        <p className="text-fine text-ink-soft">{t("devices.endAll.hint")}</p>
+        {credentials.length > 0 && <CredentialList credentials={credentials} onRevoke={revoke} />}
       </DialogBody>
       <DialogActions>
         {sessions !== undefined && (
-          <Button kind="danger" busy={isBusy("all")} onClick={() => end()}>
+          <ConfirmButton
+            kind="danger"
+            title={t("devices.endAll.title", { name: user.displayName })}
+            hint={t("devices.endAll.hint")}
+            onConfirm={() => end()}
+          >
             {t("devices.endAll")}
-          </Button>
+          </ConfirmButton>
         )}
         <Button onClick={onClose}>{t("app.close")}</Button>
       </DialogActions>

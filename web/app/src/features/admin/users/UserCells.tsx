@@ -2,15 +2,18 @@ import { useChatState } from "@kodama/chat";
 import type { UserAccount } from "@kodama/client";
 import { Avatar, cx } from "@kodama/ui";
 import { isolateName, Sentence, useDates, useT, useToday } from "@kodama/ui/i18n";
+import { Badge } from "../Badge";
 import { describeAccount } from "./accounts";
 
 /** A user's cells in the table. A compact row has only one, which lists the main properties. */
 export function UserCells({
   user,
   compact,
+  isHeld,
 }: {
   readonly user: UserAccount;
   readonly compact: boolean;
+  readonly isHeld: boolean;
 }) {
   const t = useT();
   const dates = useDates();
@@ -29,9 +32,12 @@ export function UserCells({
             className={cx(user.deactivated && "opacity-50 grayscale")}
           />
           <div className="min-w-0">
-            <p className="truncate font-semibold">
-              <Sentence text={isSelf ? t("members.you", { name }) : name} />
-            </p>
+            <div className="flex items-center gap-2">
+              <p className="truncate font-semibold">
+                <Sentence text={isSelf ? t("members.you", { name }) : name} />
+              </p>
+              {isHeld && <Badge text={t("hold.active")} />}
+            </div>
             <p className="flex flex-wrap gap-x-3 text-fine text-ink-faint *:min-w-0 *:truncate">
               <span translate="no">{`@${user.username}`}</span>
               {user.email !== undefined && <span translate="no">{user.email}</span>}

@@ -1,5 +1,6 @@
 import { useChat, useChatState } from "@kodama/chat";
-import type { IdentityProvider, ResetLink, UserAccount, UserAccountChange } from "@kodama/client";
+import { useCommandContext } from "@kodama/chat/commands";
+import type { IdentityProvider, UserAccount, UserAccountChange } from "@kodama/client";
 import {
   Button,
   Dialog,
@@ -40,9 +41,11 @@ import { canUserManagerReactivate } from "./accounts";
 import { DeliveriesDialog } from "./DeliveriesDialog";
 import { EditAccountDialog } from "./EditAccountDialog";
 import { ExternalIdentitiesDialog } from "./ExternalIdentitiesDialog";
+import { OwnedRooms } from "./OwnedRooms";
 import { PasskeysDialog } from "./PasskeysDialog";
 import { PasswordResetDialog } from "./PasswordResetDialog";
 import { RemoveUserDialog } from "./RemoveUserDialog";
+import { RoleDialog } from "./RoleDialog";
 import { SessionsDialog } from "./SessionsDialog";
 
 /** The actions for one account. A user manager gets only those that the role allows. */
@@ -50,12 +53,14 @@ export function UserMenu({
   user,
   providers,
   onChanged,
+  onHeld,
   onRemoved,
 }: {
   readonly user: UserAccount;
   /** The identity providers available for single sign-on. */
   readonly providers: readonly IdentityProvider[];
   readonly onChanged: (user: UserAccount) => void;
+  readonly onHeld: () => void;
   readonly onRemoved: () => void;
 }) {
   const t = useT();
@@ -72,12 +77,21 @@ export function UserMenu({
     | "hold"
     | "company"
     | "access"
+    | "admin"
+    | "userManager"
   >();
-  const [link, setLink] = useState<ResetLink>();
+  const { showDialog } = useCommandContext();
   const action = useAction(describeSignInError);
   const change = async (requested: UserAccountChange) =>
     onChanged(await api.admin.changePerson(user.userId, requested));
   const close = () => setDialog(undefined);
+  const resetPassword = async () => {
+    const link = await api.admin.resetPassword(user.userId, { language });
+    // A reload of the list can remove this row.
+    void showDialog((onClose) => (
+      <PasswordResetDialog user={user} link={link} onChanged={onChanged} onClose={onClose} />
+    ));
+  };
   return (
     <>
       <Menu
@@ -99,12 +113,7 @@ export function UserMenu({
           <>
             <MenuItem
               icon={<KeyRound size={16} aria-hidden="true" />}
-              onSelect={() =>
-                void action.run(
-                  async () => setLink(await api.admin.resetPassword(user.userId, { language })),
-                  "reset",
-                )
-              }
+              onSelect={() => void action.run(resetPassword, "reset")}
             >
               {t("admin.reset")}
             </MenuItem>
@@ -117,7 +126,7 @@ export function UserMenu({
                     <Shield size={16} aria-hidden="true" />
                   )
                 }
-                onSelect={() => void action.run(() => change({ admin: !user.admin }))}
+                onSelect={() => setDialog("admin")}
               >
                 {t(user.admin ? "admin.role.revoke" : "admin.role.grant")}
               </MenuItem>
@@ -125,7 +134,7 @@ export function UserMenu({
             {!user.guest && (!user.admin || user.userManager) && (
               <MenuItem
                 icon={<UserCog size={16} aria-hidden="true" />}
-                onSelect={() => void action.run(() => change({ userManager: !user.userManager }))}
+                onSelect={() => setDialog("userManager")}
               >
                 {t(user.userManager ? "userTable.manager.revoke" : "userTable.manager.grant")}
               </MenuItem>
@@ -233,13 +242,8 @@ export function UserMenu({
           </DialogActions>
         </Dialog>
       )}
-      {link && (
-        <PasswordResetDialog
-          user={user}
-          link={link}
-          onChanged={onChanged}
-          onClose={() => setLink(undefined)}
-        />
+      {(dialog === "admin" || dialog === "userManager") && (
+        <RoleDialog user={user} kind={dialog} onChange={change} onClose={close} />
       )}
       {dialog === "access" && (
         <AccessDialog canChangeRole={isAdmin} user={user} onSave={change} onClose={close} />
@@ -253,7 +257,12 @@ export function UserMenu({
       )}
       {dialog === "deliveries" && <DeliveriesDialog user={user} onClose={close} />}
       {dialog === "hold" && (
-        <LegalHoldDialog of={{ userId: user.userId }} name={user.displayName} onClose={close} />
+        <LegalHoldDialog
+          of={{ userId: user.userId }}
+          name={user.displayName}
+          onPlaced={onHeld}
+          onClose={close}
+        />
       )}
       {dialog === "company" && (
         <ExternalIdentitiesDialog user={user} providers={providers} onClose={close} />
@@ -265,7 +274,9 @@ export function UserMenu({
           action={t("admin.deactivate")}
           onClose={close}
           onConfirm={() => change({ deactivated: true })}
-        />
+        >
+          <OwnedRooms users={[user]} />
+        </ConfirmDialog>
       )}
       {dialog === "remove" && (
         <RemoveUserDialog

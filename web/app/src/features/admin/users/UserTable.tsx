@@ -5,6 +5,7 @@ import { useWidth } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { type Pages, useLoad } from "@kodama/ui/requests";
 import { ArrowDown, ArrowUp } from "lucide-react";
+import { useLegalHolds } from "../../compliance/useLegalHolds";
 import { useCanManage } from "./accounts";
 import { UserCells } from "./UserCells";
 import { UserMenu } from "./UserMenu";
@@ -33,6 +34,7 @@ export function UserTable({
   const compact = useWidth() !== "wide";
   const canManage = useCanManage();
   const { value: providers = [] } = useLoad((signal) => api.access.providers({ signal }), [api]);
+  const holds = useLegalHolds();
   const selectedIds = new Set(selected.map((user) => user.userId));
   const selectable = pages.items.filter(canManage);
   const put = (updated: UserAccount) =>
@@ -79,13 +81,14 @@ export function UserTable({
                 />
               )}
             </td>
-            <UserCells user={user} compact={compact} />
+            <UserCells user={user} compact={compact} isHeld={holds.heldIds.has(user.userId)} />
             <td>
               {canManage(user) && (
                 <UserMenu
                   user={user}
                   providers={providers}
                   onChanged={put}
+                  onHeld={holds.reload}
                   onRemoved={() => remove(user)}
                 />
               )}

@@ -1,4 +1,4 @@
-import { member, SELF, showInChat } from "@kodama/chat/testing";
+import { confirm, member, SELF, showInChat } from "@kodama/chat/testing";
 import { NetworkError, type UserAction } from "@kodama/client";
 import { screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
@@ -33,6 +33,12 @@ async function show(role: object, search = "", ann = {}) {
       passkeys: [{ passkeyId: "7", client: "", createdAt: "2026-01-01T00:00:00.000Z" }],
       authenticatorApp: false,
     })),
+    changePerson: vi.fn(async (userId: string, change: object) => ({
+      ...account(userId),
+      ...change,
+    })),
+    holds: vi.fn(async () => []),
+    rooms: { ownedBy: vi.fn(async () => [{ roomId: "5", name: "Payroll" }]) },
     removePasskey: vi.fn(async () => undefined),
     resetPassword: vi.fn(async () => ({ url: "/reset/a", expiresAt: "2026-01-02T00:00:00.000Z" })),
     disableTwoFactor: vi.fn(async () => undefined),
@@ -144,5 +150,30 @@ it.each([
   await press("button", "Actions for ann");
   await press("menuitem", item);
   await press("button", action);
+  await confirm(action);
   await waitFor(() => expect(row()).not.toHaveTextContent("Two-factor"));
+});
+
+it.each([
+  ["Make administrator", { admin: true }],
+  ["Make user manager", { userManager: true }],
+])("asks before %s", async (item, change) => {
+  const admin = await show({ admin: true });
+  await press("button", "Actions for ann");
+  await press("menuitem", item);
+  expect(admin.changePerson).not.toHaveBeenCalled();
+  await confirm(item);
+  expect(admin.changePerson).toHaveBeenCalledExactlyOnceWith("ann", change);
+});
+
+it.each([
+  [{ admin: true }, /^Payroll$/, 1],
+  [{ userManager: true }, /an administrator must choose new owners/, 0],
+])("warns %o of rooms that lose their owner", async (role, text, requests) => {
+  const admin = await show(role);
+  await press("button", "Actions for ann");
+  await press("menuitem", "Deactivate");
+  expect(await screen.findByText(text)).toBeVisible();
+  expect(admin.rooms.ownedBy).toHaveBeenCalledTimes(requests);
+  expect(admin.holds).toHaveBeenCalledTimes(requests);
 });

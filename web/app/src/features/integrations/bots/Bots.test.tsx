@@ -110,7 +110,7 @@ test("renews a bot's token and removes the bot after confirmation", async () => 
   expect(api.renew).not.toHaveBeenCalled();
   await press("Regenerate token");
   expect(await dialog().findByLabelText("Token")).toHaveValue("kb_2");
-  await userEvent.click(dialog().getAllByRole("button", { name: "Close" })[0] as HTMLElement);
+  await userEvent.click(dialog().getAllByRole("button", { name: "Close" }).at(-1) as HTMLElement);
 
   await choose("Remove");
   expect(api.remove).not.toHaveBeenCalled();

@@ -17,6 +17,7 @@ export function IncomingWebhooks({ room: { roomId } }: { readonly room: Room }) 
       title={t("webhooks.title")}
       addLabel={t("webhooks.add")}
       load={load}
+      removeHint={t("webhooks.delete.hint")}
       remove={({ webhookId }) => api.endWebhook(roomId, webhookId)}
       idOf={({ webhookId }) => webhookId}
       nameOf={({ name }) => name}

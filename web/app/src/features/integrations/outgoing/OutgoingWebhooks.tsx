@@ -1,12 +1,15 @@
-import { useChat, usePermission } from "@kodama/chat";
+import { useChat, useName, usePermission } from "@kodama/chat";
 import type { OutgoingWebhook, Room } from "@kodama/client";
 import { Button } from "@kodama/ui";
-import { useT } from "@kodama/ui/i18n";
+import { isolateName, Sentence, useDates, useT } from "@kodama/ui/i18n";
 import { LoadStatus } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 import { IntegrationDialog, UrlField } from "../IntegrationDialog";
 import { type ChangeButton, useIntegrations } from "../IntegrationList";
 import { type AddWebhookProps, WebhookSection } from "../WebhookSection";
+
+/** An admin who sets up a receiver watches this list for its failures. */
+const POLL_INTERVAL_MS = 5000;
 
 /** Lists the room's outgoing webhooks, for room admins. */
 export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) {
@@ -19,13 +22,16 @@ export function OutgoingWebhooks({ room: { roomId } }: { readonly room: Room }) 
       title={t("outgoing.title")}
       addLabel={t("outgoing.add")}
       load={load}
+      pollMs={POLL_INTERVAL_MS}
+      removeHint={t("outgoing.delete.hint")}
       remove={({ listenerId }) => api.removeOutgoingWebhook(roomId, listenerId)}
       idOf={({ listenerId }) => listenerId}
-      nameOf={({ url }) => new URL(url).host}
+      nameOf={({ url }) => url}
       AddDialog={AddWebhookDialog}
     >
       {(webhook, change) => (
         <>
+          <Origin webhook={webhook} />
           <DeliveryFailures
             webhook={webhook}
             retry={change(`retry ${webhook.listenerId}`, () =>
@@ -66,9 +72,20 @@ export function OutgoingWebhooksNotice({ room: { roomId } }: { readonly room: Ro
   );
 }
 
-/** Shows the whole URL, because the admin has to decide whether to trust it. */
+/** Distinguishes two webhooks with the same URL. */
+function Origin({ webhook: { userId, createdAt } }: { readonly webhook: OutgoingWebhook }) {
+  const t = useT();
+  const name = isolateName(useName(userId));
+  const when = useDates().dateTime(new Date(createdAt));
+  return (
+    <p className="text-fine text-ink-faint">
+      <Sentence text={t("outgoing.origin", { name, when })} />
+    </p>
+  );
+}
+
 function Paused({
-  webhook: { paused, url },
+  webhook: { paused },
   confirm,
 }: {
   readonly webhook: OutgoingWebhook;
@@ -80,9 +97,6 @@ function Paused({
     <div className="space-y-1 pb-2 text-fine">
       <p className="text-danger">
         {t(paused === "gone" ? "outgoing.paused.gone" : "outgoing.paused")}
-      </p>
-      <p translate="no" className="wrap-anywhere">
-        {url}
       </p>
       {mayConfirm && (
         <>
@@ -107,11 +121,7 @@ function DeliveryFailures({
   const t = useT();
   return (
     <>
-      {error !== undefined && (
-        <p translate="no" className="text-fine wrap-anywhere text-danger">
-          {error}
-        </p>
-      )}
+      {error !== undefined && <LastError error={error} />}
       {untold > 0 && (
         <div className="flex flex-wrap gap-x-2 text-fine text-ink-faint">
           <span>{t("outgoing.undelivered", { count: untold })}</span>
@@ -126,6 +136,24 @@ function DeliveryFailures({
         </div>
       )}
     </>
+  );
+}
+
+/** The server reports a rejection as the status and the response body, and others as English text. */
+function LastError({ error }: { readonly error: string }) {
+  const t = useT();
+  const [, status, detail = error] = /^(\d{3})(?: |$)(.*)/s.exec(error) ?? [];
+  return (
+    <div className="text-fine wrap-anywhere">
+      <p className="text-danger">
+        {status === undefined ? t("outgoing.failed") : t("outgoing.failed.status", { status })}
+      </p>
+      {detail !== "" && (
+        <p translate="no" dir="auto" className="font-mono text-xs text-ink-soft">
+          {detail}
+        </p>
+      )}
+    </div>
   );
 }
 

@@ -1,7 +1,7 @@
 import { useChat } from "@kodama/chat";
 import { Button, ErrorNotice } from "@kodama/ui";
 import { isolateName, Sentence, useT } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { describeSignInError } from "../policy";
 import { redirectToProvider } from "../singleSignOn";
 
@@ -35,15 +35,14 @@ export function ExternalIdentities() {
               <p className="truncate">{identity.provider}</p>
               <p className="truncate text-xs text-ink-soft">{identity.label}</p>
             </div>
-            <Button
-              kind="quietDanger"
-              busy={busy}
-              onClick={() =>
-                void run(() => api.access.unlink(identity.identityId).then(loaded.reload))
-              }
+            <ConfirmButton
+              title={t("sso.unlink.title", { name: identity.label })}
+              hint={t("sso.unlink.hint")}
+              describeError={describeSignInError}
+              onConfirm={() => api.access.unlink(identity.identityId).then(loaded.reload)}
             >
               {t("sso.unlink")}
-            </Button>
+            </ConfirmButton>
           </li>
         ))}
       </ul>

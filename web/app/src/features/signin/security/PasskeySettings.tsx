@@ -1,7 +1,7 @@
 import { useChat } from "@kodama/chat";
 import { Button, ErrorNotice } from "@kodama/ui";
 import { useDates, useT, useToday } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { canUsePasskeys, createPasskey, proofWithoutPassword } from "../passkeys";
@@ -45,15 +45,16 @@ export function PasskeySettings({ hasPassword }: { readonly hasPassword: boolean
                 {dates.brief(new Date(passkey.lastUsedAt ?? passkey.createdAt), today)}
               </p>
             </div>
-            <Button
-              kind="quietDanger"
-              busy={busy}
-              onClick={() =>
-                void run(() => access.removePasskey(passkey.passkeyId).then(loaded.reload))
-              }
+            <ConfirmButton
+              title={t("passkey.remove.title", {
+                name: clientName(passkey.client) || t("security.unknown"),
+              })}
+              hint={t("passkey.remove.hint")}
+              describeError={describeSignInError}
+              onConfirm={() => access.removePasskey(passkey.passkeyId).then(loaded.reload)}
             >
               {t("passkey.remove")}
-            </Button>
+            </ConfirmButton>
           </li>
         ))}
       </ul>

@@ -1,9 +1,9 @@
 import { useChat } from "@kodama/chat";
 import { Button, Dialog, DialogBody, ErrorNotice, Field } from "@kodama/ui";
 import { useDates, useT, useToday } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
+import { ConfirmButton, LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
 import { isPassword } from "@kodama/ui/text";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useRef, useState } from "react";
 import { clientName } from "../../../browser/clientName";
 import { proofWithoutPassword } from "../passkeys";
 import { DEFAULT_OPTIONS, useSignInOptions } from "../policy";
@@ -20,9 +20,16 @@ export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
   const { access } = useChat().client.api;
   const loaded = useLoad((signal) => access.twoFactor({ signal }), [access]);
   const step = loaded.value;
+  const body = useRef<HTMLDivElement>(null);
+  const onPasswordChanged = () => {
+    // New recovery codes may still be on screen.
+    if (!body.current?.querySelector("[data-shown-once]")) {
+      onClose();
+    }
+  };
   return (
     <Dialog open onClose={onClose} title={t("security.title")}>
-      <DialogBody>
+      <DialogBody ref={body}>
         <Sessions />
         <LoadStatus of={loaded} quiet />
         {step?.password && !step.ssoOnly && (
@@ -30,7 +37,9 @@ export function SecurityDialog({ onClose }: { readonly onClose: () => void }) {
         )}
         {step && !step.ssoOnly && <PasskeySettings hasPassword={step.password} />}
         <ExternalIdentities />
-        {!step?.ssoOnly && <PasswordForm first={step?.password === false} onDone={onClose} />}
+        {!step?.ssoOnly && (
+          <PasswordForm first={step?.password === false} onDone={onPasswordChanged} />
+        )}
       </DialogBody>
     </Dialog>
   );
@@ -43,11 +52,8 @@ function Sessions() {
   const today = useToday();
   const loaded = useLoad((signal) => api.signIns({ signal }), [api]);
   const sessions = loaded.value ?? [];
-  const { run, busy, isBusy, error } = useAction();
-  const end = (key: string, task: () => Promise<void>) =>
-    run(() => task().then(loaded.reload), key);
   return (
-    <section aria-busy={busy || loaded.loading}>
+    <section aria-busy={loaded.loading}>
       <h3 className="mb-1 text-sm font-semibold">{t("security.signIns")}</h3>
       <LoadStatus of={loaded} />
       <ul className="divide-y divide-line">
@@ -62,27 +68,30 @@ function Sessions() {
               </p>
             </div>
             {!signIn.current && (
-              <Button
-                kind="quietDanger"
-                busy={isBusy(signIn.signInId) || isBusy("others")}
-                onClick={() => void end(signIn.signInId, () => api.endSignIn(signIn.signInId))}
+              <ConfirmButton
+                title={t("devices.end.title", {
+                  name: clientName(signIn.client) || t("security.unknown"),
+                })}
+                hint={t("devices.end.hint")}
+                onConfirm={() => api.endSignIn(signIn.signInId).then(loaded.reload)}
               >
                 {t("profile.signOut")}
-              </Button>
+              </ConfirmButton>
             )}
           </li>
         ))}
       </ul>
       {sessions.length > 2 && (
-        <Button
+        <ConfirmButton
+          kind="plain"
           className="mt-2"
-          busy={isBusy("others")}
-          onClick={() => void end("others", () => api.endOtherSignIns())}
+          title={t("security.endOthers.title")}
+          hint={t("security.endOthers.hint")}
+          onConfirm={() => api.endOtherSignIns().then(loaded.reload)}
         >
           {t("security.endOthers")}
-        </Button>
+        </ConfirmButton>
       )}
-      {error !== null && <ErrorNotice>{error}</ErrorNotice>}
     </section>
   );
 }

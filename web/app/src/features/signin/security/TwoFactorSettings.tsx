@@ -3,6 +3,7 @@ import type { TwoFactorSetup, TwoFactorStatus } from "@kodama/client";
 import { Button } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { useState } from "react";
+import { ShownOnce } from "../../../ui/ShownOnce";
 import { InlinePrompt } from "./InlinePrompt";
 import { AuthenticatorSetup, RecoveryCodes } from "./TwoFactorSteps";
 
@@ -65,7 +66,12 @@ export function TwoFactorSettings({
           }
         />
       )}
-      {stage.at === "codes" && <RecoveryCodes codes={stage.codes} onSaved={rest} />}
+      {stage.at === "codes" && (
+        <>
+          <ShownOnce />
+          <RecoveryCodes codes={stage.codes} onSaved={rest} />
+        </>
+      )}
     </section>
   );
 }

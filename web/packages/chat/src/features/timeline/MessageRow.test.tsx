@@ -125,6 +125,8 @@ describe("MessageRow", () => {
     fireEvent.click(screen.getByRole("button", { name: "Resend" }));
     expect(client.retry).toHaveBeenCalledExactlyOnceWith("x");
     fireEvent.click(screen.getByRole("button", { name: "Discard" }));
+    expect(client.discard).not.toHaveBeenCalled();
+    fireEvent.click(screen.getByRole("button", { name: "Discard" })); // in the confirmation
     expect(client.discard).toHaveBeenCalledExactlyOnceWith("x");
   });
 

@@ -2,7 +2,7 @@ import type { OutboxEntry } from "@kodama/client";
 import { Button, cx } from "@kodama/ui";
 import { useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
-import { describeRefusal } from "@kodama/ui/requests";
+import { ConfirmButton, describeRefusal } from "@kodama/ui/requests";
 import { useChat, useChatState } from "../../chat/context";
 import { loadRecovery } from "../composer/editor/Recoverable";
 
@@ -34,9 +34,15 @@ export function SendFailure({
           {t("message.edit")}
         </Button>
       )}
-      <Button kind="quiet" className={SMALL_BUTTON} onClick={() => client.discard(entry.clientId)}>
+      <ConfirmButton
+        kind="quiet"
+        className={SMALL_BUTTON}
+        title={t("message.discard.title")}
+        hint={t("confirm.permanent")}
+        onConfirm={() => client.discard(entry.clientId)}
+      >
         {t("message.discard")}
-      </Button>
+      </ConfirmButton>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { ProblemError } from "@kodama/client";
 import { Avatar, Button, ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { type PolicyReason, policyReasonOf, useAction } from "@kodama/ui/requests";
+import { ConfirmButton, type PolicyReason, policyReasonOf, useAction } from "@kodama/ui/requests";
 import { type ChangeEvent, useRef, useState } from "react";
 import { useChat, useChatState } from "../../chat/context";
 import { cropToSquare } from "./cropAvatar";
@@ -42,15 +42,15 @@ export function AvatarField() {
             {t("profile.picture.choose")}
           </Button>
           {self.pictureUrl !== undefined && (
-            <Button
+            <ConfirmButton
               kind="quiet"
               busy={changing.busy}
-              onClick={() =>
-                void changing.run(() => chat.changeProfile((api) => api.removePicture()))
-              }
+              title={t("profile.picture.remove.title")}
+              hint={t("confirm.permanent")}
+              onConfirm={() => chat.changeProfile((api) => api.removePicture())}
             >
               {t("profile.picture.remove")}
-            </Button>
+            </ConfirmButton>
           )}
         </div>
         <input

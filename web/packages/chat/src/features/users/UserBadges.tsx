@@ -27,13 +27,13 @@ export function AccountBadge({ userId }: { readonly userId: string }) {
   return user && (marksGuests || !user.guest || user.deactivated) && <UserBadge user={user} />;
 }
 
-/** Marks a deactivated user, a bot or a guest beside the name. */
+/** Marks a bot, a deactivated user or a guest beside the name. */
 export function UserBadge({ user }: { readonly user: User }) {
   const t = useT();
-  const label = user.deactivated
-    ? "presence.deactivated"
-    : user.bot
-      ? "bot"
+  const label = user.bot
+    ? "bot"
+    : user.deactivated
+      ? "presence.deactivated"
       : user.guest && "guest";
   return (
     label && (

@@ -79,7 +79,9 @@ function Facts({
   const account = user.former
     ? "presence.removed"
     : user.deactivated
-      ? "presence.deactivated"
+      ? user.bot
+        ? "bot.inactive"
+        : "presence.deactivated"
       : user.bot
         ? "bot"
         : user.guest && "guest";

@@ -224,6 +224,7 @@ describe("rejected text", () => {
     expect(await editor()).toHaveValue("mine");
     await click("Cancel");
     await click("Discard");
+    await click("Discard", within(screen.getByRole("dialog")));
     expect(client.changes.discard).toHaveBeenCalledWith("c");
   });
 

@@ -1,7 +1,8 @@
-import { Button, copyToClipboard, focusPage } from "@kodama/ui";
+import { Button, copyToClipboard } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
+import { ConfirmButton } from "@kodama/ui/requests";
 import { textDirection } from "@kodama/ui/text";
-import type { MouseEvent, ReactNode } from "react";
+import type { ReactNode } from "react";
 import { useChat } from "../../../chat/context";
 import { withoutMarkers } from "../../../markdown/markers";
 
@@ -23,16 +24,6 @@ export function UnsentText({
     chat.notify(
       t((await copyToClipboard(withoutMarkers(text))) ? "message.copied" : "message.copyFailed"),
     );
-  const discard = ({ currentTarget }: MouseEvent) => {
-    // The button is about to be removed.
-    const row = currentTarget.closest("article");
-    if (row) {
-      row.focus();
-    } else {
-      focusPage();
-    }
-    onDiscard();
-  };
   return (
     <div className="my-1 max-w-136 rounded-xl border border-line bg-raise px-3 pt-2 pb-1 text-fine print:hidden">
       <p className="phrases text-danger">{reason}</p>
@@ -50,9 +41,15 @@ export function UnsentText({
         <Button kind="quiet" size="small" onClick={copyText}>
           {t("message.copy")}
         </Button>
-        <Button kind="quiet" size="small" onClick={discard}>
+        <ConfirmButton
+          kind="quiet"
+          size="small"
+          title={t("message.discard.title")}
+          hint={t("confirm.permanent")}
+          onConfirm={onDiscard}
+        >
           {t("message.discard")}
-        </Button>
+        </ConfirmButton>
       </div>
     </div>
   );
