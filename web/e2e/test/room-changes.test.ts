@@ -31,8 +31,7 @@ test("a recent room opens without mounting a message, and an older one with few 
   expect(recent.layouts).toBeLessThanOrEqual(3);
   expect(older.mountedRows).toBeGreaterThan(0);
   // This includes the rows outside the viewport, which are rendered after the first paint, and the editor.
-  // The virtualizer reads the scroll position after each commit, which forces up to three small ones.
-  expect(older.layouts).toBeLessThanOrEqual(10);
+  expect(older.layouts).toBeLessThanOrEqual(7);
 });
 
 test("nodes and listeners do not grow over 200 room changes", { tag: "@long" }, async () => {
@@ -74,8 +73,7 @@ test("a hidden room reads and announces nothing, and reopens where the user left
   await hidden.locator("article").last().focus();
   expect(await countNow(hidden.locator(":focus"))).toBe(0);
 
-  // The new rows get their final height now, which can move the edge of the overscan by one row.
-  expect((await open(kept)).mountedRows).toBeLessThanOrEqual(1);
+  expect((await open(kept)).mountedRows).toBe(0);
   await expect(page.getByTestId("new-line")).toHaveText("2 new");
   await expect.poll(() => textIn(composer(page))).toBe("A draft");
   await expect.poll(unread).toBe(0);
