@@ -233,6 +233,8 @@ test("shows either the list or the conversation on a phone", { tag: "@journey" }
   await sendMessage(page, "From a phone");
   await message(page, "From a phone").waitFor();
   await page.getByRole("link", { name: "Back" }).tap();
+  await expect(searchField(page)).toHaveValue(ken.username);
+  await page.goBack();
   await sidebar(page).getByRole("link", { name: "Ken" }).tap();
   await message(page, "From a phone").waitFor();
 });
