@@ -59,7 +59,7 @@ class KodamaRoundTripIT {
       List<String> expected = from.snapshot();
       assertThat(to.snapshot()).containsExactlyElementsOf(expected);
       assertThat(report.details()).as("nothing is skipped").isEqualTo(report.notes());
-      assertThat(report.toJson()).isEqualTo(dryRun.toJson());
+      TestTeam.assertPredicted(dryRun, report);
       assertThat(to.importFrom(zip).count(ImportReport.Kind.MESSAGES, Result.IMPORTED)).isZero();
       assertThat(to.snapshot()).containsExactlyElementsOf(expected);
     }

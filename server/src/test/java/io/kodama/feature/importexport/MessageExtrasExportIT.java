@@ -98,7 +98,7 @@ class MessageExtrasExportIT {
 
       assertThat(to.snapshot()).containsExactlyElementsOf(team.snapshot());
       assertThat(report.details()).as("nothing is skipped").isEqualTo(report.notes());
-      assertThat(report.toJson()).isEqualTo(dryRun.toJson());
+      TestTeam.assertPredicted(dryRun, report);
       assertThat(hasLinkJobs(to)).isFalse();
       to.importFrom(zip);
       assertThat(to.snapshot()).containsExactlyElementsOf(team.snapshot());

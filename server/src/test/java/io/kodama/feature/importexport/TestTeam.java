@@ -1,5 +1,7 @@
 package io.kodama.feature.importexport;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.kodama.app.TestServers;
 import io.kodama.core.api.CoreStores;
 import io.kodama.core.rules.SendingRuleStore;
@@ -460,6 +462,15 @@ final class TestTeam implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** A dry run reports the same as its import, except for the accounts that do not exist yet. */
+  static void assertPredicted(ImportReport dryRun, ImportReport report) {
+    assertThat(report.toTable()).isEqualTo(dryRun.toTable());
+    assertThat(report.details()).isEqualTo(dryRun.details());
+    assertThat(report.users())
+        .usingRecursiveFieldByFieldElementComparatorIgnoringFields("account")
+        .containsExactlyElementsOf(dryRun.users());
   }
 
   @Override
