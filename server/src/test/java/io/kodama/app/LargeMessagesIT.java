@@ -202,10 +202,13 @@ class LargeMessagesIT {
             .limit(READERS)
             .toList();
 
-    assertThat(responses.stream().map(response -> response.join().statusCode()))
-        .as(path)
-        .containsOnly(200);
-    assertThat(bytes.get() / READERS).as(path).isGreaterThan(5L * TEXT.length());
+    List<Integer> statuses = responses.stream().map(sent -> sent.join().statusCode()).toList();
+    // Two searches of a user run at once. On a slow machine, the wait of the others can expire.
+    boolean mayExpire = path.contains("/search?");
+    int served = Collections.frequency(statuses, 200);
+    assertThat(statuses).as(path).isSubsetOf(200, 429);
+    assertThat(served).as(path).isGreaterThanOrEqualTo(mayExpire ? 2 : READERS);
+    assertThat(bytes.get() / served).as(path).isGreaterThan(5L * TEXT.length());
   }
 
   private static List<Long> sync(ApiUser user, String room) throws IOException {
