@@ -13,6 +13,7 @@ import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.guests.GuestsFeature;
 import io.kodama.feature.health.HealthFeature;
 import io.kodama.feature.importexport.ImportExportFeature;
+import io.kodama.feature.importexport.ImportExportService;
 import io.kodama.feature.inbox.InboxFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
 import io.kodama.feature.invitations.InvitationsFeature;
@@ -55,7 +56,7 @@ public final class Features {
       List.of(LdapSettings.GROUP, ScimSettings.GROUP, OpenIdProviderSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
-  public static final List<GatedFeature> GATES = List.of(ImportExportFeature.USER_MAPPING);
+  public static final List<GatedFeature> GATES = List.of(ImportExportService.USER_MAPPING);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;

@@ -17,8 +17,6 @@ import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.runtime.LazyResource;
 import io.kodama.platform.runtime.StartupException;
-import io.kodama.platform.version.GatedFeature;
-import io.kodama.platform.version.Release;
 import java.util.List;
 
 /** Imports from Slack, Mattermost, LINE and Kodama, and exports. */
@@ -32,13 +30,6 @@ import java.util.List;
   UsersFeature.class
 })
 public final class ImportExportFeature implements Feature {
-
-  public static final GatedFeature USER_MAPPING =
-      new GatedFeature(
-          "import_user_mapping",
-          Release.CURRENT,
-          "Matching imported users to accounts in the web app or the API",
-          "It ignores the mapping, and creates a second account for each of these users.");
 
   private final CoreServices core;
   private final AttachmentsFeature attachments;

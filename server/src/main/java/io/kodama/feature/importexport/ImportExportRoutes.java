@@ -71,7 +71,7 @@ record ImportExportRoutes(
             .audited(Action.IMPORT_STARTED),
         Endpoint.of("GET", "/admin/imports/:import_id", ADMIN_READ, this::getImport),
         Endpoint.of("PUT", "/admin/imports/:import_id/mapping", ADMIN_MANAGE, this::setMapping)
-            .gated(ImportExportFeature.USER_MAPPING)
+            .gated(ImportExportService.USER_MAPPING)
             .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.of("POST", "/admin/exports", ADMIN_MANAGE, this::createExport)
             .audited(Action.ROOMS_EXPORTED),

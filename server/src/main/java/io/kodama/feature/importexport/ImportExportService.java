@@ -5,6 +5,8 @@ import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.feature.users.csv.ImportEncoding;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Imports data from other chat systems and exports rooms. */
 public interface ImportExportService {
+
+  GatedFeature USER_MAPPING =
+      new GatedFeature(
+          "import_user_mapping",
+          Release.CURRENT,
+          "Matching imported users to accounts in the web app or the API",
+          "It ignores the mapping, and creates a second account for each of these users.");
 
   /**
    * Stores an uploaded export and starts importing it.

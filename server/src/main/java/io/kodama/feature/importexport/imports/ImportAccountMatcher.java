@@ -164,7 +164,7 @@ final class ImportAccountMatcher implements SourceExtras.Accounts {
       throw new NothingToImportException(
           "Nothing was imported: the account %s in the user mapping %s. Correct the mapping."
               .formatted(
-                  ImportReport.printable(chosen(user)),
+                  ReportText.printable(chosen(user)),
                   account == null ? "does not exist" : "is a bot"));
     }
   }

@@ -1,7 +1,8 @@
 package io.kodama.feature.importexport.imports;
 
+import static io.kodama.feature.importexport.imports.ReportText.printable;
+
 import io.kodama.core.rest.ApiJson;
-import io.kodama.model.CodePoints;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The outcome of every record in an export. Not thread-safe. */
@@ -47,13 +47,6 @@ public final class ImportReport {
 
   /** The number of records that are kept for each reason, so that no reason hides another. */
   private static final int MAX_DETAILS_PER_REASON = 200;
-
-  /** In code points. */
-  private static final int MAX_LINE_LENGTH = 1_000;
-
-  /** The query and the user information of a URL can hold a token. */
-  private static final Pattern URL =
-      Pattern.compile("(https?://)(?:[^\\s/?#@]*+@)?+([^\\s?#]*+)(?:[?#][^\\s)]*+)?+");
 
   /** The number of users in the JSON report. */
   private static final int MAX_USERS = 10_000;
@@ -116,12 +109,6 @@ public final class ImportReport {
     } else {
       omittedDetails++;
     }
-  }
-
-  /** Returns text from the export as one short line without secrets or control characters. */
-  static String printable(String text) {
-    String line = CodePoints.truncate(text, MAX_LINE_LENGTH).replaceAll("[\\p{Cc}\\p{Cs}]", " ");
-    return URL.matcher(line).replaceAll("$1$2");
   }
 
   /** Returns the first skipped record of each reason, for an error message. */

@@ -106,7 +106,7 @@ record ImportUserStore(ChatDatabase database) {
     return Action.IMPORT_USER_MATCHED
         .on(accountOf(match))
         .withDetail(
-            ImportReport.printable("%s (%s), by %s".formatted(user.name(), user.id(), basis)));
+            ReportText.printable("%s (%s), by %s".formatted(user.name(), user.id(), basis)));
   }
 
   private static UserId accountOf(UserMatch match) {

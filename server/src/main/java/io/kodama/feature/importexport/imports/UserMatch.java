@@ -57,7 +57,7 @@ public record UserMatch(
   }
 
   String question() {
-    return ImportReport.printable(
+    return ReportText.printable(
         "Is %s the account %s?".formatted(user.name(), String.join(" or ", candidateNames())));
   }
 
