@@ -23,7 +23,11 @@ class AccountExpiryIT {
               connection -> {
                 Sql.parse("ANALYZE users").on(connection).run();
                 long before = userRowsRead(connection);
-                Sql.of(AccountExpiry.class, "list_expired").on(connection).set("now", NOW).run();
+                Sql.of(AccountExpiry.class, "list_expired")
+                    .on(connection)
+                    .set("now", NOW)
+                    .set("limit", 1)
+                    .run();
                 return userRowsRead(connection) - before;
               });
 
