@@ -27,6 +27,7 @@ public final class BotSocket {
 
   private static final int MAX_UNANSWERED_PINGS = 3;
   private static final int WRITE_QUEUE_BYTES = 1 << 20;
+  private static final short NORMAL_CLOSURE = 1000;
   private static final short INVALID_PAYLOAD = 1007;
   private static final short MESSAGE_TOO_BIG = 1009;
 
@@ -134,14 +135,14 @@ public final class BotSocket {
 
   private void acknowledge(String text) {
     if (Json.isTooComplex(text)) {
-      socket.close(MESSAGE_TOO_BIG, "The acknowledgment has too many JSON values or levels.");
+      close(MESSAGE_TOO_BIG, "The acknowledgment has too many JSON values or levels.");
       return;
     }
     JsonNode ack;
     try {
       ack = Json.JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      socket.close(INVALID_PAYLOAD, "An acknowledgment must be a JSON object with an envelope_id.");
+      close(INVALID_PAYLOAD, "An acknowledgment must be a JSON object with an envelope_id.");
       return;
     }
     CompletableFuture<String> response;
@@ -162,8 +163,18 @@ public final class BotSocket {
   }
 
   private void close() {
+    close(NORMAL_CLOSURE, "");
+  }
+
+  private void close(short code, String reason) {
     closed = true;
-    socket.close();
+    try {
+      // Vert.x would call the handler for this close too, and leave the closing to it.
+      socket.shutdownHandler(null);
+    } catch (IllegalStateException closedConcurrently) {
+      return;
+    }
+    socket.close(code, reason);
   }
 
   private void cancelPending() {
