@@ -83,7 +83,7 @@ final class ImportAccountCreator {
 
   private static String displayName(SourceUser sourceUser, String username) {
     if (sourceUser.isUnknown()) {
-      // The number of the username tells several apart.
+      // The number in the username distinguishes several unknown users.
       return username.replace(SourceUser.UNKNOWN_USERNAME, sourceUser.name()).replace('-', ' ');
     }
     return Stream.of(sourceUser.name(), sourceUser.username(), username)
