@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kodama.InputMutator;
+import io.kodama.core.store.Actor;
 import io.kodama.core.store.ProfileDetails;
 import io.kodama.core.store.ProfileField;
 import io.kodama.core.store.RoomStore.Member;
@@ -15,6 +16,7 @@ import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.imports.ImportReport.Result;
 import io.kodama.feature.importexport.imports.JsonRecords;
 import io.kodama.feature.importexport.imports.TestZips;
+import io.kodama.feature.importexport.imports.UserMapping;
 import io.kodama.model.Mention;
 import io.kodama.model.Message;
 import io.kodama.model.Role;
@@ -286,7 +288,15 @@ class ImportReportIT {
       String name = seed % 2 == 0 ? "kodama.jsonl" : "import.jsonl";
       Path zip = TestZips.write(folder, name, mutated.toString(StandardCharsets.UTF_8));
 
-      assertThat(team.importFrom(zip).total(Kind.MESSAGES)).as("seed " + seed).isPositive();
+      assertThat(importWithNewAccounts(zip).total(Kind.MESSAGES)).as("seed " + seed).isPositive();
     }
+  }
+
+  /** Confirms a new account for every user, including those who resemble an existing account. */
+  private ImportReport importWithNewAccounts(Path file) throws StartupException {
+    Map<String, String> accounts =
+        team.importFrom(file, null, true).users().stream()
+            .collect(Collectors.toMap(match -> match.user().id(), _ -> UserMapping.NEW_ACCOUNT));
+    return team.importWith(file, new UserMapping(accounts, Actor.OPERATOR), false);
   }
 }
