@@ -146,7 +146,7 @@ public final class BoundedHttpClient implements AutoCloseable {
    */
   HttpResponse<String> callHttp1(HttpRequest request, long deadline)
       throws IOException, InterruptedException {
-    return call(overHttp1(request), new HostConcurrencyLimiter(System::nanoTime), deadline);
+    return call(overHttp1(request), new HostConcurrencyLimiter(), deadline);
   }
 
   /**
@@ -204,8 +204,7 @@ public final class BoundedHttpClient implements AutoCloseable {
 
   private HostConcurrencyLimiter limiterFor(URI url) {
     return hosts.get(
-        url.getScheme() + "://" + url.getAuthority(),
-        _ -> new HostConcurrencyLimiter(System::nanoTime));
+        url.getScheme() + "://" + url.getAuthority(), _ -> new HostConcurrencyLimiter());
   }
 
   /**

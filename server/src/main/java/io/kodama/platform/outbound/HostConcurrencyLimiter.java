@@ -5,50 +5,44 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 
 /**
- * An adaptive limit on concurrent requests to one host. A new connection starts with one request,
- * because it may allow no more until a request has authenticated (as APNs does), and because twenty
- * simultaneous requests would open twenty connections. Each response raises the limit by one. The
- * JDK client reports only that a connection's stream limit was exceeded, not its value. Nor does it
- * report closing an idle connection, which it does after 30 seconds. Thread-safe; blocks.
+ * An adaptive limit on concurrent requests to one host. Thread-safe; blocks.
+ *
+ * <p>A new connection must start with one request. APNs allows no more until a request has
+ * authenticated, and a server may close the connection on excess streams. Twenty simultaneous
+ * requests would also open twenty connections.
+ *
+ * <p>The JDK client reports neither a GOAWAY nor the closing of an idle connection. The limit
+ * therefore returns to one whenever no request is in flight or waiting, and each response raises it
+ * by one. The client also reports only that a stream limit was exceeded, not its value.
  */
 final class HostConcurrencyLimiter {
 
   private static final int MAX_LIMIT = 100;
   private static final long RETRY_DELAY_NANOS = Duration.ofMillis(5).toNanos();
-  private static final long IDLE_NANOS = Duration.ofSeconds(25).toNanos();
-
-  private final LongSupplier nanoClock;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition available = lock.newCondition();
   private int limit = 1;
   private int inFlight;
-  private long lastReleaseNanos;
-
-  /**
-   * @param nanoClock {@link System#nanoTime}, or a test clock
-   */
-  HostConcurrencyLimiter(LongSupplier nanoClock) {
-    this.nanoClock = nanoClock;
-  }
+  private int waiting;
 
   /**
    * Waits for a permit.
    *
-   * @param deadlineNanos by the same clock
+   * @param deadlineNanos by {@link System#nanoTime}
    * @throws IOException if no permit is available in time
    */
   void acquire(long deadlineNanos) throws IOException, InterruptedException {
     lock.lockInterruptibly();
     try {
-      if (inFlight == 0 && nanoClock.getAsLong() - lastReleaseNanos > IDLE_NANOS) {
+      if (inFlight == 0 && waiting == 0) {
         limit = 1;
       }
+      waiting++;
       while (inFlight >= limit) {
-        long left = deadlineNanos - nanoClock.getAsLong();
+        long left = deadlineNanos - System.nanoTime();
         if (left <= 0) {
           throw new IOException("too many requests are in progress");
         }
@@ -56,6 +50,7 @@ final class HostConcurrencyLimiter {
       }
       inFlight++;
     } finally {
+      waiting--;
       lock.unlock();
     }
   }
@@ -109,7 +104,6 @@ final class HostConcurrencyLimiter {
 
   private void release(int newLimit) {
     inFlight--;
-    lastReleaseNanos = nanoClock.getAsLong();
     limit = newLimit;
     available.signalAll();
   }

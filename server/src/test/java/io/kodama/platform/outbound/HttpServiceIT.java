@@ -86,6 +86,7 @@ class HttpServiceIT {
     }
 
     assertThat(pushServer.requestCount()).isEqualTo(100);
+    assertThat(pushServer.connectionCount()).isEqualTo(5);
   }
 
   @Test
