@@ -2,9 +2,11 @@ import { useChat } from "@kodama/chat";
 import { Button, hasKeyboard, IconButton } from "@kodama/ui";
 import { readStorage, writeStorage } from "@kodama/ui/browser";
 import { useLanguage, useT } from "@kodama/ui/i18n";
-import { useAction, useLoad } from "@kodama/ui/requests";
+import { useAction } from "@kodama/ui/requests";
 import { Bell, X } from "lucide-react";
-import { enablePush, pushState } from "./push";
+import { useState } from "react";
+import { enablePush } from "./push";
+import { usePushState } from "./usePushState";
 
 const PROMPTED_KEY = "kodama.push-offered";
 
@@ -16,17 +18,14 @@ export function NotificationPrompt() {
   const t = useT();
   const { api, userId } = useChat().client;
   const language = useLanguage((state) => state.language);
-  const { value: offered, set: setOffered } = useLoad(
-    async () => readStorage(PROMPTED_KEY) === null && (await pushState(userId)) === "off",
-    [userId],
-    { refresh: false },
-  );
+  const state = usePushState(userId).value;
+  const [isAnswered, setAnswered] = useState(() => readStorage(PROMPTED_KEY) !== null);
   const turning = useAction();
   const answer = () => {
     writeStorage(PROMPTED_KEY, "yes");
-    setOffered(false);
+    setAnswered(true);
   };
-  if (!offered) {
+  if (isAnswered || state !== "off") {
     return null;
   }
   const text = t(hasKeyboard() ? "notify.offer" : "notify.offer.phone");

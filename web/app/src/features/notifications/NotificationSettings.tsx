@@ -11,15 +11,16 @@ import {
 } from "@kodama/ui";
 import { type Sound, setPreferences, usePreferences } from "@kodama/ui/browser";
 import { useLanguage, useT } from "@kodama/ui/i18n";
-import { useAction, useLoad } from "@kodama/ui/requests";
+import { useAction } from "@kodama/ui/requests";
 import { useRef } from "react";
 import { TestNotification } from "./diagnostics/TestNotification";
 import { EmailSetting } from "./EmailSetting";
 import { KeywordSetting } from "./KeywordSetting";
 import { LargeChannelSetting } from "./LargeChannelSetting";
 import { PauseSetting } from "./PauseSetting";
-import { disablePush, enablePush, type PushState, pushState } from "./push";
+import { disablePush, enablePush, type PushState } from "./push";
 import { playSound } from "./sound";
+import { usePushState } from "./usePushState";
 
 /**
  * The notification settings for this device and for the account. Changes are saved immediately.
@@ -85,7 +86,7 @@ function DeviceSettings() {
   const t = useT();
   const language = useLanguage((state) => state.language);
   const { api, userId } = chat.client;
-  const { value: state, set: setState } = useLoad(() => pushState(userId), [userId]);
+  const { value: state, set: setState } = usePushState(userId);
   const changing = useAction();
   if (state === undefined) {
     return null;

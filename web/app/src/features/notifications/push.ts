@@ -14,7 +14,8 @@ const ENABLED_BY_KEY = "kodama.push-user";
 
 export async function pushState(userId: string): Promise<PushState> {
   const worker = await registration();
-  if (worker === undefined) {
+  // A browser rejects a subscription until the worker is active.
+  if (!worker?.active) {
     return "unsupported";
   }
   if (Notification.permission === "denied") {
