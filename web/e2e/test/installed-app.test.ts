@@ -209,6 +209,8 @@ test("receives a shared image, also before sign-in, and deletes an unused one at
   await expect
     .poll(async () => (await ken.api.messages(roomId)).messages)
     .toMatchObject([{ content: "Look at this", files: [{ name: "木霊.png", width: 192 }] }]);
+  // Signing out asks for confirmation until the page has received the acknowledgement.
+  await delivery(page, "Look at this", "acked").waitFor();
 
   await page.goto("/share");
   await page.getByText("Nothing was received.").waitFor();
