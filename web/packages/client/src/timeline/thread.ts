@@ -65,6 +65,8 @@ export class Thread implements Readable<ThreadView> {
   #roomSeq: number | undefined;
   /** Replies may have been missed. */
   #mayBeStale = false;
+  /** Counts the times that replies may have been missed. A response covers only the earlier ones. */
+  #misses = 0;
 
   /**
    * Starts loading at once. Call `close` when the thread is no longer shown.
@@ -256,6 +258,7 @@ export class Thread implements Readable<ThreadView> {
   #resume(lastSeq: number | undefined): void {
     if (lastSeq === undefined || lastSeq !== this.#roomSeq) {
       this.#mayBeStale = true;
+      this.#misses++;
       this.#roomSeq &&= lastSeq;
     }
     this.retry();
@@ -369,14 +372,16 @@ export class Thread implements Readable<ThreadView> {
     try {
       for (let tries = 0; isCurrent() && this.#isBehind;) {
         const afterSeq = this.#lastSeq;
+        const misses = this.#misses;
         const page = await this.#fetchPage({ afterSeq });
         if (!isCurrent()) {
           return;
         }
         this.#append(page.messages);
         this.#changeTracker.joined(page.rev);
-        this.#mayBeStale = page.hasMore;
-        tries = this.#lastSeq > afterSeq ? 0 : tries + 1;
+        const hasMissed = misses !== this.#misses;
+        this.#mayBeStale = page.hasMore || hasMissed;
+        tries = hasMissed || this.#lastSeq > afterSeq ? 0 : tries + 1;
         if (tries > MAX_RELOADS) {
           throw new KodamaError(`cannot load message ${this.#knownSeq}`);
         }

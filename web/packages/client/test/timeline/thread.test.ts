@@ -155,6 +155,29 @@ describe("a thread", () => {
     await until(() => expect(thread.get().root?.replies?.count).toBe(4));
   });
 
+  it("should load a reply that it missed while it was catching up", async () => {
+    ann = await new TestClient(server, "ann").online();
+    const source = ann.client.source();
+    let hasReplied = false;
+    const messages: typeof source.api.messages = async (roomId, range, options) => {
+      const page = await source.api.messages(roomId, range, options);
+      if (range && "afterSeq" in range && !hasReplied) {
+        hasReplied = true;
+        addReplies(1);
+        thread.advance(3, 0);
+      }
+      return page;
+    };
+    // Like a preview, this thread receives no frames.
+    const api = { messages, changes: source.api.changes };
+    const thread = new Thread({ source: () => ({ ...source, api, on: () => () => {} }) }, ROOM, 1);
+    atEnd(() => thread.close());
+
+    thread.advance(1, 0);
+
+    await until(() => expect(contents(thread)).toEqual(["reply 1"]));
+  });
+
   it("should report a failed load and retry", async () => {
     server.faults.http = (method) => (method === "GET" ? 500 : undefined);
     ann = await new TestClient(server, "ann").online();
