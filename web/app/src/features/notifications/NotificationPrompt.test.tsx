@@ -5,7 +5,7 @@ import { NotificationPrompt } from "./NotificationPrompt";
 
 /** A browser on its first visit. Returns a function that completes the worker's installation. */
 function firstVisit(registration: object | undefined): () => void {
-  const ready = Promise.withResolvers<void>();
+  const ready = Promise.withResolvers<object>();
   let current = registration;
   vi.stubGlobal("Notification", { permission: "default" });
   vi.stubGlobal("PushManager", class {});
@@ -19,7 +19,7 @@ function firstVisit(registration: object | undefined): () => void {
   });
   return () => {
     current = { active: {} };
-    ready.resolve();
+    ready.resolve(current);
   };
 }
 
