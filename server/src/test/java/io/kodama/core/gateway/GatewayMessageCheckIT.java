@@ -223,8 +223,8 @@ class GatewayMessageCheckIT {
   void shouldRejectMessagesThatWereSentBeforeTheErrorArrived() throws IOException {
     backend.respondWith(PATH, 500);
     connection.pauseReading();
-    connection.send(new ClientFrame.Ping()); // ends a read that has already begun
-    await().until(() -> connection.texts().getLast().contains("pong"));
+    // The client reads at most one more frame, so the pong keeps it from reading the error.
+    connection.send(new ClientFrame.Ping());
     ClientFrame.Send first = GatewayFixture.send(managed, "first");
     ClientFrame.Send second = GatewayFixture.send(managed, "second");
     String before = rejections();
