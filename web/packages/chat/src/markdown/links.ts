@@ -1,9 +1,10 @@
+import { memoized } from "./memoized";
 import { UNSPACED_SCRIPTS } from "./scripts";
 
 const SCHEMES = new Set(["http:", "https:", "mailto:", "tel:"]);
 
 /** Returns the normalized URL, or null if it is not safe to link. */
-export function safeHref(address: string): string | null {
+export const safeHref = memoized(400, (address): string | null => {
   try {
     const url = new URL(address);
     return SCHEMES.has(url.protocol) && (!url.protocol.startsWith("http") || url.host !== "")
@@ -12,7 +13,7 @@ export function safeHref(address: string): string | null {
   } catch {
     return null;
   }
-}
+});
 
 /** The part of a URL that `urlEnd` does not read: its scheme and any user name and password. */
 const SCHEME =

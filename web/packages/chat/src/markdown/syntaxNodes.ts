@@ -2,6 +2,7 @@ import { postprocess, preprocess, parse as tokenizer } from "micromark";
 import { codeFenced } from "micromark-core-commonmark";
 import { gfmTable } from "micromark-extension-gfm-table";
 import type { Construct, Event, Extension, State } from "micromark-util-types";
+import { memoized } from "./memoized";
 import type { Align, Range } from "./tree";
 
 /** A token of micromark, with the tokens inside it. */
@@ -12,26 +13,43 @@ export interface Node extends Range {
   readonly children: Node[];
 }
 
-/** A blank line before an unindented one ends every construct but a code block. */
-const SECTION_END = /\n\n(?=\S)|$/g;
-const MAX_CACHED = 400;
+/** Token types that belong to the enclosing quote or list rather than to the line. */
+export const PREFIXES = new Set(["blockQuotePrefix", "listItemIndent", "listItemPrefix"]);
 
-/** The editor parses its text after each key press, which changes only one section. */
-const cached = new Map<string, readonly Node[]>();
+/** A blank line before an unindented one ends every construct but a code block. So does a list item. */
+const SECTION_END = /\n\n(?=\S)|(?<=\S)\n(?=(?:[-*]|\d{1,9}[.)]) \S)|$/g;
+/** Each section has a fixed cost, so a list is split only into sections of at least this length. */
+const MIN_LIST_SECTION = 300;
+/** Only the number 1 starts a list below a paragraph. */
+const ENDS_IN_NUMBERED_LIST = /(?:^|\n(?=1[.)] ))(?:\d{1,9}[.)] \S.*\n)+$/;
 
-/** Runs micromark on a masked text, section by section. */
+const cachedSection = memoized(400, parseSection);
+
+/** Runs micromark on a masked text, section by section, because a key press changes only one. */
 export function syntaxNodes(text: string, code: readonly Range[]): readonly Node[] {
   const nodes: Node[] = [];
   let start = 0;
+  const markerOf = ({ from, to }: Node) => /[-*.)]/.exec(text.slice(from, to))?.[0];
   for (const { index, 0: gap } of text.matchAll(SECTION_END)) {
-    if (!code.some(({ from, to }) => from < index && index < to)) {
-      const section = text.slice(start, index + gap.length);
-      const parsed = cached.get(section) ?? parseSection(section);
-      if (cached.size >= MAX_CACHED) {
-        cached.clear();
+    const section = text.slice(start, index + gap.length);
+    const staysWhole =
+      gap === "\n" &&
+      (section.length < MIN_LIST_SECTION ||
+        (/\d/.test(text.charAt(index + 1)) && !ENDS_IN_NUMBERED_LIST.test(section)));
+    if (!staysWhole && !code.some(({ from, to }) => from < index && index < to)) {
+      const parsed = movedBy(start, cachedSection(section));
+      const [list, ending, next] = [nodes.at(-2), nodes.at(-1), parsed[0]];
+      if (
+        ending?.type === "lineEnding" &&
+        list?.type.startsWith("list") &&
+        next &&
+        markerOf(list) === markerOf(next)
+      ) {
+        const children = [...list.children, ending, ...next.children];
+        nodes.length -= 2;
+        parsed[0] = { ...list, to: next.to, children };
       }
-      cached.set(section, parsed);
-      nodes.push(...movedBy(start, parsed));
+      nodes.push(...parsed);
       start += section.length;
     }
   }

@@ -1,6 +1,7 @@
 import { type CodeSpan, codeIn } from "./code";
 import { splitLines } from "./lines";
 import { ADDRESS_START, urlEnd } from "./links";
+import { memoized } from "./memoized";
 import type { Range } from "./tree";
 
 /** A part of a message that is meant literally: it contains no mention, emoji shortcode or emphasis. */
@@ -15,14 +16,11 @@ export type Span = CodeSpan | (Range & { readonly kind: "address" });
  * @param isTyping whether unclosed backticks open code
  */
 export function tokenize(text: string, isTyping = false): readonly Span[] {
-  if (last?.text !== text || last.isTyping !== isTyping) {
-    last = { text, isTyping, spans: spansIn(text, isTyping) };
-  }
-  return last.spans;
+  return isTyping ? spansIn(text, true) : cachedSpans(text);
 }
 
 /** The parser and the searches for mentions and emoji ask for the same text in turn. */
-let last: { text: string; isTyping: boolean; spans: readonly Span[] } | undefined;
+const cachedSpans = memoized(1, (text) => spansIn(text, false));
 
 function spansIn(text: string, isTyping: boolean): readonly Span[] {
   const lines = splitLines(text);
