@@ -12,7 +12,6 @@ import type { Node } from "prosemirror-model";
 import type { EditorState } from "prosemirror-state";
 import {
   type KeyboardEvent,
-  type ReactNode,
   type RefObject,
   useEffect,
   useImperativeHandle,
@@ -132,32 +131,32 @@ export default function RichField(props: RichFieldProps) {
         onKeyDownCapture={onKeyDown}
         className={cx(FIELD_CLASS, "rich-text")}
       />
-      {editor && state && toolsContainer.current && (
-        <Portal container={toolsContainer.current}>
-          {notice && (
-            <InputNotice
-              text={t(notice.pasteAgain ? "composer.formatted" : "composer.paste.tooComplex")}
-              action={notice.kind === "asCode" ? t("composer.asCode") : t("composer.asText")}
-              onAction={notice.pasteAgain}
-            />
-          )}
-          {(isLinking || link) && (
-            <LinkBar
-              editor={editor}
-              href={link?.href}
-              isEditing={isLinking}
-              onEditingChange={setLinking}
-            />
-          )}
-          {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
-        </Portal>
-      )}
+      {editor &&
+        state &&
+        toolsContainer.current &&
+        createPortal(
+          <>
+            {notice && (
+              <InputNotice
+                text={t(notice.pasteAgain ? "composer.formatted" : "composer.paste.tooComplex")}
+                action={notice.kind === "asCode" ? t("composer.asCode") : t("composer.asText")}
+                onAction={notice.pasteAgain}
+              />
+            )}
+            {(isLinking || link) && (
+              <LinkBar
+                editor={editor}
+                href={link?.href}
+                isEditing={isLinking}
+                onEditingChange={setLinking}
+              />
+            )}
+            {hasToolbar && <FormatToolbar editor={editor} state={state} onFormat={format} />}
+          </>,
+          toolsContainer.current,
+        )}
     </>
   );
-}
-
-function Portal(props: { readonly container: Element; readonly children: ReactNode }) {
-  return createPortal(props.children, props.container);
 }
 
 function formatShortcutOf(event: KeyboardEvent): FormatShortcut | undefined {

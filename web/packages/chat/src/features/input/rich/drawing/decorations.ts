@@ -60,37 +60,35 @@ function inlineDecorations(doc: Node, source: Source, isShown: readonly boolean[
 
 function lineDecorations(source: Source, isShown: readonly boolean[]): Decoration[] {
   const { text, parsed } = source;
-  const structures = parsed.parts.filter(({ kind }) => kind !== "cell" && kind !== "address");
-  const codeBlocks = parsed.marks.filter(({ kind }) => kind === "codeBlock");
-  let end = -1;
-  return text.split("\n").flatMap((line) => {
-    const from = end + 1;
+  const blocks = parsed.marks.flatMap(({ kind, open, close }) =>
+    kind === "codeBlock" ? { kind, from: open.from, to: close.to } : [],
+  );
+  const waiting = [...blocks, ...parsed.parts].sort((a, b) => b.from - a.from);
+  let around: typeof waiting = [];
+  return [...text.matchAll(/(?<![^\n])[^\n]*/g)].flatMap(({ index: from, 0: line }) => {
     const to = from + line.length;
-    end = to;
-    const around = structures.filter((part) => part.from <= to && from < part.to);
-    const count = (kind: string) => around.filter((part) => part.kind === kind).length;
-    const code = codeBlocks.find(({ open, close }) => open.from <= to && from < close.to);
+    around.push(...waiting.splice(waiting.findLastIndex((part) => part.from > to) + 1));
+    around = around.filter((part) => from < part.to);
+    const all = (kind: string) => around.filter((part) => part.kind === kind);
+    const [[code], [table], items] = [all("codeBlock"), all("table"), all("item")];
     const isSyntax = !isShown.slice(from, to + 1).includes(true);
     const kindOfLine = () => {
       if (code) {
-        return from <= code.open.from ? "code-start" : to >= code.close.to ? "code-end" : "code";
+        return from <= code.from ? "code-start" : to >= code.to ? "code-end" : "code";
       }
-      if (count("table") > 0) {
-        const isHeader = around.some((part) => part.kind === "table" && part.from >= from);
-        return isHeader ? "header" : isSyntax && line.includes("-") ? "delimiter" : "row";
+      if (table) {
+        return from <= table.from ? "header" : isSyntax && line.includes("-") ? "delimiter" : "row";
       }
-      return count("marker") > 0 ? "item" : isSyntax && text !== "" ? "gap" : undefined;
+      return all("marker")[0] ? "item" : isSyntax && text !== "" ? "gap" : undefined;
     };
-    const kind = kindOfLine();
-    if (!kind && around.length === 0) {
-      return [];
-    }
-    const range = inDocument(source, { from, to });
-    return Decoration.node(range.from - 1, range.to + 1, {
-      "data-line": kind,
-      "data-quote": count("quote") > 0 ? "" : undefined,
-      "data-level": count("item") > 1 ? "nested" : count("item") > 0 ? "top" : undefined,
+    const attributes = {
+      "data-line": kindOfLine(),
+      "data-quote": all("quote")[0] && "",
+      "data-level": items[1] ? "nested" : items[0] && "top",
       spellcheck: code && "false",
-    });
+    };
+    const range = inDocument(source, { from, to });
+    const isPlain = Object.values(attributes).every((value) => value === undefined);
+    return isPlain ? [] : Decoration.node(range.from - 1, range.to + 1, attributes);
   });
 }

@@ -17,11 +17,6 @@ export interface Source {
 /** A span, or the start of the content of a list item that a command has made. */
 type Format = Span | (Range & { readonly mark?: undefined });
 
-/** The spellings that are tried for a format, in this order. */
-const PLAIN = 0;
-const PINNED = 1;
-const OMITTED = 2;
-
 const DELIMITERS: Record<string, string> = { emphasis: "*", strong: "**", strike: "~~" };
 
 const written = new WeakMap<Node, Source>();
@@ -31,32 +26,34 @@ const written = new WeakMap<Node, Source>();
  * in order. A format gets plain delimiters if the parser accepts them, and pinned ones otherwise.
  */
 export function write(doc: Node): Source {
-  const known = written.get(doc);
-  if (known) {
-    return known;
-  }
+  return written.get(doc) ?? (written.set(doc, sourceOf(doc)).get(doc) as Source);
+}
+
+function sourceOf(doc: Node): Source {
   const characters = charactersOf(doc);
-  const formats = [...itemsOf(doc, characters), ...spansOf(characters)];
-  const spellings = new Map<Format, number>(formats.map((format) => [format, PLAIN]));
+  let formats = [...itemsOf(doc, characters), ...spansOf(characters)];
+  const pinned = new Set<Format>();
   for (;;) {
-    const { text, positions, ranges } = spell(characters, spellings);
+    const { text, positions, ranges } = spell(characters, formats, pinned);
     const parsed = parseMarkdown(text);
-    const found = new Set([
-      ...parsed.marks.map(({ kind, open, close }) => `${kind} ${open.from} ${close.to}`),
-      ...parsed.parts.map(({ kind, from }) => `${kind} ${from}`),
-    ]);
-    const rejected = [...ranges].filter(
-      ([{ mark }, { from, to }]) =>
-        !found.has(mark ? `${mark.type.name} ${from} ${to}` : `item ${from}`),
-    );
+    const pairs = new Map(parsed.marks.map((pair) => [pair.open.from, pair]));
+    const items = new Set(parsed.parts.map(({ kind, from }) => kind === "item" && from));
+    const rejected = formats.filter((format) => {
+      const [from = 0, to] = ranges.get(format) ?? [];
+      const pair = pairs.get(from);
+      return format.mark
+        ? pair?.kind !== format.mark.type.name || pair.close.to !== to
+        : !items.has(from);
+    });
     if (rejected.length === 0) {
-      written.set(doc, { text, parsed, positions });
       return { text, parsed, positions };
     }
     // A rejected format can break its neighbors, so none is omitted while another can be pinned.
-    const unpinned = rejected.filter(([format]) => spellings.get(format) === PLAIN);
-    for (const [format] of unpinned.length > 0 ? unpinned : rejected) {
-      spellings.set(format, unpinned.length > 0 ? PINNED : OMITTED);
+    if (rejected.every((format) => pinned.has(format))) {
+      formats = formats.filter((format) => !rejected.includes(format));
+    }
+    for (const format of rejected) {
+      pinned.add(format);
     }
   }
 }
@@ -69,13 +66,11 @@ export function inDocument({ positions }: Source, { from, to }: Range): Range {
 /** Returns the ranges of a document in which the parser finds a kind of element, with its syntax. */
 export function rangesOf(doc: Node, kind: Marks["kind"] | Part["kind"]): readonly Range[] {
   const source = write(doc);
-  const { marks: pairs, parts } = source.parsed;
+  const pairs = source.parsed.marks.filter((pair) => pair.kind === kind);
   return [
-    ...pairs.map(({ kind, open, close }) => ({ kind, from: open.from, to: close.to })),
-    ...parts,
-  ]
-    .filter((element) => element.kind === kind)
-    .map((element) => inDocument(source, element));
+    ...pairs.map(({ open, close }) => ({ from: open.from, to: close.to })),
+    ...source.parsed.parts.filter((part) => part.kind === kind),
+  ].map((range) => inDocument(source, range));
 }
 
 /** Returns for each offset of the Markdown whether recipients see its character. */
@@ -89,36 +84,29 @@ export function visibility({ text, parsed }: Source): readonly boolean[] {
 
 /** The ranges are the markers of the items, with any checkbox. */
 function itemsOf(doc: Node, { positions }: Characters): readonly Format[] {
+  let offset = 0;
+  const offsetOf = (pos: number) => (offset = positions.indexOf(pos, offset));
   return linesBetween(doc, 0, doc.content.size)
     .filter(({ isManaged, marker }) => isManaged && marker)
-    .map(({ markerAt, contentAt }) => ({
-      from: positions.indexOf(markerAt),
-      to: positions.indexOf(contentAt),
-    }));
+    .map(({ markerAt, contentAt }) => ({ from: offsetOf(markerAt), to: offsetOf(contentAt) }));
 }
 
-/** Inserts the delimiters, and returns the range that each format has in the result. */
-function spell(characters: Characters, spellings: ReadonlyMap<Format, number>) {
-  type Insertion = { readonly text: string; readonly onWritten?: (end: number) => void };
-  const insertions: Insertion[][] = [];
+/** Inserts the delimiters, and returns where each format starts and ends in the result. */
+function spell(characters: Characters, formats: readonly Format[], pinned: ReadonlySet<Format>) {
+  const insertions: (readonly [string, Format?])[][] = [];
   const at = (offset: number) => (insertions[offset] ??= []);
-  const ranges = new Map<Format, Range>();
   const escaped: number[] = [];
-  for (const [format, spelling] of spellings) {
-    if (spelling === OMITTED) {
-      continue;
-    }
-    const isPinned = spelling === PINNED;
+  for (const format of formats) {
+    const isPinned = pinned.has(format);
     const [open, close] = format.mark
       ? delimitersOf(format, isPinned, characters.text)
       : ["", isPinned ? ITEM : ""];
-    let from = 0;
     // A delimiter after a backslash would be escaped, and two runs of backticks would merge.
     if (isPinned && /^[`[]/.test(open) && /[\\`]/.test(characters.text[format.from - 1] ?? "")) {
-      at(format.from).push({ text: PIN });
+      at(format.from).push([PIN]);
     }
-    at(format.from).push({ text: open, onWritten: (end) => (from = end - open.length) });
-    at(format.to).unshift({ text: close, onWritten: (to) => ranges.set(format, { from, to }) });
+    at(format.from).push([open, format]);
+    at(format.to).unshift([close, format]);
     const label = isPinned && open === "[" ? characters.text.slice(format.from, format.to) : "";
     for (const { index } of label.matchAll(/(?<!\u2063)[[\]\\]/g)) {
       if (!marks.code.isInSet(characters.formats[format.from + index] ?? [])) {
@@ -127,28 +115,21 @@ function spell(characters: Characters, spellings: ReadonlyMap<Format, number>) {
     }
   }
   for (const offset of escaped) {
-    at(offset).push({ text: ESCAPE });
+    at(offset).push([ESCAPE]);
   }
   let text = "";
   const positions: number[] = [];
-  let copied = 0;
-  const copyUntil = (end: number) => {
-    text += characters.text.slice(copied, end);
-    while (copied < end) {
-      positions.push(characters.positions[copied++] ?? 0);
+  const ranges = new Map<Format | undefined, readonly [number, number]>();
+  characters.positions.forEach((pos, offset) => {
+    for (const [delimiter, format] of insertions[offset] ?? []) {
+      ranges.set(format, [ranges.get(format)?.[0] ?? text.length, text.length + delimiter.length]);
+      text += delimiter;
     }
-  };
-  insertions.forEach((inserted, offset) => {
-    copyUntil(offset);
-    for (const insertion of inserted) {
-      text += insertion.text;
-      while (positions.length < text.length) {
-        positions.push(characters.positions[offset] ?? 0);
-      }
-      insertion.onWritten?.(text.length);
+    while (positions.length <= text.length) {
+      positions.push(pos);
     }
+    text += characters.text.charAt(offset);
   });
-  copyUntil(characters.positions.length);
   return { text, positions, ranges };
 }
 
