@@ -90,7 +90,7 @@ function paste([text, html]: readonly [string, string]): void {
   );
 }
 
-/** Checks the editor's rules with real key presses. Its property tests run without a browser. */
+/** Checks the editor's rules in the whole app. `editor-rules.test.ts` has their properties. */
 async function keepWhatWasWritten(browser: Engine, ken: Account, roomId: string) {
   const { backspace, control, enter, shift, tab } = KEYS;
   const type = (keys: string) => browser.type(COMPOSER, keys.replaceAll("\n", shift + enter));

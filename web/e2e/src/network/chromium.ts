@@ -11,6 +11,8 @@ const KEY_NAMES: Readonly<Record<string, string>> = {
   [KEYS.up]: "ArrowUp",
   [KEYS.down]: "ArrowDown",
 };
+/** Playwright has only the keys of the US layout. Other characters arrive as from an input method. */
+const US_KEY = /^[ -~]+$/;
 
 /** Adapts a Playwright page, so that Chromium runs the same steps as the other engines. */
 export class Chromium extends Engine {
@@ -34,7 +36,11 @@ export class Chromium extends Engine {
     for (const action of actions) {
       if ("value" in action) {
         const key = KEY_NAMES[action.value] ?? action.value;
-        await (action.type === "keyDown" ? keyboard.down(key) : keyboard.up(key));
+        if (US_KEY.test(key)) {
+          await (action.type === "keyDown" ? keyboard.down(key) : keyboard.up(key));
+        } else if (action.type === "keyDown") {
+          await keyboard.insertText(key);
+        }
       } else if (action.type === "pointerMove") {
         await mouse.move(action.x, action.y);
       } else {

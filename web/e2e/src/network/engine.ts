@@ -11,8 +11,8 @@ export const KEYS = {
   up: "\uE013",
   down: "\uE015",
 } as const;
-/** One key, which may be pressed together with Shift or Control. */
-const KEY_PRESS = new RegExp(`[${KEYS.shift}${KEYS.control}]?.`, "gsu");
+/** One key, which may be pressed together with Shift or Control. An emoji sequence is one key. */
+const KEY_PRESS = new RegExp(`([${KEYS.shift}${KEYS.control}])?(\\p{RGI_Emoji}|.)`, "gsv");
 
 export type Script<A, R> = ((argument: A) => R) | string;
 
@@ -46,9 +46,15 @@ export abstract class Engine {
   /** Waits until the element has the focus, and types into it. */
   async type(selector: string, keys: string): Promise<void> {
     await this.find(`${selector}:focus-within`);
-    const actions = (keys.match(KEY_PRESS) ?? []).flatMap((press) => [
-      ...[...press].map((value) => ({ type: "keyDown" as const, value })),
-      ...[...press].reverse().map((value) => ({ type: "keyUp" as const, value })),
+    await this.sendKeys(keys);
+  }
+
+  /** Types into whichever element has the focus. */
+  async sendKeys(keys: string): Promise<void> {
+    const presses = Array.from(keys.matchAll(KEY_PRESS), (match) => match.slice(1).filter(Boolean));
+    const actions = presses.flatMap((press) => [
+      ...press.map((value) => ({ type: "keyDown" as const, value })),
+      ...press.toReversed().map((value) => ({ type: "keyUp" as const, value })),
     ]);
     await this.perform({ type: "key", id: "keyboard", actions });
   }

@@ -4,7 +4,7 @@ import { trimContent } from "../src/features/input/content";
 import { labelOf } from "../src/features/input/names";
 import { Markdown, MentionContext } from "../src/markdown/Markdown";
 import { findMentions } from "../src/markdown/usernames";
-import { NAMES } from "./editor";
+import { NAMES } from "./DrivenEditor";
 
 /** The selectors of each look in a message and in the editor. */
 const LOOKS = {
