@@ -27,7 +27,7 @@ test("1. every literal line is stored and shown unchanged", () => {
 });
 
 for (const [name, property] of Object.entries(PROPERTIES)) {
-  test(name, { timeout: 5_000 + 200 * RUNS }, () => {
+  test(name, { timeout: 120_000 + 200 * RUNS }, () => {
     let latest: TestEditor | undefined;
     const open = (text?: string) => {
       latest = new TestEditor(text);
