@@ -7,7 +7,7 @@ import { write } from "../../src/features/input/rich/source/write";
 import { withoutMarkers } from "../../src/markdown/markers";
 import { appearance, received } from "../appearance";
 import type { DrivenEditor } from "../DrivenEditor";
-import { GRAPHEMES, PIECES, type Random, SAMPLES, WORDS } from "./random";
+import { BLOCKS, GRAPHEMES, PIECES, type Random, SAMPLES, WORDS } from "./random";
 
 /**
  * Throws if a rule is broken. The caller types each yielded string into the editor that was opened last:
@@ -70,6 +70,18 @@ export const PROPERTIES: Readonly<Record<string, Property>> = {
       }
       assertEqual(typed.text, before.slice(0, from) + text + before.slice(to), before);
     }
+  },
+
+  *"1. typing replaces only the selected lines, whatever blocks they form"(random, open) {
+    const blocks = random.some(BLOCKS, 3);
+    const typed = open().paste(`a\n> bc${blocks}${random.text()}\nde${random.pick(["", "\nf"])}`);
+    const text = random.pick(["x", "月", "👩‍🌾"]);
+    const before = typed.text;
+    const { positions } = write(typed.doc);
+    const [from, to] = [before.indexOf("c"), before.lastIndexOf("e")];
+    typed.select(positions[from] as number, positions[to]);
+    yield text;
+    assertEqual(typed.text, before.slice(0, from) + text + before.slice(to), before);
   },
 
   *"1. Backspace deletes only the selection, or what is before the caret"(random, open) {

@@ -28,6 +28,8 @@ export const PIECES = [
   ),
 ];
 
+export const BLOCKS = PIECES.filter((piece) => /\n./.test(piece));
+
 export const GRAPHEMES = new Intl.Segmenter();
 
 export type Random = ReturnType<typeof seeded>;

@@ -66,7 +66,7 @@ export class MarkdownEditor implements Field {
             key === "Escape" ||
             (key.startsWith("Arrow") && (this.#text === "" || (altKey && /Up|Down/.test(key)))),
           focus: () => this.#restoreCaret(),
-          beforeinput: (_, event) => this.#insertLines(event),
+          beforeinput: (_, event) => this.#insertLines(event) || this.#replaceLines(event),
           compositionend: () => this.#afterComposition(),
           click: (_, event) => this.#toggleCheckbox(event),
           paste: (_, event) => this.#transfer(event, event.clipboardData),
@@ -231,6 +231,23 @@ export class MarkdownEditor implements Field {
     }
     event.preventDefault();
     this.#paste(paste(this.readState(), sanitizeText(text.replace(/\r\n?/g, "\n")), ""));
+    return true;
+  }
+
+  /**
+   * Text without a key press, as from an emoji picker, replaces a selection of several lines. Chromium
+   * would keep the rows of a table as empty lines.
+   */
+  #replaceLines(event: InputEvent): boolean {
+    if (event.inputType !== "insertText" || !event.data || getSelection()?.isCollapsed) {
+      return false;
+    }
+    const { selection, tr } = this.readState();
+    if (selection.$from.sameParent(selection.$to)) {
+      return false;
+    }
+    event.preventDefault();
+    this.view.dispatch(tr.insertText(event.data).scrollIntoView());
     return true;
   }
 
