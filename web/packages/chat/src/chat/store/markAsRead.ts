@@ -29,6 +29,7 @@ async function enqueue(
   const succeeded = await done;
   for (const { roomId } of rooms.filter(({ roomId }) => unsaved.get(roomId) === done)) {
     unsaved.delete(roomId);
+    chat.rooms.touch(roomId); // A response that is still in flight can also lack the change.
   }
   return succeeded;
 }
