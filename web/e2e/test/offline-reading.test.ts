@@ -94,10 +94,10 @@ test("shows rooms, lists and messages offline with an expired token, until reten
   await roomLink(page, "Later").click();
   await main.getByText("m2.").waitFor();
   await roomLink(page, "Inbox").click();
-  await main.getByText(/^Mentions/).click();
+  await main.getByRole("radio", { name: "Mentions" }).click();
   await main.getByText("fleeting question").waitFor();
   expect(await countNow(main.getByRole("alert"))).toBe(0);
-  await main.getByText(/^Threads/).click();
+  await main.getByRole("radio", { name: "Threads" }).click();
   await openRow(page, "fleeting note");
   await page.getByRole("complementary").getByText("fleeting reply").waitFor();
 
