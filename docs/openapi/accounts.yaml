@@ -186,8 +186,9 @@ paths:
       description: |
         Sets a new password with a reset code from `POST /admin/users/{user_id}/reset` or `./kodama user reset NAME`. The code is valid
         for one use within a day. All of the user's other sessions and reset codes are revoked. A rejected request does not consume the
-        code. If the user has an authenticator app, the response is 401 `second_step_required`, and nothing changes until
-        `POST /auth/two-factor/sign-in` accepts its ticket.
+        code. If the user has an authenticator app, or a passkey that the sign-in policy requires, the response is 401
+        `second_step_required`. Nothing changes until `POST /auth/two-factor/sign-in` accepts its ticket, or `POST /auth/passkeys/sign-in`
+        accepts it as `reset_ticket`.
       security: [{}]
       requestBody:
         required: true

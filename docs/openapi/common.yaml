@@ -293,7 +293,7 @@ components:
         message:
           $ref: "#/components/schemas/Message"
           description: The current state of the message. Present for `changed`.
-        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required` unless `policy` is `passkey`.}
+        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required` unless a sign-in fails with the `policy` `passkey`.}
         policy:
           type: string
           description: |

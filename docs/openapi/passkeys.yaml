@@ -29,6 +29,9 @@ paths:
       description: |
         Set `credential` to the browser's result, serialized with `JSON.stringify(credential.toJSON())`. No password or two-factor code
         is needed, because the device has verified the user.
+
+        With `reset_ticket`, the request also completes a password reset. It fails with `passkey_refused` if that ticket has expired or
+        the passkey belongs to another user.
       security: [{}]
       requestBody:
         required: true
@@ -38,6 +41,8 @@ paths:
             examples:
               full:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', device_id: phone-1}
+              reset:
+                value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', reset_ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ5In0.c2ln"}
       responses:
         "200":
           description: The user is signed in.
@@ -305,6 +310,7 @@ components:
         credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+        reset_ticket: {type: [string, "null"], description: The ticket from the 401 `second_step_required` response of `POST /auth/reset`.}
     PasskeyPerson:
       type: object
       description: The user of a new account that signs in with a passkey.

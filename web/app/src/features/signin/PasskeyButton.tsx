@@ -9,9 +9,12 @@ import { describeSignInError } from "./policy";
 /** Signs in with a discoverable passkey, so no username is needed. */
 export function PasskeyButton({
   session,
+  resetTicket,
   onEntered,
 }: {
   readonly session: Session;
+  /** The password reset that the passkey completes. */
+  readonly resetTicket?: string | undefined;
   readonly onEntered?: (() => void) | undefined;
 }) {
   const t = useT();
@@ -21,7 +24,7 @@ export function PasskeyButton({
       const open = new KodamaApi({ baseUrl: session.api.baseUrl }); // No user is signed in yet.
       const answer = await getPasskey(await open.access.passkeyOptions());
       if (answer !== undefined) {
-        await session.enter((api) => api.access.signInByPasskey(answer));
+        await session.enter((api) => api.access.signInByPasskey({ ...answer, resetTicket }));
         onEntered?.();
       }
     });

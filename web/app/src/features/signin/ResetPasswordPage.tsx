@@ -30,7 +30,7 @@ export default function ResetPasswordPage({
   const [over, setOver] = useState(false);
   const [isChanged, setChanged] = useState(false);
   const saving = useAction(describeSignInError);
-  const second = useTwoFactor(session, { needsCode: true });
+  const second = useTwoFactor(session, { isReset: true });
   const first = useRef<HTMLInputElement>(null);
 
   const { ssoOnly, minPasswordLength } = useSignInOptions(session.api.baseUrl) ?? DEFAULT_OPTIONS;
@@ -46,8 +46,8 @@ export default function ResetPasswordPage({
     : t("auth.password.range", { min: minPasswordLength });
   const reset = () =>
     session.resetPassword({ code, password }).catch((rejection: unknown) => {
-      // The sign-in policy asks for its second factor after the change.
-      setChanged(isSecondStep(rejection) && rejection.policy !== undefined);
+      // Only a user who has no second factor yet is asked for one after the change.
+      setChanged(isSecondStep(rejection) && rejection.policy === "enrollment");
       throw rejection;
     });
   const submit = (event: FormEvent) => {
@@ -62,8 +62,8 @@ export default function ResetPasswordPage({
             setOver(rejection instanceof ProblemError && rejection.code === "reset_invalid");
             throw rejection;
           }
-          if (rejection.policy === undefined) {
-            return; // The user went back from the code, and the link is still valid.
+          if (rejection.policy !== "enrollment") {
+            return; // The user went back from the second factor, and the link is still valid.
           }
         }
         navigate({ page: "home" }, "replace");

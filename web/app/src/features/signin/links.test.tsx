@@ -144,7 +144,8 @@ describe("a password reset link", () => {
 
   it.each([
     [undefined, "/reset/xyz"],
-    ["passkey", "/"],
+    ["passkey", "/reset/xyz"],
+    ["enrollment", "/"],
   ])("goes back from the second factor of the policy %s to %s", async (policy, path) => {
     history.replaceState(null, "", "/reset/xyz");
     const { session, calls } = open(200, {});
@@ -153,7 +154,9 @@ describe("a password reset link", () => {
     render(<ResetPasswordPage session={session} code="xyz" />);
     await userEvent.type(screen.getByLabelText("New password"), "long enough{Enter}");
     const back = await screen.findByRole("button", { name: "Back" });
-    expect(screen.queryAllByText("Your password was changed.")).toHaveLength(policy ? 1 : 0);
+    expect(screen.queryAllByText("Your password was changed.")).toHaveLength(
+      policy === "enrollment" ? 1 : 0,
+    );
 
     await userEvent.click(back);
     expect(screen.queryByRole("alert")).toBeNull();

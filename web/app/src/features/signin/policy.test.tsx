@@ -2,7 +2,7 @@ import { MemoryTokenStore, Session } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
-import { beforeEach, expect, it, vi } from "vitest";
+import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import AuthPage from "./AuthPage";
 import InvitePage from "./InvitePage";
 import { DEFAULT_OPTIONS } from "./policy";
@@ -18,10 +18,11 @@ function connect(responses: Record<string, object> = {}) {
     "/auth/providers": { providers: [{ provider_id: "company", name: "Morino" }] },
     ...responses,
   };
-  vi.stubGlobal("fetch", async (url: string) => {
+  const respond = vi.fn(async (url: string) => {
     const body = all[url.replace(/.*\/api\/v1/, "")] ?? {};
     return Response.json(body, { status: "code" in body ? 401 : 200 });
   });
+  vi.stubGlobal("fetch", respond);
   return new Session({ baseUrl: "http://localhost", store: new MemoryTokenStore() });
 }
 
@@ -73,6 +74,32 @@ it("lets an exempt user reset a password of the minimum length", async () => {
   await click("Guest or emergency access");
   await userEvent.keyboard("ten digits{Enter}");
   expect(screen.getByText("Use 12 to 256 characters.")).toBeVisible();
+});
+
+it.each([undefined, "passkey"])("completes a reset with a passkey (policy: %s)", async (policy) => {
+  const session = connect({
+    "/server": {},
+    "/auth/reset": { code: "second_step_required", policy, ticket: "reset" },
+    "/auth/passkeys/options": { options: '{"challenge":"AA"}', ticket: "challenge" },
+    "/auth/passkeys/sign-in": { code: "passkey_refused" },
+  });
+  const requests = vi.mocked(fetch);
+  const credentials = { get: async () => ({ id: "key", response: {} }) };
+  vi.stubGlobal("isSecureContext", true);
+  vi.stubGlobal("PublicKeyCredential", {});
+  Object.assign(navigator, { credentials });
+  onTestFinished(() => void Reflect.deleteProperty(navigator, "credentials"));
+  render(<ResetPasswordPage session={session} code="abc" />);
+  await userEvent.type(await screen.findByLabelText("New password"), "correct horse{Enter}");
+
+  await userEvent.click(await screen.findByRole("button", { name: /passkey/ }));
+
+  await waitFor(() => expect(requests.mock.lastCall?.[0]).toMatch(/passkeys\/sign-in$/));
+  expect(JSON.parse(String(requests.mock.lastCall?.[1]?.body))).toMatchObject({
+    ticket: "challenge",
+    reset_ticket: "reset",
+  });
+  expect(screen.queryByText("Your password was changed.")).toBeNull();
 });
 
 it("signs in an invited guest only after enrollment and the recovery codes", async () => {

@@ -19,11 +19,11 @@ interface Challenge {
 /**
  * Adds two-factor authentication to a sign-in page. If the server requires a code, a passkey or an
  * enrollment, `form` asks for it and should replace the page's content. The sign-in then continues.
- * With `needsCode`, a passkey cannot replace the code, because the ticket carries more than a sign-in.
+ * With `isReset`, the ticket carries a new password, so a passkey must present it too.
  */
 export function useTwoFactor(
   session: Session,
-  { needsCode = false } = {},
+  { isReset = false } = {},
 ): {
   readonly form: ReactNode;
   readonly enter: (signIn: () => Promise<unknown>) => Promise<void>;
@@ -55,15 +55,19 @@ export function useTwoFactor(
     );
     return { form, enter };
   }
+  const passkeySlot = waiting && canUsePasskeys() && (
+    <PasskeyButton
+      session={session}
+      resetTicket={isReset ? waiting.ticket : undefined}
+      onEntered={waiting.done}
+    />
+  );
   if (waiting?.policy === "passkey") {
-    return { form: <PasskeyPrompt session={session} challenge={waiting} />, enter };
+    return { form: <PasskeyPrompt passkeySlot={passkeySlot} onBack={waiting.cancel} />, enter };
   }
   const form = waiting && (
     <CodeForm
-      passkeySlot={
-        !needsCode &&
-        canUsePasskeys() && <PasskeyButton session={session} onEntered={waiting.done} />
-      }
+      passkeySlot={passkeySlot}
       onBack={waiting.cancel}
       onCode={async (code) => {
         await session.enter((api) => api.access.signInByTwoFactor(waiting.ticket, code));
@@ -75,11 +79,11 @@ export function useTwoFactor(
 }
 
 function PasskeyPrompt({
-  session,
-  challenge,
+  passkeySlot,
+  onBack,
 }: {
-  readonly session: Session;
-  readonly challenge: Challenge;
+  readonly passkeySlot: ReactNode;
+  readonly onBack: () => void;
 }) {
   const t = useT();
   return (
@@ -88,8 +92,8 @@ function PasskeyPrompt({
       <p role="alert" className="phrases text-ink-soft">
         {t("policy.passkey")}
       </p>
-      {canUsePasskeys() && <PasskeyButton session={session} onEntered={challenge.done} />}
-      <Button kind="quiet" onClick={challenge.cancel} className="w-full">
+      {passkeySlot}
+      <Button kind="quiet" onClick={onBack} className="w-full">
         {t("twoFactor.back")}
       </Button>
     </div>

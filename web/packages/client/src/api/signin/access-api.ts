@@ -91,8 +91,12 @@ export class AccessApi extends ApiBase {
     return this.http.post("/auth/passkeys/options", undefined, options);
   }
 
+  /** With `resetTicket`, also completes the password reset that waits for a second factor. */
   signInByPasskey(
-    response: PasskeyResponse & { readonly deviceId?: string | undefined },
+    response: PasskeyResponse & {
+      readonly deviceId?: string | undefined;
+      readonly resetTicket?: string | undefined;
+    },
     options?: CallOptions,
   ): Promise<Grant> {
     return this.http.post("/auth/passkeys/sign-in", toWire(response), options);

@@ -212,13 +212,18 @@ public final class AccountService {
         .map(PasswordResetStore.Link::user);
   }
 
-  /** With an authenticator app, the link alone changes nothing and stays valid. */
+  /**
+   * If signing in needs the user's second factor, the link alone changes nothing and stays valid.
+   */
   private PasswordResetResult resetOrChallenge(
       UserId id, TokenHash link, String passwordHash, SignInOrigin origin) {
-    if (twoFactor.findEnrollment(id).isPresent()) {
+    boolean hasApp = twoFactor.findEnrollment(id).isPresent();
+    if (hasApp || rules.requiresPasskey(id)) {
       var signIn = new PendingSignIn(id, origin.device(), tokens.getEpoch(id), byPassword());
       String ticket = new PendingReset(signIn, link, passwordHash).toTicket(tickets);
-      return new PasswordResetResult.Done(new SignInResult.TwoFactorRequired(ticket));
+      return hasApp
+          ? new PasswordResetResult.Done(new SignInResult.TwoFactorRequired(ticket))
+          : new PasswordResetResult.PasskeyRequired(ticket);
     }
     return redeem(link, passwordHash, origin)
         .map(user -> completeSignIn(user, origin, byPassword(), tokens.getEpoch(id)))
@@ -232,7 +237,7 @@ public final class AccountService {
         .filter(reset -> findResetUser(reset.link()).isPresent());
   }
 
-  /** Sets the password and starts a session. The caller has verified the two-factor code. */
+  /** Sets the password and starts a session. The caller has verified the second factor. */
   Optional<SessionTokens> completeReset(PendingReset reset, SignInOrigin origin) {
     UserId id = reset.signIn().user();
     rules.requireLocalSignIn(id);
@@ -280,6 +285,20 @@ public final class AccountService {
      * @param signIn the result of signing in with the new password
      */
     record Done(SignInResult signIn) implements PasswordResetResult {}
+
+    /**
+     * The password changes only after the user has presented a passkey.
+     *
+     * @param ticket for {@link #findPendingReset}
+     */
+    record PasskeyRequired(String ticket) implements PasswordResetResult {
+
+      /** Omits the ticket. */
+      @Override
+      public String toString() {
+        return "PasskeyRequired[]";
+      }
+    }
 
     /** The code is invalid or has expired. */
     record Rejected() implements PasswordResetResult {}

@@ -124,6 +124,8 @@ public record AuthRoutes(
     DeviceId device = RequestFields.deviceOrNull(body.deviceId());
     return switch (accounts.resetPassword(code, password, origin(request, device))) {
       case PasswordResetResult.Done(SignInResult signIn) -> toResponse(request, signIn);
+      case PasswordResetResult.PasskeyRequired(String ticket) ->
+          throw PolicyViolation.PASSKEY.withTicket(ticket);
       case PasswordResetResult.Rejected() ->
           throw ApiException.of(
               Code.RESET_INVALID,

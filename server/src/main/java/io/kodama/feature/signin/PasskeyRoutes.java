@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** Signs users in with passkeys, and adds and removes passkeys. */
 public record PasskeyRoutes(
     PasskeyService passkeys,
+    AccountService accounts,
     SessionService sessions,
     SignInRules rules,
     InstantSource clock,
@@ -52,7 +53,7 @@ public record PasskeyRoutes(
         Endpoint.unauthenticated("POST", "/auth/passkeys/options", this::authenticationOptions)
             .notAudited(Exemption.AUTHENTICATION_STEP),
         Endpoint.unauthenticated("POST", "/auth/passkeys/sign-in", this::signIn)
-            .audited(Action.SIGNED_IN, Action.SIGN_IN_REFUSED),
+            .audited(Action.SIGNED_IN, Action.SIGN_IN_REFUSED, Action.PASSWORD_RESET),
         Endpoint.of("GET", "/auth/passkeys", USER_READ, this::list),
         Endpoint.of("POST", "/auth/passkeys/new", USER_WRITE, this::creationOptions)
             .notAudited(Exemption.AUTHENTICATION_STEP),
@@ -68,8 +69,14 @@ public record PasskeyRoutes(
     }
   }
 
+  /**
+   * @param resetTicket the ticket of a password reset that waits for a second factor
+   */
   public record SignInRequest(
-      @Nullable String ticket, @Nullable String credential, @Nullable String deviceId) {}
+      @Nullable String ticket,
+      @Nullable String credential,
+      @Nullable String deviceId,
+      @Nullable String resetTicket) {}
 
   /** A credential created by the browser, with the ticket of its challenge. */
   public record AddPasskeyRequest(@Nullable String ticket, @Nullable String credential) {}
@@ -102,6 +109,9 @@ public record PasskeyRoutes(
       throw passkeyRejected();
     }
     UserId user = passkey.get().userId();
+    if (body.resetTicket() != null) {
+      return completeReset(request, body.resetTicket(), user, device);
+    }
     SessionTokens grant =
         sessions
             .start(
@@ -114,6 +124,26 @@ public record PasskeyRoutes(
                     failures.deactivated(
                         request, users.find(user).map(UserStore.User::username).orElse("")));
     return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant));
+  }
+
+  /** Changes the password if the reset belongs to the owner of the verified passkey. */
+  private ApiResponse completeReset(
+      ApiRequest request, String ticket, UserId owner, @Nullable DeviceId device) {
+    Optional<SessionTokens> grant =
+        accounts
+            .findPendingReset(ticket)
+            .filter(reset -> reset.signIn().user().equals(owner))
+            .flatMap(
+                reset ->
+                    accounts.completeReset(
+                        reset,
+                        AuthRoutes.origin(
+                            request, device == null ? reset.signIn().device() : device)));
+    if (grant.isEmpty()) {
+      failures.record(request, "");
+      throw passkeyRejected();
+    }
+    return ApiResponse.ok(AuthRoutes.SessionResponse.of(grant.get()));
   }
 
   static ApiException passkeyRejected() {

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A password reset that waits for a two-factor code. It travels in a ticket, whose holder has just
+ * A password reset that waits for a second factor. It travels in a ticket, whose holder has just
  * chosen the password and therefore learns nothing from its hash.
  *
  * @param link the hash of the reset link's code

@@ -299,6 +299,7 @@ public final class SignInFeature implements Feature {
     api.add(
         new PasskeyRoutes(
             passkeys,
+            accounts,
             sessions,
             rules,
             clock,

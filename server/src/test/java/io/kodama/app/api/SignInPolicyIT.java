@@ -181,6 +181,46 @@ class SignInPolicyIT extends SignInPolicyScenario {
   }
 
   @Test
+  void shouldResetPasswordOnlyWithTheRequiredPasskey() {
+    FakeAuthenticator passkey = addPasskey(ann);
+    FakeAuthenticator otherUsers = addPasskey(api.registerUser());
+    policy("require-two-factor", "admins");
+    with("user_manager", ann);
+    ApiUser phone = session(byPasskey(passkey));
+    String link = key.post("/admin/users/" + ann.id() + "/reset").text("code");
+    var reset = Map.of("code", link, "password", "staple in the rain");
+
+    TestResponse challenge = post("/auth/reset", reset);
+
+    assertRule("passkey", challenge, login(ann));
+    assertThat(completeReset(challenge, otherUsers).code()).isEqualTo("passkey_refused");
+    assertThat(phone.get("/users/me").status()).isEqualTo(200);
+
+    assertThat(session(completeReset(challenge, passkey)).get("/users/me").text("user_id"))
+        .isEqualTo(ann.id());
+
+    assertThat(phone.get("/users/me").status()).isEqualTo(401);
+    assertThat(login(ann).code()).isEqualTo("wrong_credentials");
+    assertRule(
+        "passkey",
+        post("/auth/login", Map.of("username", ann.username(), "password", "staple in the rain")));
+    assertThat(completeReset(challenge, passkey).code()).isEqualTo("passkey_refused");
+    assertThat(post("/auth/reset", reset).code()).isEqualTo("reset_invalid");
+  }
+
+  @Test
+  void shouldResetPasswordWithoutAPasskeyThatSignInDoesNotRequire() {
+    addPasskey(ann);
+    assertThat(resetPassword(ann).status()).isEqualTo(200);
+  }
+
+  private static TestResponse completeReset(TestResponse challenge, FakeAuthenticator passkey) {
+    var body = new HashMap<>(answer(post("/auth/passkeys/options", ""), passkey::signAssertion));
+    body.put("reset_ticket", challenge.text("ticket"));
+    return post("/auth/passkeys/sign-in", body);
+  }
+
+  @Test
   void shouldApplyTheMinimumLengthToNewPasswordsOnly() {
     policy("min-password-length", PASSWORD.length() + 1);
 

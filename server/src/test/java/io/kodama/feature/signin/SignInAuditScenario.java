@@ -90,8 +90,25 @@ final class SignInAuditScenario extends AuditScenario {
     var strict =
         api.serveWith(options -> options.config.put("sign-in.require-two-factor", "everyone"));
     TestEnrollment.withApp(strict, TestEnrollment.login(strict, withApp.username()));
-    TestEnrollment.withPasskey(
-        strict, TestEnrollment.login(strict, withPasskey.username()), new FakeAuthenticator());
+    FakeAuthenticator key = new FakeAuthenticator();
+    TestEnrollment.withPasskey(strict, TestEnrollment.login(strict, withPasskey.username()), key);
+
+    String link = admin.post("/admin/users/" + withPasskey.id() + "/reset").text("code");
+    TestResponse reset =
+        strict.call(
+            null, "POST", "/auth/reset", Map.of("code", link, "password", ApiFixture.PASSWORD));
+    TestResponse challenge = strict.call(null, "POST", "/auth/passkeys/options", "");
+    strict.call(
+        null,
+        "POST",
+        "/auth/passkeys/sign-in",
+        Map.of(
+            "ticket",
+            challenge.text("ticket"),
+            "credential",
+            key.signAssertion(challenge.text("options"), strict.base().toString()),
+            "reset_ticket",
+            reset.text("ticket")));
   }
 
   private void useTwoFactor() {

@@ -34,6 +34,20 @@ public record SignInRules(SignInPolicyStore store, Supplier<SignInPolicy> polici
             .orElse(true);
   }
 
+  /**
+   * Returns whether the user has a passkey, and the policy does not accept their password alone.
+   */
+  public boolean requiresPasskey(UserId user) {
+    SignInPolicy policy = policy();
+    return store
+        .findAccount(user, policy)
+        .filter(account -> account.passkeys() > 0)
+        .map(
+            account ->
+                policy.decide(account.kind(), Method.PASSWORD) == Decision.SECOND_FACTOR_REQUIRED)
+        .orElse(false);
+  }
+
   /** Throws if the user must use single sign-on. */
   public void requireLocalSignIn(UserId user) {
     if (requiresSso(user)) {
