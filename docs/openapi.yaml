@@ -431,8 +431,9 @@ paths:
       description: |
         Sets a new password with a reset code from `POST /admin/users/{user_id}/reset` or `./kodama user reset NAME`. The code is valid
         for one use within a day. All of the user's other sessions and reset codes are revoked. A rejected request does not consume the
-        code. If the user has an authenticator app, the response is 401 `second_step_required`, and nothing changes until
-        `POST /auth/two-factor/sign-in` accepts its ticket.
+        code. If the user has an authenticator app, or a passkey that the sign-in policy requires, the response is 401
+        `second_step_required`. Nothing changes until `POST /auth/two-factor/sign-in` accepts its ticket, or `POST /auth/passkeys/sign-in`
+        accepts it as `reset_ticket`.
       security: [{}]
       requestBody:
         required: true
@@ -972,6 +973,9 @@ paths:
       description: |
         Set `credential` to the browser's result, serialized with `JSON.stringify(credential.toJSON())`. No password or two-factor code
         is needed, because the device has verified the user.
+
+        With `reset_ticket`, the request also completes a password reset. It fails with `passkey_refused` if that ticket has expired or
+        the passkey belongs to another user.
       security: [{}]
       requestBody:
         required: true
@@ -981,6 +985,8 @@ paths:
             examples:
               full:
                 value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', device_id: phone-1}
+              reset:
+                value: {ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ4In0.c2ln", credential: '{"id":"Zk3v","type":"public-key"}', reset_ticket: "eyJ0eXAiOiJrb2RhbWEtdGlja2V0K2p3dCJ9.eyJmb3IiOiJ5In0.c2ln"}
       responses:
         "200":
           description: The user is signed in.
@@ -4386,6 +4392,9 @@ paths:
 
         With `remind_at`, the server sends one push notification within 5 seconds of that time. It then replaces `remind_at` with
         `reminded_at` and moves the message to the top of the list.
+
+        To undo a removal, send the `position`, `remind_at` and `reminded_at` that `GET /saved` returned. A restored `reminded_at` causes
+        no notification. A restored `remind_at` that has passed causes one at once.
       requestBody:
         required: false
         content:
@@ -4394,6 +4403,8 @@ paths:
             examples:
               typical:
                 value: {remind_at: "2027-05-01T00:00:00.000Z"}
+              restore:
+                value: {remind_at: "", reminded_at: "2026-05-01T00:00:00.000Z", position: 41}
       responses:
         "204": {description: The message is saved.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -10144,7 +10155,7 @@ components:
         message:
           $ref: "#/components/schemas/Message"
           description: The current state of the message. Present for `changed`.
-        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required` unless `policy` is `passkey`.}
+        ticket: {type: string, description: The ticket for completing a two-factor sign-in. Present for `second_step_required` unless a sign-in fails with the `policy` `passkey`.}
         policy:
           type: string
           description: |
@@ -10521,6 +10532,7 @@ components:
         credential: {type: string, description: "The WebAuthn credential from the browser, serialized as JSON."}
         device_id:
           oneOf: [{$ref: "#/components/schemas/DeviceId"}, {type: "null"}]
+        reset_ticket: {type: [string, "null"], description: The ticket from the 401 `second_step_required` response of `POST /auth/reset`.}
     PasskeyPerson:
       type: object
       description: The user of a new account that signs in with a passkey.
@@ -11653,6 +11665,10 @@ components:
         reminded_at:
           $ref: "#/components/schemas/Timestamp"
           description: When the last reminder was sent. Setting or removing `remind_at` clears it.
+        position:
+          type: integer
+          format: int64
+          description: The list is sorted by this number, highest first. `PUT /saved/{message_id}` accepts it to undo a removal.
     MessagePage:
       type: object
       description: Messages in ascending order of `seq`. `has_more` refers to the requested direction.
@@ -12008,7 +12024,16 @@ components:
       properties:
         remind_at:
           type: [string, "null"]
-          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged.
+          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged, unless `position` is set.
+        reminded_at:
+          type: [string, "null"]
+          description: The time of a reminder that has already been sent. Requires `position`, and excludes a time in `remind_at`.
+        position:
+          type: [integer, "null"]
+          format: int64
+          description: |
+            The earlier position of a removed entry. If it is in use or was never assigned, the message goes to the top. A message that is
+            still saved does not move.
     SavedMessageList:
       type: object
       required: [messages]

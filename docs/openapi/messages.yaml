@@ -552,6 +552,10 @@ components:
         reminded_at:
           $ref: "#/components/schemas/Timestamp"
           description: When the last reminder was sent. Setting or removing `remind_at` clears it.
+        position:
+          type: integer
+          format: int64
+          description: The list is sorted by this number, highest first. `PUT /saved/{message_id}` accepts it to undo a removal.
     MessagePage:
       type: object
       description: Messages in ascending order of `seq`. `has_more` refers to the requested direction.

@@ -40,6 +40,9 @@ paths:
 
         With `remind_at`, the server sends one push notification within 5 seconds of that time. It then replaces `remind_at` with
         `reminded_at` and moves the message to the top of the list.
+
+        To undo a removal, send the `position`, `remind_at` and `reminded_at` that `GET /saved` returned. A restored `reminded_at` causes
+        no notification. A restored `remind_at` that has passed causes one at once.
       requestBody:
         required: false
         content:
@@ -48,6 +51,8 @@ paths:
             examples:
               typical:
                 value: {remind_at: "2027-05-01T00:00:00.000Z"}
+              restore:
+                value: {remind_at: "", reminded_at: "2026-05-01T00:00:00.000Z", position: 41}
       responses:
         "204": {description: The message is saved.}
         "401": {$ref: "#/components/responses/Unauthenticated"}
@@ -82,7 +87,16 @@ components:
       properties:
         remind_at:
           type: [string, "null"]
-          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged.
+          description: A future time in RFC 3339 format. An empty string removes the reminder. If omitted, the reminder is unchanged, unless `position` is set.
+        reminded_at:
+          type: [string, "null"]
+          description: The time of a reminder that has already been sent. Requires `position`, and excludes a time in `remind_at`.
+        position:
+          type: [integer, "null"]
+          format: int64
+          description: |
+            The earlier position of a removed entry. If it is in use or was never assigned, the message goes to the top. A message that is
+            still saved does not move.
     SavedMessageList:
       type: object
       required: [messages]

@@ -269,7 +269,10 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
   listScheduledMessages: (api) => api.scheduled.list(),
   updateScheduledMessage: (api, body: Parameters<Api["scheduled"]["update"]>[1]) =>
     api.scheduled.update("9", body),
-  saveMessage: (api, { remindAt }: { remindAt: string }) => api.setReminder("9", remindAt),
+  saveMessage: (api, body: { remindAt: string; position?: number }) =>
+    body.position
+      ? api.restoreSavedMessage({ messageId: "9", ...body })
+      : api.setReminder("9", body.remindAt),
   getMessageDelivery: (api) => api.messageDelivery("5", 12),
   listUserDeliveries: (api) => api.admin.deliveries("1"),
   getEmailNotificationSettings: (api) => api.emailNotificationSettings(),

@@ -110,8 +110,8 @@ it("loads the messages of rows that appear together with one request", async () 
 });
 
 describe("a due reminder", () => {
-  const due = { ...message(2), remindedAt: "2026-01-15T12:00:00.000Z" };
-  const saved = [message(1), due, message(3)];
+  const due = { ...message(2), position: 20, remindedAt: "2026-01-15T12:00:00.000Z" };
+  const saved = [{ ...message(1), position: 30 }, due, { ...message(3), position: 10 }];
 
   async function connectWithSaved() {
     const server = new FakeServer();
@@ -125,17 +125,51 @@ describe("a due reminder", () => {
     const putBack = server.chat.saved.remove(due);
     expect(server.chat.saved.has(due.messageId)).toBe(false);
     expect(await server.settle()).toEqual([]);
-    expect(putBack()).toBe(true);
+    await putBack();
+    expect(await server.settle()).not.toContain(`/saved/${due.messageId}`);
     expect(server.chat.saved.list.items).toEqual(saved);
     expect(server.chat.client.changes.pending.get()).toEqual([]);
   });
 
-  it("is set again when its snooze is undone", async () => {
+  async function removeOnServer() {
+    const server = await connectWithSaved();
+    const { client, saved: store } = server.chat;
+    const putBack = store.remove(due);
+    await client.changes.flush();
+    server.bodies["saved"] = { messages: saved.filter((other) => other !== due) };
+    await server.settle();
+    return { store, putBack, restore: vi.spyOn(client.api, "restoreSavedMessage") };
+  }
+
+  it("is restored after the server has removed it, and stays listed meanwhile", async () => {
+    const { store, putBack, restore } = await removeOnServer();
+    const response = Promise.withResolvers<void>();
+    restore.mockReturnValue(response.promise);
+    const restored = putBack();
+    expect(store.list.items).toEqual(saved);
+    await store.list.load();
+    expect(store.list.items).toEqual(saved);
+    response.resolve();
+    await restored;
+    expect(restore).toHaveBeenCalledExactlyOnceWith(due);
+  });
+
+  it("can be restored again after a failure", async () => {
+    const { store, putBack, restore } = await removeOnServer();
+    restore.mockRejectedValueOnce(new NetworkError("offline")).mockResolvedValue();
+    await expect(putBack()).rejects.toThrow("offline");
+    expect(store.has(due.messageId)).toBe(false);
+    await putBack();
+    expect(store.list.items).toEqual(saved);
+  });
+
+  it("is due again when its snooze is undone", async () => {
     const { chat } = await connectWithSaved();
-    const set = vi.spyOn(chat.client.api, "setReminder").mockResolvedValue();
+    vi.spyOn(chat.client.api, "setReminder").mockResolvedValue();
+    const restore = vi.spyOn(chat.client.api, "restoreSavedMessage").mockResolvedValue();
     const undo = await snooze(chat, due, new Date("2999-01-01"));
     await undo();
-    expect(set).toHaveBeenLastCalledWith(due.messageId, expect.stringMatching(/^20/));
+    expect(restore).toHaveBeenCalledExactlyOnceWith(due);
   });
 });
 
@@ -190,6 +224,20 @@ describe("marking as read", () => {
     server.rooms = [unread("r1", { name: "Renamed" })];
     await server.settle();
     expect(current()).toMatchObject({ name: "Renamed" });
+  });
+
+  it("is not reverted by an older room list that arrives after the request's response", async () => {
+    const { server, current } = await connect(unread("r1", MENTION));
+    const { api } = server.chat.client;
+    const list = Promise.withResolvers<{ rooms: Room[] }>();
+    vi.spyOn(api, "rooms").mockReturnValueOnce(list.promise);
+    const marking = markRoomsRead(server.chat, [current()]);
+    const loading = server.chat.rooms.load();
+    await marking;
+
+    list.resolve({ rooms: [unread("r1", MENTION)] });
+    await loading;
+    expect(current()).toMatchObject({ unread: 0, unreadMentions: 0 });
   });
 
   it("by viewing is reverted after the reads that are still pending", async () => {

@@ -1,10 +1,10 @@
 import { offerUndo, useChat, useChatState } from "@kodama/chat";
-import { restoreReminder, routeOf, showMessageDialog } from "@kodama/chat/messages";
-import type { SavedMessage } from "@kodama/client";
+import { routeOf, showMessageDialog } from "@kodama/chat/messages";
+import { ProblemError, type SavedMessage } from "@kodama/client";
 import { Button, cx, Empty } from "@kodama/ui";
 import type { RoomRoute } from "@kodama/ui/browser";
 import { daysBetween, useDates, useT, useToday } from "@kodama/ui/i18n";
-import { LoadStatus, useLoad } from "@kodama/ui/requests";
+import { describeError, LoadStatus, useLoad } from "@kodama/ui/requests";
 import { AlarmClock, Bookmark, BookmarkX } from "lucide-react";
 import { type ComponentType, type ReactNode, useMemo } from "react";
 import { useStore } from "zustand";
@@ -49,20 +49,18 @@ export default function SavedPage({
 
   const remind = ({ message }: SavedItem) => showMessageDialog("remind", message);
   const remove = (item: SavedItem) => {
-    const { message } = item;
     const reselect = selection.leave([item]);
-    const putBack = saved.remove(message);
-    offerUndo(chat, t("saved.removed"), async () => {
-      const isRemoved = !putBack() && !saved.has(message.messageId);
-      if (isRemoved) {
-        saved.toggle(message);
-      }
+    const putBack = saved.remove(item.message);
+    const undo = async () => {
+      const restored = putBack();
       reselect();
-      if (isRemoved && (message.remindAt ?? message.remindedAt)) {
-        await chat.client.changes.flush();
-        await chat.attempt(() => restoreReminder(chat, message));
-      }
-    });
+      await restored.catch((error: unknown) =>
+        error instanceof ProblemError && /^(deleted|not_found)$/.test(error.code)
+          ? chat.notify(describeError(error, t))
+          : offerUndo(chat, t("inbox.undoFailed"), undo),
+      );
+    };
+    offerUndo(chat, t("saved.removed"), undo);
   };
   useListKeys({
     clearRow: () => selected && remove(selected),

@@ -2740,6 +2740,11 @@ export interface SavedMessage extends Message {
   readonly remindAt?: string;
   /** When the last reminder was sent. Setting or removing `remindAt` clears it. */
   readonly remindedAt?: string;
+  /**
+   * The list is sorted by this number, highest first. `PUT /saved/{message_id}` accepts it to
+   * undo a removal.
+   */
+  readonly position?: number;
 }
 
 export interface SavedMessageList {

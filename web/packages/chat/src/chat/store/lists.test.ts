@@ -22,7 +22,11 @@ function openSaved(refresher = manual()) {
     unsave: vi.fn(),
     pending: { get: () => pending, subscribe: () => () => undefined },
   };
-  const api = { myState: vi.fn(), savedMessages: vi.fn(async () => ({ messages: [message(1)] })) };
+  const api = {
+    myState: vi.fn(),
+    restoreSavedMessage: vi.fn(),
+    savedMessages: vi.fn(async () => ({ messages: [message(1)] })),
+  };
   return { api, changes, pending, saved: new SavedMessageStore(api, changes as never, refresher) };
 }
 

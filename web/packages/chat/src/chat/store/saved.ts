@@ -7,21 +7,22 @@ import { fetchState } from "./stateBatch";
 /** The page size. Further saved messages are loaded from the list page. */
 const PAGE_SIZE = 200;
 
-/** The server cannot restore a due reminder or a position in the list, so a removal waits this long. */
+/** A removal waits this long, so that a quick Undo needs no request. */
 const UNDO_MS = 10_000;
 
-type SavedChanges = Pick<LocalChanges, "save" | "unsave" | "discard" | "pending">;
+type SavedChanges = Pick<LocalChanges, "save" | "unsave" | "discard" | "flush" | "pending">;
+type SavedApi = Pick<KodamaApi, "savedMessages" | "restoreSavedMessage" | "myState">;
 
 /** The user's saved messages, most recently saved first. */
 export class SavedMessageStore {
+  readonly #api: SavedApi;
   readonly #changes: SavedChanges;
+  /** The entries that Undo has put back, until the server has them. */
+  readonly #restoring = new Map<string, SavedMessage>();
   readonly list: ServerList<SavedMessage>;
 
-  constructor(
-    api: Pick<KodamaApi, "savedMessages" | "myState">,
-    changes: SavedChanges,
-    refresher: Refresher,
-  ) {
+  constructor(api: SavedApi, changes: SavedChanges, refresher: Refresher) {
+    this.#api = api;
     this.#changes = changes;
     this.list = new ServerList("saved", refresher, async (cursor) => {
       const read = () => api.savedMessages({ limit: PAGE_SIZE, cursor });
@@ -44,18 +45,46 @@ export class SavedMessageStore {
     this.#put(message, !isSaved);
   }
 
-  /** Removes a message from the list. Returns a function that puts it back, or returns false if it is too late. */
-  remove(message: SavedMessage): () => boolean {
-    const index = this.list.items.findIndex(({ messageId }) => messageId === message.messageId);
+  /**
+   * Removes a message from the list. Returns a function that puts it back at once, with its reminder and
+   * position. If the server does not restore it, the message is removed again and the function rejects.
+   */
+  remove(message: SavedMessage): () => Promise<void> {
+    const { messageId } = message;
+    this.#restoring.delete(messageId);
     this.#changes.unsave(message, UNDO_MS);
     this.#put(message, false);
-    return () => {
-      const isKept = this.cancelRemoval(message.messageId);
-      if (isKept) {
-        this.#put(message, true, index);
+    return async () => {
+      if (this.has(messageId)) {
+        return; // The user has saved it again.
       }
-      return isKept;
+      this.list.change((messages) => withRestored(messages, message));
+      if (!this.cancelRemoval(messageId)) {
+        await this.#restore(message);
+      }
     };
+  }
+
+  async #restore(message: SavedMessage): Promise<void> {
+    const { messageId } = message;
+    this.#restoring.set(messageId, message);
+    try {
+      await this.#changes.flush(); // The removal may be in flight.
+      // The user can remove it again at any time.
+      if (this.#restoring.has(messageId)) {
+        this.cancelRemoval(messageId); // A removal that has failed would be retried.
+        await this.#api.restoreSavedMessage(message);
+      }
+      if (this.#restoring.has(messageId)) {
+        this.list.change((messages) => withRestored(messages, message)); // A list in flight lacks it.
+      }
+    } catch (error) {
+      this.#put(message, false);
+      throw error;
+    } finally {
+      this.#restoring.delete(messageId);
+      this.list.loadSoon();
+    }
   }
 
   /** Discards the removal of a message. Returns false if there is none that is still unsent. */
@@ -72,10 +101,15 @@ export class SavedMessageStore {
       this.list.loadSoon(); // An item from the next page moves up.
     }
     this.list.change((messages) => {
-      // Only the saved list carries the reminder.
-      const { remindAt, remindedAt } =
+      // Only the saved list carries the reminder and the position.
+      const { remindAt, remindedAt, position } =
         messages.find(({ messageId }) => messageId === message.messageId) ?? {};
-      const next = { ...message, ...(remindAt && { remindAt }), ...(remindedAt && { remindedAt }) };
+      const next = {
+        ...message,
+        ...(remindAt && { remindAt }),
+        ...(remindedAt && { remindedAt }),
+        ...(position && { position }),
+      };
       return withUpdatedMessage(messages, next).filter(
         ({ messageType }) => messageType !== "deleted",
       );
@@ -96,13 +130,27 @@ export class SavedMessageStore {
         list = [known, ...list];
       }
     }
-    return list;
+    return isBeginning ? [...this.#restoring.values()].reduce(withRestored, list) : list;
   }
 
-  #put(message: Message, isSaved: boolean, index = 0): void {
+  #put(message: Message, isSaved: boolean): void {
     this.list.change((messages) => {
       const others = messages.filter(({ messageId }) => messageId !== message.messageId);
-      return isSaved ? others.toSpliced(index, 0, message) : others;
+      return isSaved ? [message, ...others] : others;
     });
   }
+}
+
+/** Inserts an entry at its position. One that the server has not listed yet has none, and is on top. */
+function withRestored(
+  messages: readonly SavedMessage[],
+  entry: SavedMessage,
+): readonly SavedMessage[] {
+  const positionOf = ({ position }: SavedMessage) => position ?? Number.POSITIVE_INFINITY;
+  const others = messages.filter(({ messageId }) => messageId !== entry.messageId);
+  return others.toSpliced(
+    others.findLastIndex((other) => positionOf(other) > positionOf(entry)) + 1,
+    0,
+    entry,
+  );
 }

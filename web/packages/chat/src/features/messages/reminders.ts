@@ -1,9 +1,5 @@
-import { type Message, ProblemError, type SavedMessage } from "@kodama/client";
+import type { Message, SavedMessage } from "@kodama/client";
 import type { Chat } from "../../chat/chat";
-
-/** The server accepts only a future time. The longer delay is for a device whose clock is behind. */
-const DUE_DELAY_MS = 1_000;
-const MAX_CLOCK_SKEW_MS = 300_000;
 
 /** Saves a message with a reminder. Null removes a waiting or due reminder; the message stays saved. */
 export async function setReminder(
@@ -16,17 +12,8 @@ export async function setReminder(
   await chat.saved.list.load();
 }
 
-/** Gives a message the reminder that it had in `saved`. One that was due becomes due again. */
+/** Gives a message the waiting or due reminder that it had in `saved`. */
 export async function restoreReminder(chat: Chat, saved: SavedMessage): Promise<void> {
-  const time = saved.remindAt ?? saved.remindedAt;
-  const notBefore = (delayMs: number) =>
-    time ? new Date(Math.max(Date.parse(time), Date.now() + delayMs)) : null;
-  try {
-    await setReminder(chat, saved, notBefore(DUE_DELAY_MS));
-  } catch (error) {
-    if (!(error instanceof ProblemError && error.code === "invalid")) {
-      throw error;
-    }
-    await setReminder(chat, saved, notBefore(MAX_CLOCK_SKEW_MS));
-  }
+  await chat.client.api.restoreSavedMessage(saved);
+  await chat.saved.list.load();
 }

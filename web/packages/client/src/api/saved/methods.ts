@@ -1,7 +1,7 @@
 import { withQuery } from "../../http/http-client.js";
 import type { CallOptions, PageRange } from "../../http/types.js";
 import { ApiBase } from "../api-base.js";
-import type { SavedMessageList } from "../schemas.js";
+import type { SavedMessage, SavedMessageList } from "../schemas.js";
 
 /** The `KodamaApi` methods for saved messages. */
 export abstract class SavedMessageMethods extends ApiBase {
@@ -22,6 +22,23 @@ export abstract class SavedMessageMethods extends ApiBase {
   /** Saves a message with a reminder at a future time. An empty string removes the reminder. */
   setReminder(messageId: string, remindAt: string, options?: CallOptions): Promise<void> {
     return this.http.put(savedPath(messageId), { remind_at: remindAt }, options);
+  }
+
+  /** Gives a message the reminder that `savedMessages` listed, and after a removal also its position. */
+  restoreSavedMessage(
+    {
+      messageId,
+      remindAt = "",
+      remindedAt,
+      position,
+    }: Pick<SavedMessage, "messageId" | "remindAt" | "remindedAt" | "position">,
+    options?: CallOptions,
+  ): Promise<void> {
+    return this.http.put(
+      savedPath(messageId),
+      { remind_at: remindAt, reminded_at: remindedAt, position },
+      options,
+    );
   }
 }
 

@@ -16,16 +16,19 @@ import org.jspecify.annotations.Nullable;
 public record SavedMessage(
     ListedMessage listed, @Nullable Instant remindAt, @Nullable Instant remindedAt) {
 
-  /** The JSON form: a message with the fields of its reminder. */
+  /** The JSON form: a message with its reminder and its position in the list. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   record View(
-      @JsonUnwrapped Message message, @Nullable Instant remindAt, @Nullable Instant remindedAt) {}
+      @JsonUnwrapped Message message,
+      @Nullable Instant remindAt,
+      @Nullable Instant remindedAt,
+      long position) {}
 
   public Message message() {
     return listed.message();
   }
 
   View view(Message message) {
-    return new View(message, remindAt, remindedAt);
+    return new View(message, remindAt, remindedAt, listed.position());
   }
 }

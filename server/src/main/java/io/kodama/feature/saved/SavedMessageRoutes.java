@@ -39,7 +39,12 @@ public record SavedMessageRoutes(
 
   private static final String ITEM_PATH = "/saved/:message_id";
 
-  public record SaveRequest(@Nullable String remindAt) {}
+  /** With a position, the request restores an entry as the list has returned it. */
+  public record SaveRequest(
+      @Nullable String remindAt, @Nullable String remindedAt, @Nullable Long position) {
+
+    static final SaveRequest EMPTY = new SaveRequest(null, null, null);
+  }
 
   record ListResponse(
       List<SavedMessage.View> messages,
@@ -74,12 +79,12 @@ public record SavedMessageRoutes(
   private ApiResponse save(ApiRequest request) {
     MessageId message = messageInPath(request);
     limits.checkMessageChange(request.userId());
-    String remindAt =
-        request.body().length() == 0 ? null : request.body(SaveRequest.class).remindAt();
+    SaveRequest body =
+        request.body().length() == 0 ? SaveRequest.EMPTY : request.body(SaveRequest.class);
     SavedMessageStore.SaveResult result =
-        remindAt == null
+        body.equals(SaveRequest.EMPTY)
             ? store.save(request.userId(), message)
-            : store.save(request.userId(), message, parseRemindAt(remindAt));
+            : store.save(request.userId(), message, parseEntry(body));
     return switch (result) {
       case DONE -> publishChange(request);
       case DELETED -> throw ApiException.of(Code.DELETED, "The message was deleted.");
@@ -87,12 +92,21 @@ public record SavedMessageRoutes(
     };
   }
 
-  private @Nullable Instant parseRemindAt(String text) {
-    Instant time = RequestFields.optionalTime(text, "remind_at");
-    if (time != null && !time.isAfter(clock.instant())) {
+  private SavedMessageStore.Entry parseEntry(SaveRequest body) {
+    Instant remindAt = RequestFields.optionalTime(body.remindAt(), "remind_at");
+    Instant remindedAt = RequestFields.optionalTime(body.remindedAt(), "reminded_at");
+    Long position = body.position();
+    if (remindedAt != null && (position == null || remindAt != null)) {
+      throw ApiException.invalid("reminded_at requires position, and excludes remind_at");
+    }
+    if (position != null) {
+      // A reminder that became due while its entry was removed is sent now.
+      return new SavedMessageStore.Entry(remindAt, remindedAt, position);
+    }
+    if (remindAt != null && !remindAt.isAfter(clock.instant())) {
       throw ApiException.invalid("remind_at must be in the future");
     }
-    return time;
+    return SavedMessageStore.Entry.of(remindAt);
   }
 
   private ApiResponse remove(ApiRequest request) {

@@ -32,23 +32,24 @@ public record SavedMessageStore(ChatDatabase database) {
 
   /** Saves a message. An existing reminder is kept. */
   public SaveResult save(UserId user, MessageId message) {
-    return save(user, message, false, null);
+    return save(user, message, false, Entry.of(null));
   }
 
-  /** Saves a message and replaces its reminder. Null removes the reminder. */
-  SaveResult save(UserId user, MessageId message, @Nullable Instant remindAt) {
-    return save(user, message, true, remindAt);
+  /** Saves a message and replaces its reminder. */
+  SaveResult save(UserId user, MessageId message, Entry entry) {
+    return save(user, message, true, entry);
   }
 
-  private SaveResult save(
-      UserId user, MessageId message, boolean replacesReminder, @Nullable Instant remindAt) {
+  private SaveResult save(UserId user, MessageId message, boolean replacesReminder, Entry entry) {
     Work<SaveResult> save =
         connection ->
             SAVE.on(connection)
                 .set("user_id", user)
                 .set("message_id", message)
                 .set("replaces_reminder", replacesReminder)
-                .set("remind_at", remindAt)
+                .set("remind_at", entry.remindAt())
+                .set("reminded_at", entry.remindedAt())
+                .set("position", entry.position())
                 .one(row -> row.getBoolean(1) ? SaveResult.DELETED : SaveResult.DONE)
                 .orElse(SaveResult.NO_MESSAGE);
     StoredMessages messages = database.messages();
@@ -103,6 +104,19 @@ public record SavedMessageStore(ChatDatabase database) {
         Rows.listedMessage(row),
         SqlValues.instantOrNull(row, "remind_at"),
         SqlValues.instantOrNull(row, "reminded_at"));
+  }
+
+  /**
+   * The state to store with a saved message.
+   *
+   * @param position an earlier position in the list. The message goes to the top if that is 0, in
+   *     use, or has never been assigned. A message that is already saved does not move.
+   */
+  record Entry(@Nullable Instant remindAt, @Nullable Instant remindedAt, long position) {
+
+    static Entry of(@Nullable Instant remindAt) {
+      return new Entry(remindAt, null, 0);
+    }
   }
 
   /** The result of saving a message. */

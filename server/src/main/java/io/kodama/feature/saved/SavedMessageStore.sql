@@ -1,6 +1,7 @@
 -- name: save_message
 -- Returns whether the message is deleted, or no row if the user may not see it. A message that is already saved keeps
--- its position in the list.
+-- its position in the list. A new entry gets :position only if the sequence has already passed that number, so that no
+-- later entry collides with it.
 WITH wanted AS (
   SELECT m.room_id, m.seq, m.message_type = 'deleted' AS deleted
   FROM messages m
@@ -8,8 +9,13 @@ WITH wanted AS (
   JOIN room_members p ON p.room_id = m.room_id AND p.user_id = :user_id AND p.left_at IS NULL
   WHERE m.message_id = :message_id FOR KEY SHARE OF r
 ), saved AS (
-  INSERT INTO saved_messages (room_id, seq, user_id, remind_at) SELECT room_id, seq, :user_id, :remind_at FROM wanted WHERE NOT deleted
-  ON CONFLICT (room_id, seq, user_id) DO UPDATE SET remind_at = excluded.remind_at, reminded_at = NULL WHERE :replaces_reminder
+  INSERT INTO saved_messages (room_id, seq, user_id, remind_at, reminded_at, number) OVERRIDING SYSTEM VALUE
+  SELECT room_id, seq, :user_id, :remind_at, :reminded_at,
+         CASE WHEN :position::bigint BETWEEN 1 AND pg_sequence_last_value(numbers)
+                   AND NOT EXISTS (SELECT FROM saved_messages WHERE user_id = :user_id AND number = :position::bigint)
+              THEN :position::bigint ELSE nextval(numbers) END
+  FROM wanted, (SELECT pg_get_serial_sequence('saved_messages', 'number')::regclass AS numbers) s WHERE NOT deleted
+  ON CONFLICT (room_id, seq, user_id) DO UPDATE SET remind_at = excluded.remind_at, reminded_at = excluded.reminded_at WHERE :replaces_reminder
 )
 SELECT deleted FROM wanted
 

@@ -58,6 +58,42 @@ class RemindersIT {
   }
 
   @Test
+  void shouldRestoreARemovedEntryWithItsDueReminderAndPosition() {
+    save(1, Map.of());
+    String path = save(2, Map.of());
+    save(3, Map.of());
+    sql("UPDATE saved_messages SET reminded_at = '2020-01-01Z' WHERE room_id = :room_id AND seq = 2")
+        .update();
+    JsonNode before = ann.get("/saved").json();
+    JsonNode entry = before.at("/messages/1");
+    String remindedAt = entry.get("reminded_at").asText();
+    ann.delete(path);
+
+    assertThat(ann.put(path, Map.of("reminded_at", remindedAt)).status()).isEqualTo(422);
+    var restored = Map.of("reminded_at", remindedAt, "position", entry.get("position").asLong());
+    assertThat(ann.put(path, restored).status()).isEqualTo(204);
+    assertThat(ann.get("/saved").json()).isEqualTo(before);
+
+    ann.put(path, Map.of("remind_at", later));
+    ann.put(path, restored);
+    assertThat(ann.get("/saved").json()).as("after a snooze").isEqualTo(before);
+  }
+
+  @Test
+  void shouldSaveAtTheTopIfThePositionIsInUseOrWasNeverAssigned() {
+    save(1, Map.of());
+    long inUse = firstSaved().get("position").asLong();
+    String path = save(2, Map.of());
+
+    for (long position : List.of(inUse, Long.MAX_VALUE - 1, -1L)) {
+      ann.delete(path);
+      assertThat(ann.put(path, Map.of("position", position)).status()).isEqualTo(204);
+      assertThat(firstSaved().get("seq").asInt()).isEqualTo(2);
+      assertThat(firstSaved().get("position").asLong()).isNotEqualTo(position);
+    }
+  }
+
+  @Test
   void shouldQueueOnePushAndKeepTheMessageSaved() {
     assertThat(
             ann.put(
