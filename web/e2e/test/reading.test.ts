@@ -67,9 +67,19 @@ test("Undo restores the counts, the view, and the room that opened by itself", a
   expect(visitor.consoleErrors).toEqual([]);
 });
 
-test("quick presses of Z undo as many of E", async () => {
+/** Presses keys without a pause for timers, responses or React's scheduler, as on a busy device. */
+const pressInOneTask = (page: Page, keys: string) =>
+  page.evaluate(async (keys) => {
+    for (const key of keys) {
+      const code = `Key${key.toUpperCase()}`;
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, bubbles: true }));
+      await Promise.resolve();
+    }
+  }, keys);
+
+test("40 quick presses of Z undo as many of E", async () => {
   const { ann, ken } = await team();
-  for (let n = 10; n > 0; n--) {
+  for (let n = 40; n > 0; n--) {
     const memberIds = [ken.userId];
     const { roomId } = await ann.api.createRoom({
       roomType: "group",
@@ -81,34 +91,60 @@ test("quick presses of Z undo as many of E", async () => {
   const visitor = await Visitor.open(url);
   const { page } = visitor;
   await visitor.openSignedIn(ann, "/inbox");
-  await expect.poll(() => page.title()).toContain("(10)");
+  await expect.poll(() => page.title()).toContain("(40)");
   await page.keyboard.press("j");
   await expect.poll(() => unreadOf(ann)).toMatchObject({ "Room 1": [0, 0] });
   const before = await unreadOf(ann);
 
-  for (const key of "e".repeat(10)) {
+  for (const key of "e".repeat(40)) {
     await page.keyboard.press(key);
   }
   await page.getByText("Nothing unread").waitFor();
   await page.keyboard.press("z");
-  await selected(page, "Room 10");
+  await selected(page, "Room 40");
   // In one task, Z precedes the browser's return to the list, which E has started.
-  await page.evaluate(async () => {
-    const returned = new Promise((resolve) => addEventListener("popstate", resolve));
-    for (const key of "ez") {
-      const code = `Key${key.toUpperCase()}`;
-      document.body.dispatchEvent(new KeyboardEvent("keydown", { key, code, bubbles: true }));
-      await Promise.resolve();
-    }
-    await returned;
-  });
-  await selected(page, "Room 10");
-  for (const key of "z".repeat(9)) {
+  const returned = await page.evaluateHandle(() => ({
+    done: new Promise<void>((resolve) => addEventListener("popstate", () => resolve())),
+  }));
+  await pressInOneTask(page, "ez");
+  await returned.evaluate(({ done }) => done);
+  await selected(page, "Room 40");
+  for (const key of "z".repeat(39)) {
     await page.keyboard.press(key);
   }
   await selected(page, "Room 1");
   await expect.poll(() => unreadOf(ann)).toEqual(before);
-  await expect.poll(() => page.title()).toContain("(9)");
+  await expect.poll(() => page.title()).toContain("(39)");
+
+  await pressInOneTask(page, "e".repeat(40));
+  await page.getByText("Nothing unread").waitFor();
+  await pressInOneTask(page, "z".repeat(40));
+  await selected(page, "Room 1");
+  await expect.poll(() => unreadOf(ann)).toEqual(before);
+  await expect.poll(() => page.title()).toContain("(39)");
+  expect(visitor.consoleErrors).toEqual([]);
+});
+
+test("Undo in Later restores an entry that the server has already removed", async () => {
+  const { ann, createRoom } = await team();
+  const roomId = await createRoom("Notes", numbered(3));
+  const remindedAt = "2026-01-15T12:00:00.000Z";
+  for (const { messageId, seq } of (await ann.api.messages(roomId)).messages) {
+    await ann.api.restoreSavedMessage({ messageId, position: 0, ...(seq === 2 && { remindedAt }) });
+  }
+  const saved = async () => (await ann.api.savedMessages()).messages;
+  const before = await saved();
+  expect(before[1]).toMatchObject({ seq: 2, remindedAt });
+  const visitor = await Visitor.open(url);
+  const { page } = visitor;
+  await visitor.openSignedIn(ann, "/later");
+  await expect(rows(page)).toHaveCount(3);
+
+  await page.keyboard.type("jje");
+  await expect.poll(saved).toHaveLength(2);
+  await page.keyboard.press("z");
+  await expect.poll(saved).toEqual(before);
+  await expect(rows(page).nth(1)).toContainText("note 2.");
   expect(visitor.consoleErrors).toEqual([]);
 });
 

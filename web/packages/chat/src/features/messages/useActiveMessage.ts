@@ -1,6 +1,6 @@
 import { MESSAGE_INPUT } from "@kodama/ui";
 import { isWithin } from "@kodama/ui/browser";
-import { type RefObject, useEffect, useState } from "react";
+import { type RefObject, useLayoutEffect, useState } from "react";
 
 /** A rendered message. */
 export interface ActiveMessage {
@@ -35,7 +35,9 @@ export function useActiveMessage(
   part: string,
 ): ActiveMessage | null {
   const [active, setActive] = useState<ActiveMessage | null>(null);
-  useEffect(() => {
+  // A passive effect would leave a render pending after each switch of the room. Quick key presses
+  // give React no time to run it, and React throws after 50 commits in a row that leave one.
+  useLayoutEffect(() => {
     const point = (event: Event) => {
       const isTouch =
         event instanceof PointerEvent
