@@ -182,6 +182,7 @@ for (const place of ["room", "thread"]) {
     await page.mouse.wheel(0, -300);
     await checkScreen(page, `link-preview-${place}`);
     await chooseForMessage(page, "Line 10.", "Remove link previews");
+    await page.getByRole("dialog").getByRole("button", { name: "Remove link previews" }).click();
     await preview.waitFor({ state: "detached" });
   });
 }

@@ -543,11 +543,14 @@ describe("room administration", () => {
     return shown;
   };
 
-  it("assigns an owner to an ownerless room", async () => {
+  it("assigns an owner to an ownerless room after confirmation", async () => {
     const { api, choose } = await open();
     expect(screen.getAllByText("No owner")).toHaveLength(2);
     await choose("Change owner");
     await userEvent.click(await screen.findByRole("button", { name: /Cai/ }));
+    expect(api.rooms.change).not.toHaveBeenCalled();
+    const question = screen.getByRole("dialog", { name: /Make .*Cai.* the owner/ });
+    await userEvent.click(within(question).getByRole("button", { name: "Change owner" }));
     expect(api.rooms.change).toHaveBeenCalledWith("r-design", { ownerId: "u-cai" });
     await waitFor(() => expect(screen.getAllByText("No owner")).toHaveLength(1));
   });

@@ -1,14 +1,12 @@
 import { useChat } from "@kodama/chat";
 import { UserBadge } from "@kodama/chat/users";
 import type { User } from "@kodama/client";
-import { Avatar, Dialog, DialogBody, ErrorNotice, Spinner } from "@kodama/ui";
-import { useT } from "@kodama/ui/i18n";
-import { LoadStatus, useAction, useSearch } from "@kodama/ui/requests";
+import { Avatar, Dialog, DialogBody, Spinner } from "@kodama/ui";
+import { isolateName, useT } from "@kodama/ui/i18n";
+import { ConfirmDialog, LoadStatus, useSearch } from "@kodama/ui/requests";
 import { useCallback, useState } from "react";
 
-/**
- * Searches the eligible owners of a room by name. Selecting one transfers ownership immediately.
- */
+/** Searches the eligible owners of a room by name, and transfers ownership after a confirmation. */
 export function ChangeOwnerDialog({
   roomId,
   name,
@@ -23,17 +21,12 @@ export function ChangeOwnerDialog({
   const t = useT();
   const { rooms } = useChat().client.api.admin;
   const [typed, setTyped] = useState("");
-  const choosing = useAction();
+  const [chosen, setChosen] = useState<User>();
   const find = useCallback(
     (text: string, signal: AbortSignal) => rooms.successors(roomId, text, { signal }),
     [rooms, roomId],
   );
   const found = useSearch<User>(typed.trim(), find);
-  const choose = async (userId: string) => {
-    if (await choosing.run(() => onChoose(userId))) {
-      onClose();
-    }
-  };
 
   return (
     <Dialog
@@ -53,15 +46,13 @@ export function ChangeOwnerDialog({
           onChange={(event) => setTyped(event.target.value)}
           className="h-11 w-full rounded-lg border border-line-strong bg-surface px-3 text-base placeholder:text-ink-faint"
         />
-        {choosing.error !== null && <ErrorNotice>{choosing.error}</ErrorNotice>}
         <LoadStatus of={found} quiet />
-        <ul aria-busy={found.searching || choosing.busy} className="mt-2 min-h-56 pb-3">
+        <ul aria-busy={found.searching} className="mt-2 min-h-56 pb-3">
           {found.items.map((user) => (
             <li key={user.userId}>
               <button
                 type="button"
-                disabled={choosing.busy}
-                onClick={() => void choose(user.userId)}
+                onClick={() => setChosen(user)}
                 className="flex min-h-12 w-full items-center gap-3 rounded-lg px-2 text-start hover:bg-hover"
               >
                 <Avatar id={user.userId} name={user.displayName} />
@@ -87,6 +78,15 @@ export function ChangeOwnerDialog({
           )}
         </ul>
       </DialogBody>
+      {chosen && (
+        <ConfirmDialog
+          title={t("members.handOver.confirm", { name: isolateName(chosen.displayName) })}
+          hint={t("adminRooms.owner.confirm.hint", { name })}
+          action={t("adminRooms.owner")}
+          onConfirm={() => onChoose(chosen.userId).then(onClose)}
+          onClose={() => setChosen(undefined)}
+        />
+      )}
     </Dialog>
   );
 }

@@ -148,6 +148,39 @@ test("uploads nothing if the recording is discarded while it runs", async () => 
   expect(files.send).not.toHaveBeenCalled();
 });
 
+test.each([
+  ["runs", false],
+  ["is stopped", true],
+])("Undo restores a recording that is discarded while it %s", async (_, isStopped) => {
+  const { chat, draftFiles } = setUp();
+  await record();
+  if (isStopped) {
+    click("Stop recording");
+    await screen.findByText("0:03");
+  }
+  click("Discard the recording");
+  await waitFor(() => expect(chat.notify).toHaveBeenCalledOnce());
+  expect(draftFiles()).toBeUndefined();
+
+  act(() => vi.mocked(chat.notify).mock.lastCall?.[1]?.run());
+  await waitFor(() => expect(draftFiles()).toEqual([VOICE]));
+  expect(draftFiles()?.[0]?.size).toBeGreaterThan(0);
+});
+
+test("asks before it discards a recording from another device", async () => {
+  const { chat, files, draftFiles } = setUp();
+  await record();
+  click("Stop recording");
+  await screen.findByText("0:03");
+  act(() => uploadsOf(chat).forget("r1", uploadsOf(chat).inComposer("r1")));
+
+  click("Discard the recording");
+  expect(files.remove).not.toHaveBeenCalled();
+  click("Discard");
+  await waitFor(() => expect(draftFiles()).toBeUndefined());
+  expect(files.remove).toHaveBeenCalledOnce();
+});
+
 test("does not send the recording of a double click", async () => {
   const { files } = setUp();
   await record(100);

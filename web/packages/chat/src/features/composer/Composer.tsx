@@ -62,7 +62,15 @@ export function Composer({
   const maxContent = useChatState((state) => state.maxContent);
   const isReply = rootSeq !== undefined;
   const draftKey = draftKeyOf(roomId, rootSeq);
-  const { content, details, write: keep, update, sent, undoReplacement } = useDraft(draftKey);
+  const {
+    content,
+    details,
+    write: keep,
+    update,
+    discardPoll,
+    sent,
+    undoReplacement,
+  } = useDraft(draftKey);
   const { quoteSeq, inRoom = false, confirm, poll } = details;
   const [dialog, setDialog] = useState<"poll" | "schedule">();
   const hours = useChatState(
@@ -256,7 +264,10 @@ export function Composer({
               {poll && (
                 <ComposerPoll
                   onOpen={() => setDialog("poll")}
-                  onRemove={() => removeDetail("poll")}
+                  onRemove={() => {
+                    discardPoll();
+                    field.current?.focus();
+                  }}
                 />
               )}
             </Suspense>
@@ -265,6 +276,7 @@ export function Composer({
                 <ComposerFiles
                   uploads={uploads}
                   focusedFile={voice.stopped}
+                  onRecordingDiscarded={voice.offerRestore}
                   onRemove={(upload) => {
                     allUploads.remove(draftKey, upload);
                     field.current?.focus();

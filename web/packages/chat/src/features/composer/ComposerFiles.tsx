@@ -1,6 +1,6 @@
 import { cx, FileName, IconButton, plainName } from "@kodama/ui";
 import { useFormatSize, useT } from "@kodama/ui/i18n";
-import { policyReasonOf } from "@kodama/ui/requests";
+import { ConfirmDialog, policyReasonOf } from "@kodama/ui/requests";
 import { FileText, X } from "lucide-react";
 import { useEffect, useState } from "react";
 import { isRecording } from "../../content/voiceMessage";
@@ -12,11 +12,14 @@ export default function ComposerFiles({
   uploads,
   focusedFile,
   onRemove,
+  onRecordingDiscarded,
 }: {
   readonly uploads: readonly Upload[];
   /** The recording whose play button takes the focus. */
   readonly focusedFile?: Upload["file"] | undefined;
   readonly onRemove: (upload: Upload) => void;
+  /** Follows `onRemove` to offer Undo. Without it, discarding a recording asks first. */
+  readonly onRecordingDiscarded?: (file: Upload["file"]) => void;
 }) {
   return (
     <ul className="flex flex-wrap gap-2 p-2 pb-0">
@@ -26,6 +29,7 @@ export default function ComposerFiles({
           upload={upload}
           takesFocus={upload.file === focusedFile}
           onRemove={() => onRemove(upload)}
+          onRecordingDiscarded={onRecordingDiscarded}
         />
       ))}
     </ul>
@@ -36,10 +40,12 @@ function File({
   upload,
   takesFocus,
   onRemove,
+  onRecordingDiscarded,
 }: {
   readonly upload: Upload;
   readonly takesFocus: boolean;
   readonly onRemove: () => void;
+  readonly onRecordingDiscarded: ((file: Upload["file"]) => void) | undefined;
 }) {
   const t = useT();
   const size = useFormatSize();
@@ -47,6 +53,16 @@ function File({
   const reason = attachment ? undefined : policyReasonOf(upload.reason);
   const part = file.size === 0 ? 0 : sentBytes / file.size;
   const isVoice = isRecording(file.name, attachment?.contentType ?? file.type);
+  const [isAsking, setAsking] = useState(false);
+  // A recording from another tab or device has no content here, so Undo could not upload it again.
+  const discardRecording = () => {
+    if (file.size === 0 || !onRecordingDiscarded) {
+      setAsking(true);
+    } else {
+      onRemove();
+      onRecordingDiscarded(file);
+    }
+  };
   const statusSlot = (
     <>
       <span
@@ -98,10 +114,19 @@ function File({
         label={
           isVoice ? t("voice.discard") : t("composer.file.remove", { name: plainName(file.name) })
         }
-        onClick={onRemove}
+        onClick={isVoice ? discardRecording : onRemove}
       >
         <X size={16} aria-hidden="true" />
       </IconButton>
+      {isAsking && (
+        <ConfirmDialog
+          title={t("voice.discard")}
+          hint={t("voice.discard.hint")}
+          action={t("message.discard")}
+          onConfirm={onRemove}
+          onClose={() => setAsking(false)}
+        />
+      )}
       {isVoice && <span className="flex w-full flex-col px-2.5 text-xs">{statusSlot}</span>}
       {!attachment && !failure && (
         <span

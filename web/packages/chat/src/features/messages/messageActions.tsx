@@ -50,7 +50,6 @@ export interface MessageAction {
     | "copyLink"
     | "pin"
     | MessageDialog
-    | "removeLinks"
     | "markUnread"
     | "report"
     | "block"
@@ -170,12 +169,7 @@ export function messageActions(
         name: "removeLinks",
         label: "links.remove",
         icon: <Unlink size={17} aria-hidden="true" />,
-        run: () =>
-          chat.attempt(() =>
-            chat.client.api.changes.removeLinks(room.roomId, message.seq, {
-              messageId: message.messageId,
-            }),
-          ),
+        run: () => showMessageDialog("removeLinks", message),
       },
     ["text", "file"].includes(message.messageType) && {
       name: "forward",

@@ -27,14 +27,14 @@ export default function VoiceRecorder({
   /** If this component unmounts during a recording, it is called after that. */
   readonly onEnd: (outcome: RecorderOutcome) => void;
   /** Called instead of `onEnd` if the user discards the recording. */
-  readonly onClose: () => void;
+  readonly onClose: (discarded: File | undefined) => void;
 }) {
   const t = useT();
   const { active, stop } = useRecorder((result) => {
     if (result.kind === "failed") {
       onEnd({ notice: t(`voice.problem.${result.problem}`) });
     } else if (result.kind === "discarded") {
-      onClose();
+      onClose(result.file);
     } else if (result.reason === "stopped") {
       onEnd({ file: result.file });
     } else {

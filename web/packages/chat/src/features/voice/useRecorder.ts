@@ -15,7 +15,8 @@ export type RecorderProblem = "insecure" | "unsupported" | "denied" | "missing" 
 
 export type RecorderResult =
   | { readonly kind: "recorded"; readonly file: File; readonly reason: StopReason }
-  | { readonly kind: "discarded" }
+  /** Has a file if the recording was long enough to be restored. */
+  | { readonly kind: "discarded"; readonly file?: File }
   | { readonly kind: "failed"; readonly problem: RecorderProblem };
 
 /**
@@ -62,7 +63,7 @@ export function useRecorder(onEnd: (result: RecorderResult) => void) {
       const isShort = file.size === 0 || performance.now() - startedAt < MIN_DURATION_MS;
       end(
         reason === "discarded"
-          ? { kind: "discarded" }
+          ? { kind: "discarded", ...(!isShort && { file }) }
           : isShort
             ? { kind: "failed", problem: "short" }
             : { kind: "recorded", file, reason: reason ?? "interrupted" },

@@ -180,6 +180,19 @@ describe("an unfinished edit", () => {
     expect(JSON.stringify([{ ...localStorage }, { ...sessionStorage }])).not.toContain("second");
   });
 
+  test("returns with Undo after Cancel", async () => {
+    const { chat, drafts } = load([own(1)]);
+    await open(own(1));
+    await click("Cancel");
+    expect(chat.notify).not.toHaveBeenCalled();
+
+    await open(own(1), "long edit");
+    await click("Cancel");
+    expect(drafts.keys()).toEqual([]);
+    act(() => vi.mocked(chat.notify).mock.lastCall?.[1]?.run());
+    expect(await editor()).toHaveValue("long edit");
+  });
+
   test("returns with its row without taking the focus", async () => {
     const { show } = load([own(1)]);
     await open(own(1), "long edit");

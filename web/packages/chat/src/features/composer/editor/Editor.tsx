@@ -4,7 +4,8 @@ import { useT } from "@kodama/ui/i18n";
 import { describeError } from "@kodama/ui/requests";
 import { useEffect, useId, useRef, useState } from "react";
 import { useChat, useChatState } from "../../../chat/context";
-import { type Editing, endEdit } from "../../drafts/editing";
+import { type Editing, endEdit, startEdit } from "../../drafts/editing";
+import { notifyDiscarded } from "../../drafts/notifyDiscarded";
 import { sanitizeText } from "../../drafts/sanitize";
 import { codePoints, hasEmptyCodeBlock, trimContent } from "../../input/content";
 import type { Field } from "../../input/field";
@@ -12,7 +13,7 @@ import { MessageInput } from "../../input/MessageInput";
 import { ComposerNote } from "../ComposerNote";
 import { baseOf, useEditDraft } from "./editDraft";
 
-/** Edits a message in place. Escape closes the editor and keeps the draft; Cancel discards it. */
+/** Edits a message in place. Escape closes the editor and keeps the draft; Cancel discards it, with Undo. */
 export function Editor({
   room,
   message,
@@ -26,7 +27,7 @@ export function Editor({
   readonly rejectedText: string | undefined;
 }) {
   const t = useT();
-  const { client } = useChat();
+  const chat = useChat();
   const maxContent = useChatState((state) => state.maxContent);
   const field = useRef<Field>(null);
   const noteId = useId();
@@ -65,6 +66,15 @@ export function Editor({
     stored.discard();
     close();
   };
+  const cancel = () => {
+    discard();
+    if (stored.draft) {
+      notifyDiscarded(chat, "edit.discarded", () => {
+        stored.restore();
+        startEdit(message);
+      });
+    }
+  };
   const left = maxContent - codePoints(content);
   const isEmpty = content.trim() === "" && message.files === undefined;
   const save = () => {
@@ -76,7 +86,7 @@ export function Editor({
       setFailure(t(isEmpty ? "edit.empty" : "composer.emptyCode"));
     } else {
       try {
-        client.changes.edit(baseOf(message, stored.draft), trimContent(content));
+        chat.client.changes.edit(baseOf(message, stored.draft), trimContent(content));
         discard();
       } catch (error) {
         setFailure(error instanceof RefusedError ? t("error.invalid") : describeError(error, t));
@@ -105,7 +115,7 @@ export function Editor({
       />
       <ComposerNote id={noteId} isInBlock={isInBlock} error={failure} remaining={left} />
       <div className="mt-1 flex justify-end gap-2">
-        <Button kind="quiet" size="small" onClick={discard}>
+        <Button kind="quiet" size="small" onClick={cancel}>
           {t("app.cancel")}
         </Button>
         <Button kind="primary" size="small" disabled={isEmpty || left < 0} onClick={save}>

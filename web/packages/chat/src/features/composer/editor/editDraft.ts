@@ -35,6 +35,8 @@ export function useEditDraft(message: Message) {
         JSON.stringify({ text, base: draft?.base ?? { messageId, content, rev, editedAt } }),
       ),
     discard: () => drafts.discard(draftKey),
+    /** Stores the draft of this render again, unless there is a newer one. */
+    restore: () => drafts.put(draftKey, drafts.get(draftKey) || stored),
   };
 }
 

@@ -1,6 +1,6 @@
 import { ProblemError, type Room } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
-import { fireEvent, render, screen, waitFor, within } from "@testing-library/react";
+import { act, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
 import { click, fill } from "../../../../test/show";
 import { member, room, SELF } from "../../../../test/values";
@@ -29,7 +29,7 @@ function show(change: Partial<Room> = {}, thread: { rootSeq?: number } = {}) {
       <ComposerArea room={room(change)} {...thread} />
     </ChatProvider>,
   );
-  return { send: client.send, create };
+  return { send: client.send, create, notify: chat.notify };
 }
 
 function choose(name: string): void {
@@ -108,6 +108,18 @@ test("schedules a poll, which survives going back from the time dialog", async (
   ]);
   expect(screen.getByLabelText(BOX)).toHaveValue("");
   expect(send).not.toHaveBeenCalled();
+});
+
+test("restores a discarded poll with Undo", async () => {
+  const { notify } = show();
+  await startPoll();
+  clickInDialog("Close");
+  fireEvent.click(await screen.findByRole("button", { name: "Discard the poll" }));
+  expect(screen.queryByRole("button", { name: "Discard the poll" })).toBeNull();
+
+  act(() => notify.mock.lastCall?.[1].run());
+  choose("Create a poll");
+  expect(await screen.findByLabelText("Option 2")).toHaveValue("Udon");
 });
 
 test("sends a poll that asks for confirmation", async () => {

@@ -5,6 +5,7 @@ import { flushSync } from "react-dom";
 import { useChat } from "../../../chat/context";
 import { uploadsOf } from "../../attachments/plugin";
 import { parseDraftKey } from "../../drafts/draftKey";
+import { notifyDiscarded } from "../../drafts/notifyDiscarded";
 import type { RecorderOutcome } from "../../voice/VoiceRecorder";
 import { takeRecordingRequest } from "./recordingRequest";
 import { useHasJoinedCall } from "./useHasJoinedCall";
@@ -47,11 +48,15 @@ export function useVoiceMessage(composer: Composer) {
 
   const hasJoinedCall = useHasJoinedCall(state === "recording");
 
-  const keep = (file: File) => {
+  const attach = (file: File) => {
     // The limit must not drop a recording. The composer refuses to send too many files.
     uploadsOf(chat).add(draftKey, parseDraftKey(draftKey).roomId, [file], Number.POSITIVE_INFINITY);
+  };
+  const keep = (file: File) => {
+    attach(file);
     setState("idle");
   };
+  const offerRestore = (file: File) => notifyDiscarded(chat, "voice.discarded", () => attach(file));
   const onEnd = ({ file, notice }: RecorderOutcome) => {
     if (!file) {
       setState("idle");
@@ -79,6 +84,8 @@ export function useVoiceMessage(composer: Composer) {
     isRecording: state !== "idle",
     /** The recording that the user has stopped in order to listen to it. */
     stopped,
+    /** Offers Undo for a discarded recording. */
+    offerRestore,
     /** Ends the recording, and then sends the draft. */
     send: () => setState("sending"),
     voiceButtonSlot: state === "idle" && !IS_FRAMED && <VoiceButton onClick={start} />,
@@ -89,7 +96,12 @@ export function useVoiceMessage(composer: Composer) {
             state === "sending" ? "stopped" : isCovered || hasJoinedCall ? "interrupted" : undefined
           }
           onEnd={onEnd}
-          onClose={() => onEnd({})}
+          onClose={(discarded) => {
+            onEnd({});
+            if (discarded) {
+              offerRestore(discarded);
+            }
+          }}
         />
       </Suspense>
     ),

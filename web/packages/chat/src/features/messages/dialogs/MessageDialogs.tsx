@@ -18,6 +18,7 @@ const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
   remind: lazyComponent(() => import("./ReminderDialog")),
   voters: lazyComponent(() => import("./VotersDialog")),
   closePoll: lazyComponent(() => import("./ClosePollDialog")),
+  removeLinks: lazyComponent(() => import("./RemoveLinksDialog")),
   diagnostics: Diagnostics,
 };
 

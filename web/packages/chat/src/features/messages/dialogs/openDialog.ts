@@ -8,6 +8,7 @@ export type MessageDialog =
   | "forward"
   | "remind"
   | "closePoll"
+  | "removeLinks"
   | "voters"
   | "diagnostics";
 
