@@ -3,12 +3,20 @@ import type { ImportedUser, LocalAccount } from "@kodama/client";
 import { Button, ErrorNotice } from "@kodama/ui";
 import { useCurrentLanguage, useT } from "@kodama/ui/i18n";
 import { LoadStatus, useAction, useLoad } from "@kodama/ui/requests";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { downloadCsv } from "../../browser/csv";
+import { ShownOnce } from "../../ui/ShownOnce";
 import { MAX_ADDRESSES } from "../invitations/emailAddresses";
 
 /** Gives the imported users who cannot sign in yet an invitation or a password link. */
-export function FirstSignIn({ users }: { readonly users: readonly ImportedUser[] }) {
+export function FirstSignIn({
+  users,
+  onUnsavedChange,
+}: {
+  readonly users: readonly ImportedUser[];
+  /** Reports whether there are password links that the administrator has not downloaded. */
+  readonly onUnsavedChange: (isUnsaved: boolean) => void;
+}) {
   const t = useT();
   const language = useCurrentLanguage();
   const { api } = useChat().client;
@@ -17,6 +25,12 @@ export function FirstSignIn({ users }: { readonly users: readonly ImportedUser[]
   const [invited, setInvited] = useState<readonly LocalAccount[]>([]);
   const [links, setLinks] = useState<ReadonlyMap<LocalAccount, string>>(new Map());
   const { run, isBusy, error } = useAction();
+  const [savedCount, setSavedCount] = useState(0);
+  const isUnsaved = links.size > savedCount || isBusy("links");
+  useEffect(() => {
+    onUnsavedChange(isUnsaved);
+    return () => onUnsavedChange(false);
+  }, [isUnsaved, onUnsavedChange]);
 
   const byId = new Map(users.map(({ account }) => [account?.userId, account]));
   const accounts = [...byId.values()].flatMap((account) => (account?.needsPassword ? account : []));
@@ -40,14 +54,17 @@ export function FirstSignIn({ users }: { readonly users: readonly ImportedUser[]
       setLinks((before) => new Map(before).set(account, url));
     }
   };
-  const download = () =>
+  const download = () => {
     downloadCsv("kodama-password-links.csv", [
       [t("bulkInvite.name"), t("auth.username"), t("bulkInvite.email"), t("import.signIn.link")],
       ...[...links].map(([user, url]) => [user.displayName, user.username, user.email ?? "", url]),
     ]);
+    setSavedCount(links.size);
+  };
 
   return (
     <section className="space-y-2 text-sm">
+      {isUnsaved && <ShownOnce />}
       <h3 className="font-semibold">{t("import.signIn")}</h3>
       <p className="phrases text-ink-soft">{t("import.signIn.hint", { count: accounts.length })}</p>
       <LoadStatus of={server} quiet />

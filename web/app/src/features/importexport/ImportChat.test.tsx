@@ -89,3 +89,29 @@ it.each([
     expect(sendInvites).toHaveBeenCalledWith({ language: "en", emails: ["0@a.example"] });
   }
 });
+
+it("asks before password links are lost, until they are downloaded", async () => {
+  const account = { userId: "1", username: "lou", displayName: "Lou", needsPassword: true };
+  const users = [{ id: "1", name: "Lou", candidates: [], account }];
+  const resetPassword = async () => ({ url: "https://chat.example/reset/a" });
+  const mayClose = () => dispatchEvent(new Event("beforeunload", { cancelable: true }));
+  const press = async (name: string | RegExp) =>
+    userEvent.click(await screen.findByRole("button", { name }));
+  vi.spyOn(URL, "createObjectURL").mockReturnValue("blob:links");
+  vi.spyOn(HTMLAnchorElement.prototype, "click").mockReturnValue();
+  await preview(
+    { beginImport: async () => done({ users }), resetPassword },
+    { server: async () => ({ email: false }) },
+  );
+  await userEvent.click(await importNow());
+  expect(mayClose()).toBe(true);
+
+  await press("Create 1 password link");
+  expect(mayClose()).toBe(false);
+  await press(/^Choose/);
+  expect(screen.getByRole("dialog", { name: "Discard the password links?" })).toBeVisible();
+  await press("Cancel");
+
+  await press("Download links as CSV");
+  expect(mayClose()).toBe(true);
+});

@@ -8,7 +8,7 @@ import {
 } from "@kodama/client";
 import { Button, ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { useAction } from "@kodama/ui/requests";
+import { ConfirmDialog, useAction } from "@kodama/ui/requests";
 import { useRef, useState } from "react";
 import { EncodingSelect } from "../invitations/EncodingSelect";
 import { FirstSignIn } from "./FirstSignIn";
@@ -32,6 +32,8 @@ export default function ImportChat() {
   const [result, setResult] = useState<Import>();
   const [answers, setAnswers] = useState<Answers>(new Map());
   const [isSent, setSent] = useState(false);
+  const [hasUnsavedLinks, setUnsavedLinks] = useState(false);
+  const [isAsking, setAsking] = useState(false);
   const field = useRef<HTMLInputElement>(null);
   const { run, busy, error } = useAction();
 
@@ -57,6 +59,8 @@ export default function ImportChat() {
       await follow(api, started, setResult);
     });
 
+  const chooseFile = () => field.current?.click();
+
   const users = preview?.report.users ?? [];
   const isImported = result?.state === "done";
   const canImport = preview?.state === "done" && !isImported;
@@ -76,9 +80,22 @@ export default function ImportChat() {
           event.target.value = "";
         }}
       />
-      <Button busy={busy} className="mt-3" onClick={() => field.current?.click()}>
+      <Button
+        busy={busy}
+        className="mt-3"
+        onClick={hasUnsavedLinks ? () => setAsking(true) : chooseFile}
+      >
         {t("import.choose")}
       </Button>
+      {isAsking && (
+        <ConfirmDialog
+          title={t("import.signIn.unsaved")}
+          hint={t("import.signIn.unsaved.hint")}
+          action={t("import.choose")}
+          onConfirm={chooseFile}
+          onClose={() => setAsking(false)}
+        />
+      )}
       {source !== undefined && !isSent && !/\.zip$/i.test(source.file.name) && (
         <EncodingSelect
           value={source.encoding}
@@ -106,7 +123,9 @@ export default function ImportChat() {
           </Button>
         )}
       </div>
-      {isImported && <FirstSignIn users={result.report.users ?? []} />}
+      {isImported && (
+        <FirstSignIn users={result.report.users ?? []} onUnsavedChange={setUnsavedLinks} />
+      )}
     </div>
   );
 }
