@@ -2,6 +2,7 @@ package io.kodama.app;
 
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
+import io.kodama.core.intake.GatedDrafts;
 import io.kodama.feature.admin.AdminFeature;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
@@ -56,7 +57,8 @@ public final class Features {
       List.of(LdapSettings.GROUP, ScimSettings.GROUP, OpenIdProviderSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
-  public static final List<GatedFeature> GATES = List.of(ImportExportService.USER_MAPPING);
+  public static final List<GatedFeature> GATES =
+      List.of(ImportExportService.USER_MAPPING, GatedDrafts.REQUESTS, GatedDrafts.NOTES);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;

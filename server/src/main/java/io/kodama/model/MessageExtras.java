@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param blocks the layout that was converted from the source, as the JSON that clients receive;
  *     null if the content shows the same. An edit removes it.
  * @param data the JSON object that the sender has attached for its application. An edit keeps it.
+ * @param request null unless the message is a task or an approval
+ * @param note null unless the message is a shared note
  */
 public record MessageExtras(
     List<GroupMention> groupMentions,
@@ -36,10 +38,12 @@ public record MessageExtras(
     @Nullable StreamState stream,
     @Nullable String source,
     @Nullable String blocks,
-    @Nullable String data) {
+    @Nullable String data,
+    @Nullable MessageRequest request,
+    @Nullable Note note) {
   public static final MessageExtras NONE =
       new MessageExtras(
-          List.of(), null, null, null, List.of(), false, null, null, null, null, null);
+          List.of(), null, null, null, List.of(), false, null, null, null, null, null, null, null);
 
   /** Quotes in a JSON string are escaped, so no text matches. */
   private static final Pattern BLOCK_FILE = Pattern.compile("\"file_id\":\"(\\d+)\"");
@@ -54,7 +58,16 @@ public record MessageExtras(
         && stream == null
         && source == null
         && blocks == null
-        && data == null;
+        && data == null
+        && request == null
+        && note == null;
+  }
+
+  /**
+   * Returns true if the message has no special kind yet, so that it can become a task or a note.
+   */
+  public boolean isOrdinary() {
+    return !acceptsResponses() && call == null && !streaming() && request == null && note == null;
   }
 
   /** Returns true for a poll or a confirmation request. */
@@ -66,9 +79,10 @@ public record MessageExtras(
     return poll != null && poll.anonymous();
   }
 
-  /** Returns true if there is a vote or a confirmation. */
+  /** Returns true if there is a vote, a confirmation or an approver's decision. */
   public boolean hasResponses() {
     return (confirmations != null && confirmations.count() > 0)
+        || (request != null && request.hasDecisions())
         || (poll != null && poll.options().stream().anyMatch(option -> option.count() > 0));
   }
 
@@ -173,6 +187,14 @@ public record MessageExtras(
     return with(copy -> copy.data = value);
   }
 
+  public MessageExtras withRequest(@Nullable MessageRequest value) {
+    return with(copy -> copy.request = value);
+  }
+
+  public MessageExtras withNote(@Nullable Note value) {
+    return with(copy -> copy.note = value);
+  }
+
   private MessageExtras with(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -192,6 +214,8 @@ public record MessageExtras(
     @Nullable String source = source();
     @Nullable String blocks = blocks();
     @Nullable String data = data();
+    @Nullable MessageRequest request = request();
+    @Nullable Note note = note();
 
     MessageExtras build() {
       return new MessageExtras(
@@ -205,7 +229,9 @@ public record MessageExtras(
           stream,
           source,
           blocks,
-          data);
+          data,
+          request,
+          note);
     }
   }
 
@@ -303,6 +329,15 @@ public record MessageExtras(
      * @param interrupted whether the server ended the stream, so that the text may be incomplete
      */
     record Ended(long rev, boolean interrupted) implements StreamState {}
+  }
+
+  /**
+   * Marks a message that all members can edit.
+   *
+   * @param editor the user who made the last edit; null if there was none
+   */
+  public record Note(@Nullable UserId editor) {
+    public static final Note NEW = new Note(null);
   }
 
   /** A link preview. */

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The poll, confirmation request and forward that a sender adds to a message. Not yet validated.
  *
- * @param preset the application data, and extras that the server sets on the sender's behalf
+ * @param preset the application data, task, approval or note, and extras that the server sets on
+ *     the sender's behalf
  */
 public record SendOptions(
     @Nullable Poll poll, boolean confirm, @Nullable ForwardSource forward, MessageExtras preset) {

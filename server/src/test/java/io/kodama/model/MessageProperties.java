@@ -6,6 +6,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -155,6 +156,7 @@ public final class MessageProperties {
       case "long", "Long" -> Long.valueOf(number);
       case "boolean", "Boolean" -> variant == 1;
       case "Instant" -> Instant.ofEpochSecond(number);
+      case "LocalDate" -> LocalDate.ofEpochDay(number);
       case "UUID" -> new UUID(1, number);
       default -> throw new AssertionError("Add a sample " + type + " for " + path);
     };

@@ -4,7 +4,11 @@ import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageExtras.StreamState;
+import io.kodama.model.MessageRequest.Assignee;
+import io.kodama.model.MessageRequest.Kind;
+import io.kodama.model.MessageRequest.Status;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
@@ -53,6 +57,17 @@ public final class RandomExtras {
             : full ? new StreamState.Ended(id, random.nextBoolean()) : new StreamState.Open(),
         random.nextBoolean() ? null : "{\"text\":\"*a*\"}",
         random.nextBoolean() ? null : "[{\"type\":\"divider\"}]",
-        full ? "{\"total_Cents\":4200}" : null);
+        full ? "{\"total_Cents\":4200}" : null,
+        random.nextBoolean() ? null : request(new UserId(id), full),
+        random.nextBoolean() ? null : new MessageExtras.Note(full ? new UserId(id) : null));
+  }
+
+  private static MessageRequest request(UserId user, boolean full) {
+    Instant at = Instant.ofEpochMilli(user.value());
+    return full
+        ? new MessageRequest(
+            Kind.APPROVAL, user, List.of(new Assignee(user, Status.DECLINED, at)), true, null, at)
+        : new MessageRequest(
+            Kind.TASK, null, List.of(new Assignee(user)), false, LocalDate.EPOCH, null);
   }
 }

@@ -50,8 +50,9 @@ public record BackendMessageGuard(SendingRules rules, MessageStore messages) {
     if (rules.isBackendType(message.messageType())) {
       throw MessageSubmitter.toProblem(Reason.BACKEND_TYPE);
     }
-    // The store rejects the edit of another user's message.
-    CheckedContent edit = message.userId().equals(member.userId()) ? toEdit(message, change) : null;
+    // The store rejects the edit of another user's message, unless it is a note.
+    boolean mayEdit = message.userId().equals(member.userId()) || message.extras().note() != null;
+    CheckedContent edit = mayEdit ? toEdit(message, change) : null;
     if (check != null && edit != null) {
       requireApproval(check, edit);
     }

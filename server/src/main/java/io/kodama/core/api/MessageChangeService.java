@@ -125,6 +125,7 @@ public final class MessageChangeService {
         (actor == ActingAs.BACKEND || member.role() != Role.MEMBER)
             && (change instanceof Change.Delete
                 || change instanceof Change.ClosePoll
+                || change instanceof Change.RemoveRequest
                 || change instanceof Change.RemoveLinks)
             && (actor == ActingAs.BACKEND
                 ? guard.allows(room, user, actor, new RoomAction.Moderate())
@@ -165,8 +166,15 @@ public final class MessageChangeService {
       case Change.Pin(boolean on) -> on ? new RoomAction.Pin(promotes) : new RoomAction.Unpin();
       case Change.Response response ->
           response.choices() != 0 ? new RoomAction.Respond() : new RoomAction.Retract();
-      case Change.Delete _, Change.ClosePoll _, Change.RemoveLinks _ -> new RoomAction.Retract();
-      case Change.SetLinks _, Change.SetBlocks _, Change.EraseVoter _, Change.UpdateFile _ ->
+      case Change.SetRequest _, Change.ShareAsNote _ -> new RoomAction.Post("");
+      case Change.RespondToRequest _ -> new RoomAction.Respond();
+      case Change.Delete _, Change.ClosePoll _, Change.RemoveLinks _, Change.RemoveRequest _ ->
+          new RoomAction.Retract();
+      case Change.SetLinks _,
+          Change.SetBlocks _,
+          Change.EraseVoter _,
+          Change.UpdateFile _,
+          Change.ReturnRequest _ ->
           throw new IllegalArgumentException("Only the server makes this change: " + change);
     };
   }
@@ -275,7 +283,7 @@ public final class MessageChangeService {
       case HAS_RESPONSES ->
           ApiException.of(
               Code.HAS_RESPONSES,
-              "A message with votes or confirmations cannot be edited. Send a new message.");
+              "A message with votes, confirmations or approvals cannot be edited. Send a new message.");
       case TEXT_CHANGED ->
           ApiException.of(
               Code.CHANGED, "The message was edited. Read it again before you respond.");
@@ -293,6 +301,21 @@ public final class MessageChangeService {
       case CANNOT_CONFIRM ->
           ApiException.invalid(
               "You can confirm only another user's message that asks for confirmation.");
+      case OTHER_KIND ->
+          ApiException.invalid("This kind of message cannot become a task, an approval or a note.");
+      case NOT_REQUESTER ->
+          ApiException.notAllowed(
+              "Only the author can ask for approval, and only the requester can change this request.");
+      case NOT_ASSIGNEE ->
+          ApiException.notAllowed("This message has no request that is assigned to you.");
+      case BAD_RESPONSE ->
+          ApiException.invalid(
+              "status must be done or open for a task, and approved or declined for an approval");
+      case DECIDED ->
+          ApiException.of(
+              Code.HAS_RESPONSES,
+              "An approver has already decided, and a decision is final. Send a new request.");
+      case REV_REQUIRED -> ApiException.invalid("rev is required to edit a shared note");
       case TOO_MANY_REACTIONS ->
           ApiException.invalid(
               "A message can have at most "

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.core.audit.Exemption;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.protocol.ClientFrameParser.InvalidFieldException;
+import io.kodama.core.protocol.RequestInput;
 import io.kodama.core.protocol.SendOptionsParser;
 import io.kodama.core.protocol.SendOptionsParser.ForwardFields;
 import io.kodama.core.protocol.SendOptionsParser.PollFields;
@@ -53,7 +54,9 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
       @Nullable PollFields poll,
       @Nullable Boolean confirm,
       @Nullable ForwardFields forward,
-      @Nullable JsonNode data) {
+      @Nullable JsonNode data,
+      @Nullable RequestInput request,
+      @Nullable Boolean note) {
 
     /** Parses a request's body. A forward copies stored content, so it needs the read right. */
     public static SendMessageRequest read(ApiRequest request) {
@@ -89,7 +92,8 @@ public record MessageRoutes(MessageSubmitter submitter, ProfileStore profiles) i
 
     private SendOptions parseOptions() {
       try {
-        return SendOptionsParser.parse(poll, confirm, forward, RequestFields.data(data));
+        return SendOptionsParser.parse(
+            poll, confirm, forward, RequestFields.data(data), request, note);
       } catch (InvalidFieldException e) {
         throw ApiException.invalid(String.valueOf(e.getMessage()));
       }

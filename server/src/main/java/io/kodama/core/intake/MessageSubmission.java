@@ -73,10 +73,11 @@ public record MessageSubmission(
   }
 
   /**
-   * Validates the content. Converted text may be long, because its sender does not know the limit.
+   * Validates the content. A note may be long. So may converted text, whose sender does not know
+   * the limit.
    */
   MessageText.Check checkContent() {
-    return options.preset().source() == null
+    return options.preset().source() == null && options.preset().note() == null
         ? MessageText.check(messageType, content)
         : MessageText.checkLong(content);
   }
@@ -115,9 +116,11 @@ public record MessageSubmission(
         && (content.isEmpty() || MessageText.isBlank(messageType, content));
   }
 
-  /** Returns true if the content must not be blank. A poll always needs its question. */
+  /** Returns true if the content must not be blank. A poll or a note always needs its text. */
   boolean needsText() {
-    return options.poll() != null || (fileIds.isEmpty() && options.forward() == null);
+    return options.poll() != null
+        || options.preset().note() != null
+        || (fileIds.isEmpty() && options.forward() == null);
   }
 
   /** Returns the content to store. A forward without a comment has the forwarded text. */

@@ -353,7 +353,7 @@ public final class ClientFrameParser {
         String name = parser.currentName();
         Object value =
             switch (name) {
-              case "data", "poll", "confirm", "forward" -> raw(parser, frame);
+              case "data", "poll", "confirm", "forward", "request", "note" -> raw(parser, frame);
               default -> value(parser);
             };
         if (value != null) {

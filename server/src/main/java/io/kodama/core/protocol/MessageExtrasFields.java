@@ -1,21 +1,26 @@
 package io.kodama.core.protocol;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Poll;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the fields of {@link MessageJson} that come from a message's extras. */
 final class MessageExtrasFields {
   private MessageExtrasFields() {}
 
-  static void write(JsonGenerator json, MessageExtras extras) throws IOException {
+  static void write(JsonGenerator json, Message message) throws IOException {
+    MessageExtras extras = message.extras();
     if (!extras.groupMentions().isEmpty()) {
       writeGroupMentions(json, extras.groupMentions());
     }
@@ -44,8 +49,46 @@ final class MessageExtrasFields {
       json.writeFieldName("data");
       json.writeRawValue(extras.data());
     }
+    if (extras.request() != null) {
+      writeRequest(json, extras.request(), message);
+    }
+    if (extras.note() != null) {
+      json.writeObjectFieldStart("note");
+      writeOptional(json, "editor_id", extras.note().editor());
+      json.writeEndObject();
+    }
     writeFlag(json, "streaming", extras.streaming());
     writeFlag(json, "interrupted", extras.interrupted());
+  }
+
+  private static void writeRequest(JsonGenerator json, MessageRequest request, Message message)
+      throws IOException {
+    json.writeObjectFieldStart("request");
+    writeName(json, "kind", request.kind());
+    writeName(json, "status", request.status());
+    writeOptional(json, "requester_id", request.requesterOf(message));
+    json.writeArrayFieldStart("assignees");
+    for (MessageRequest.Assignee assignee : request.assignees()) {
+      json.writeStartObject();
+      writeOptional(json, "user_id", assignee.userId());
+      writeName(json, "status", assignee.status());
+      writeTime(json, "responded_at", assignee.respondedAt());
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+    writeFlag(json, "needs_all", request.needsAll());
+    writeOptional(json, "due_date", request.dueDate());
+    writeTime(json, "due_at", request.dueAt());
+    json.writeEndObject();
+  }
+
+  private static void writeName(JsonGenerator json, String name, Enum<?> value) throws IOException {
+    json.writeStringField(name, value.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static void writeTime(JsonGenerator json, String name, @Nullable Instant time)
+      throws IOException {
+    writeOptional(json, name, time == null ? null : Timestamps.format(time));
   }
 
   private static void writeCall(JsonGenerator json, Call call) throws IOException {

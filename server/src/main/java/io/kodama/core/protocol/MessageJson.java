@@ -55,7 +55,7 @@ public final class MessageJson {
       writeMentions(json, message.mentions());
     }
     if (!message.extras().isEmpty()) {
-      MessageExtrasFields.write(json, message.extras());
+      MessageExtrasFields.write(json, message);
     }
     writeFiles(json, message.files());
     if (!message.buttons().isEmpty()) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses {@code poll}, {@code confirm}, {@code forward} and {@code data} of a frame or an HTTP
- * request.
+ * Parses {@code poll}, {@code confirm}, {@code forward}, {@code data}, {@code request} and {@code
+ * note} of a frame or an HTTP request.
  */
 public final class SendOptionsParser {
 
@@ -67,16 +67,32 @@ public final class SendOptionsParser {
       @Nullable PollFields poll,
       @Nullable Boolean confirm,
       @Nullable ForwardFields forward,
-      @Nullable JsonNode data)
+      @Nullable JsonNode data,
+      @Nullable RequestInput request,
+      @Nullable Boolean note)
       throws InvalidFieldException {
-    if (poll == null && confirm == null && forward == null && data == null) {
+    if (poll == null
+        && confirm == null
+        && forward == null
+        && data == null
+        && request == null
+        && note == null) {
       return SendOptions.NONE;
+    }
+    boolean isNote = Boolean.TRUE.equals(note);
+    if (request != null && (poll != null || Boolean.TRUE.equals(confirm))) {
+      throw new InvalidFieldException("request cannot be combined with poll or confirm");
+    }
+    if (isNote && (request != null || poll != null || Boolean.TRUE.equals(confirm))) {
+      throw new InvalidFieldException("note cannot be combined with request, poll or confirm");
     }
     return new SendOptions(
         poll == null ? null : poll.toPoll(),
         Boolean.TRUE.equals(confirm),
         forward == null ? null : forward.toSource(),
-        toExtras(data));
+        toExtras(data)
+            .withRequest(request == null ? null : request.toRequest("request."))
+            .withNote(isNote ? MessageExtras.Note.NEW : null));
   }
 
   private static MessageExtras toExtras(@Nullable JsonNode data) throws InvalidFieldException {
@@ -94,7 +110,9 @@ public final class SendOptionsParser {
         read(frame, "poll", PollFields.class),
         read(frame, "confirm", Boolean.class),
         read(frame, "forward", ForwardFields.class),
-        read(frame, "data", JsonNode.class));
+        read(frame, "data", JsonNode.class),
+        read(frame, "request", RequestInput.class),
+        read(frame, "note", Boolean.class));
   }
 
   private static <T> @Nullable T read(Map<String, Object> frame, String name, Class<T> type)

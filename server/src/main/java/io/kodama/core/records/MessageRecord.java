@@ -9,6 +9,7 @@ import io.kodama.model.Attachment;
 import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Poll;
 import io.kodama.model.Reaction;
 import io.kodama.model.ThreadSummary;
@@ -95,6 +96,11 @@ public record MessageRecord(
         .map(MessageExtras.Forwarded::userId)
         .ifPresent(users::add);
     Optional.ofNullable(extras.call()).map(MessageExtras.Call::userIds).ifPresent(users::addAll);
+    if (extras.request() instanceof MessageRequest request) {
+      users.add(request.requesterOf(message));
+      request.assignees().forEach(assignee -> users.add(assignee.userId()));
+    }
+    Optional.ofNullable(extras.note()).map(MessageExtras.Note::editor).ifPresent(users::add);
     options().forEach(option -> users.addAll(option.userIds()));
     return users;
   }

@@ -68,6 +68,8 @@ public final class MessageChangeRules {
     List<Mention> allowed = request.mayAddMentions() ? mentions : withoutNew(mentions, message);
     Verdict verdict =
         switch (request.change()) {
+          case Change.Edit edit when message.extras().note() != null ->
+              NoteRules.edit(message, request, edit, allowed);
           case Change.Edit edit -> edit(message, request, edit, allowed);
           case Change.BotUpdate update -> applyBotUpdate(message, request, update, allowed);
           case Change.FinishStream finish -> finishStream(message, request, finish, allowed);
@@ -77,6 +79,11 @@ public final class MessageChangeRules {
               MessageExtrasRules.confirm(message, request.userId(), confirm, response.choices());
           case Change.EraseVoter() -> MessageExtrasRules.eraseVoter(message, request.userId());
           case Change.ClosePoll() -> MessageExtrasRules.closePoll(message, request);
+          case Change.SetRequest(var wanted) -> RequestRules.set(message, request, wanted);
+          case Change.RemoveRequest() -> RequestRules.remove(message, request);
+          case Change.RespondToRequest answer -> RequestRules.respond(message, request, answer);
+          case Change.ReturnRequest() -> RequestRules.giveBack(message, request.userId());
+          case Change.ShareAsNote() -> NoteRules.share(message, request.userId());
           case Change.SetLinks links -> MessageExtrasRules.setLinks(message, links);
           case Change.SetBlocks(var previous, var blocks) ->
               Objects.equals(previous, message.extras().blocks())
@@ -168,7 +175,7 @@ public final class MessageChangeRules {
   }
 
   /** Returns the reason why the content is invalid for the message, or null if it is valid. */
-  private static @Nullable RejectionReason validateContent(
+  static @Nullable RejectionReason validateContent(
       Message message, String content, boolean mayBeLong) {
     String type = message.typeWithText();
     MessageText.Check check =
@@ -187,6 +194,9 @@ public final class MessageChangeRules {
     }
     if (message.isDeleted()) {
       return rejected(RejectionReason.DELETED);
+    }
+    if (message.extras().note() != null) {
+      return rejected(RejectionReason.REV_REQUIRED);
     }
     String content = update.content() == null ? message.content() : update.content();
     if (content.equals(message.content())) {

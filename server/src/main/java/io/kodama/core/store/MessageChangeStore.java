@@ -5,6 +5,7 @@ import io.kodama.model.Button;
 import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -146,6 +147,27 @@ public interface MessageChangeStore {
 
     record ClosePoll() implements Change {}
 
+    /** Creates or reassigns a task or an approval. The caller has checked the assignees. */
+    record SetRequest(MessageRequest request) implements Change {}
+
+    record RemoveRequest() implements Change {}
+
+    /**
+     * @param status a response, or {@code OPEN} to withdraw the response to a task
+     * @param seenContent the text that an approver decides on
+     */
+    record RespondToRequest(MessageRequest.Status status, @Nullable String seenContent)
+        implements Change {}
+
+    /**
+     * Returns a user's open part of a request to the requester. The server requests it, so no
+     * rights are checked.
+     */
+    record ReturnRequest() implements Change {}
+
+    /** Turns the member's own message into a shared note. */
+    record ShareAsNote() implements Change {}
+
     /**
      * Removes a deleted user from the voters that a poll lists, and keeps the totals. The server
      * requests it, so no rights are checked.
@@ -177,7 +199,8 @@ public interface MessageChangeStore {
   /**
    * A request to change one message.
    *
-   * @param isModerator whether the member may delete other users' messages and close their polls
+   * @param isModerator whether the member may delete other users' messages and end their polls and
+   *     requests
    * @param mayAddMentions false if an edit must not notify the room, because the member may not
    *     post there
    * @param notBefore messages older than this can no longer be edited
@@ -249,6 +272,16 @@ public interface MessageChangeStore {
     CANNOT_CLOSE,
     /** The message does not ask for confirmation, or the member is its author. */
     CANNOT_CONFIRM,
+    /** The message is already a poll, a note or another kind of request, or cannot become one. */
+    OTHER_KIND,
+    NOT_REQUESTER,
+    NOT_ASSIGNEE,
+    /** The response does not exist for this kind of request. */
+    BAD_RESPONSE,
+    /** The change would alter or bypass an approver's decision. */
+    DECIDED,
+    /** The edit of a note does not state the revision that it is based on. */
+    REV_REQUIRED,
     /** The message already has {@link MessageChangeRules#MAX_REACTIONS} distinct reactions. */
     TOO_MANY_REACTIONS,
     /** The room already has {@link MessageChangeRules#MAX_PINS} pinned messages. */

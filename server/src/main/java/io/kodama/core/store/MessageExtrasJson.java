@@ -12,6 +12,7 @@ import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.GroupMention;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageExtras.Note;
 import io.kodama.model.MessageExtras.StreamState;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
@@ -80,6 +81,12 @@ public final class MessageExtrasJson {
     if (extras.data() != null) {
       json.put("data", extras.data());
     }
+    if (extras.request() != null) {
+      MessageRequestJson.write(json.putObject("request"), extras.request());
+    }
+    if (extras.note() instanceof Note(var editor)) {
+      json.putObject("note").put("editor", editor == null ? null : editor.value());
+    }
     return json.toString();
   }
 
@@ -144,7 +151,9 @@ public final class MessageExtrasJson {
         stream(json),
         json.path("source").textValue(),
         json.path("blocks").textValue(),
-        json.path("data").textValue());
+        json.path("data").textValue(),
+        json.has("request") ? MessageRequestJson.read(json.path("request")) : null,
+        json.has("note") ? note(json.path("note")) : null);
   }
 
   /** Returns empty if reading would drop a value, at any depth, that a later release wrote. */
@@ -182,6 +191,12 @@ public final class MessageExtrasJson {
           json.path("stream_end").longValue(), json.path("interrupted").booleanValue());
     }
     return json.has("streaming") ? new StreamState.Open() : null;
+  }
+
+  private static Note note(JsonNode json) {
+    return json.hasNonNull("editor")
+        ? new Note(new UserId(json.path("editor").longValue()))
+        : Note.NEW;
   }
 
   private static GroupMention groupMention(JsonNode json) {

@@ -120,7 +120,7 @@ final class MessageExtrasRules {
         : change(message, message.extras().withLinksRemoved());
   }
 
-  private static Verdict change(Message message, MessageExtras extras) {
+  static Verdict change(Message message, MessageExtras extras) {
     return extras.equals(message.extras())
         ? new Verdict.Unchanged()
         : new Verdict.Changed(message.with(extras));

@@ -66,6 +66,9 @@ public sealed interface StoreEvent {
   /** A room was deleted with its webhooks. The rows of its members still exist. */
   record RoomDeleted(RoomId room, RoomType type, @Nullable UserId by) implements StoreEvent {}
 
+  /** Tracked messages are about to be stored or changed, in this order. Their rooms are locked. */
+  record MessagesChanged(List<MessageTransition> transitions) implements StoreEvent {}
+
   /** A room's messages up to {@code seq} have expired, and are about to be deleted. */
   record MessagesExpired(RoomId room, long seq) implements StoreEvent {}
 }

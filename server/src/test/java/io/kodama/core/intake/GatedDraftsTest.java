@@ -29,7 +29,12 @@ class GatedDraftsTest {
       stream(Open() Ended(rev interrupted)) source linksRemoved blocks data""";
 
   /** The properties that each of {@link GatedDrafts#FEATURES} adds. */
-  private static final Map<GatedFeature, String> GATED = Map.of();
+  private static final Map<GatedFeature, String> GATED =
+      Map.of(
+          GatedDrafts.REQUESTS,
+          "request(kind(TASK APPROVAL) requester assignees(userId status(OPEN DONE APPROVED DECLINED RETURNED) respondedAt) needsAll dueDate dueAt)",
+          GatedDrafts.NOTES,
+          "note(editor)");
 
   private static final String NEVER_IN_THE_INGEST_LOG =
       "imported groupMentions(from to groupId) links(url title description site imageUrl) call(durationSeconds userIds missed)";

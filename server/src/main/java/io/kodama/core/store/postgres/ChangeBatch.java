@@ -10,7 +10,9 @@ import io.kodama.core.store.MessageChangeStore.ChangeRequest;
 import io.kodama.core.store.MessageChangeStore.Outcome;
 import io.kodama.core.store.MessageChangeStore.RejectionReason;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.MessageTransition;
 import io.kodama.core.store.ReactionsJson;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Mention;
@@ -79,6 +81,7 @@ public final class ChangeBatch {
   private final VoteAndConfirmationBatch responses = new VoteAndConfirmationBatch();
   private final ReactionBatch reactions = new ReactionBatch();
   private final DeletedReplies deletedReplies = new DeletedReplies();
+  private final List<MessageTransition> transitions = new ArrayList<>(0);
   private boolean onlyResponses;
 
   private final Set<RoomId> changedRooms = new HashSet<>();
@@ -132,6 +135,9 @@ public final class ChangeBatch {
         if (work != null && outcome instanceof Outcome.Done(Message message)) {
           work.apply(message).run(connection);
         }
+      }
+      if (!transitions.isEmpty()) {
+        new StoreEvent.MessagesChanged(transitions).publish(connection);
       }
       refreshSummaries();
       write();
@@ -191,6 +197,9 @@ public final class ChangeBatch {
           state = MessageChangeRules.withStreamEnded(state, request.change());
         }
         recordChange(message, state);
+        if (MessageTransition.isTracked(message) || MessageTransition.isTracked(state)) {
+          transitions.add(new MessageTransition(message, state, request.userId(), request.now()));
+        }
         if (request.change() instanceof Change.Pin) {
           pinningUsers.put(position, request.userId());
         } else if (request.change() instanceof Change.UpdateFile) {

@@ -4,7 +4,9 @@ import io.kodama.core.presence.OnlineFilter;
 import io.kodama.core.store.AppendOutcome.Stored;
 import io.kodama.core.store.ButtonsJson;
 import io.kodama.core.store.MessageExtrasJson;
+import io.kodama.core.store.MessageTransition;
 import io.kodama.core.store.RoomTail;
+import io.kodama.core.store.StoreEvent;
 import io.kodama.core.store.postgres.columns.AttachmentColumns;
 import io.kodama.core.store.postgres.columns.MessageDetailsCodec;
 import io.kodama.model.Attachment;
@@ -308,6 +310,15 @@ final class MessageDetailBatch {
 
   /** Writes all details and commits the transaction. */
   void write(Connection connection) throws SQLException {
+    List<MessageTransition> tracked =
+        rows.stream()
+            .map(Row::message)
+            .filter(MessageTransition::isTracked)
+            .map(sent -> new MessageTransition(null, sent, sent.userId(), sent.timestamp()))
+            .toList();
+    if (!tracked.isEmpty()) {
+      new StoreEvent.MessagesChanged(tracked).publish(connection);
+    }
     files.write(connection);
     mentionResolver.writeGroupRecipients(connection);
     Set<RoomId> changed = new HashSet<>();
