@@ -2162,6 +2162,20 @@ export interface NewStream extends Placement {
   readonly clientId: string;
 }
 
+export interface NoteVersion {
+  /** The `rev` of the message when this version was stored. */
+  readonly rev: number;
+  readonly editorId: string;
+  readonly editedAt: string;
+  readonly content: string;
+}
+
+export interface NoteVersions {
+  readonly versions: readonly NoteVersion[];
+  /** The cursor for the next page. Absent on the last page. */
+  readonly nextCursor?: string;
+}
+
 /**
  * The notification level. `mentions` covers direct messages and messages that contain
  * `@username` or `@all`, ignoring case and character width. The longest matching username of a
