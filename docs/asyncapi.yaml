@@ -562,6 +562,8 @@ components:
             oneOf: [{$ref: "openapi.yaml#/components/schemas/ForwardSource"}, {type: "null"}]
           data:
             oneOf: [{$ref: "openapi.yaml#/components/schemas/ApplicationData"}, {type: "null"}]
+          request: {$ref: "openapi.yaml#/components/schemas/MessageRequest/properties/request"}
+          note: {$ref: "openapi.yaml#/components/schemas/MessageRequest/properties/note"}
       examples:
         - payload:
             type: send
@@ -884,6 +886,8 @@ components:
           blocks: {$ref: "openapi.yaml#/components/schemas/Message/properties/blocks"}
           poll: {$ref: "openapi.yaml#/components/schemas/Poll"}
           confirmations: {$ref: "openapi.yaml#/components/schemas/Confirmations"}
+          request: {$ref: "openapi.yaml#/components/schemas/AssignedRequest"}
+          note: {$ref: "openapi.yaml#/components/schemas/MessageNote"}
           forwarded: {$ref: "openapi.yaml#/components/schemas/Forwarded"}
           call: {$ref: "openapi.yaml#/components/schemas/CallSummary"}
           data: {$ref: "openapi.yaml#/components/schemas/ApplicationData"}
@@ -991,6 +995,7 @@ components:
               | `threads` | `GET /rooms/{room_id}` and `GET /threads` |
               | `saved` | `GET /saved` |
               | `reminders` | `GET /saved`. A reminder is due, and its message has a new `reminded_at`. |
+              | `requests` | `GET /requests` |
               | `drafts` | `GET /drafts` |
               | `views` | `GET /views` |
               | `home` | `GET /bots/{user_id}/home`, if a Home tab is shown |

@@ -11505,7 +11505,7 @@ components:
       minLength: 1
       maxLength: 32768
       description: |
-        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for other types.
+        Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768 bytes of UTF-8 for a shared note or another type.
         Longer content returns 413. A `text` message that has only whitespace and invisible characters returns 422.
         On the WebSocket, these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
     MessageRequest:
@@ -11554,6 +11554,15 @@ components:
         data:
           description: The application's data, which cannot be changed later. `content` remains the text for search, notifications and other clients.
           oneOf: [{$ref: "#/components/schemas/ApplicationData"}, {type: "null"}]
+        request:
+          description: Makes the message a task or an approval. Cannot be combined with `poll`, `confirm` or `note`.
+          oneOf: [{$ref: "#/components/schemas/RequestInput"}, {type: "null"}]
+        note:
+          type: [boolean, "null"]
+          default: false
+          description: |
+            Whether the message is a shared note, which other members can edit and which can have 32,768 bytes. Cannot be combined with
+            `poll`, `confirm` or `request`.
     Accepted:
       type: object
       description: An accepted message, with the same durability guarantee as an `ack` on the WebSocket.
@@ -11623,6 +11632,8 @@ components:
           items: {$ref: "#/components/schemas/Block"}
         poll: {$ref: "#/components/schemas/Poll"}
         confirmations: {$ref: "#/components/schemas/Confirmations"}
+        request: {$ref: "#/components/schemas/AssignedRequest"}
+        note: {$ref: "#/components/schemas/MessageNote"}
         forwarded: {$ref: "#/components/schemas/Forwarded"}
         links: {$ref: "#/components/schemas/LinkPreviews"}
         call: {$ref: "#/components/schemas/CallSummary"}
@@ -11672,6 +11683,56 @@ components:
               maxItems: 3
               description: The last three users who replied, most recent first.
               items: {$ref: "#/components/schemas/Id"}
+    RequestKind:
+      type: string
+      enum: [task, approval]
+    RequestStatus:
+      type: string
+      enum: [open, done, approved, declined, returned]
+      description: |
+        A task ends as `done`, and an approval as `approved` or `declined`. `returned` means that an assignee left the room or lost the
+        account, and the requester must reassign the request.
+    RequestInput:
+      type: object
+      description: A task or an approval to create.
+      required: [kind, assignee_ids]
+      properties:
+        kind: {$ref: "#/components/schemas/RequestKind"}
+        assignee_ids: {type: array, minItems: 1, maxItems: 50, description: Members of the room., items: {$ref: "#/components/schemas/Id"}}
+        needs_all:
+          type: [boolean, "null"]
+          description: Whether every assignee must finish a task. By default one is enough. An approval always needs every assignee.
+        due_date:
+          type: [string, "null"]
+          format: date
+          description: The due day, such as `2027-01-31`, which is the same in every time zone. Cannot be combined with `due_at`.
+        due_at: {type: [string, "null"], format: date-time, description: The due time.}
+    AssignedRequest:
+      type: object
+      description: The task or approval that a message asks for.
+      required: [kind, status, requester_id, assignees]
+      properties:
+        kind: {$ref: "#/components/schemas/RequestKind"}
+        status: {$ref: "#/components/schemas/RequestStatus"}
+        requester_id: {$ref: "#/components/schemas/Id"}
+        assignees: {type: array, maxItems: 50, items: {$ref: "#/components/schemas/RequestAssignee"}}
+        needs_all: {type: boolean, x-const: true, description: Present if every assignee must respond.}
+        due_date: {type: string, format: date, description: "The due day, such as `2027-01-31`, which is the same in every time zone."}
+        due_at: {$ref: "#/components/schemas/Timestamp"}
+    RequestAssignee:
+      type: object
+      required: [user_id, status]
+      properties:
+        user_id: {$ref: "#/components/schemas/Id"}
+        status: {$ref: "#/components/schemas/RequestStatus"}
+        responded_at: {$ref: "#/components/schemas/Timestamp"}
+    MessageNote:
+      type: object
+      description: Present if the message is a shared note.
+      properties:
+        editor_id:
+          $ref: "#/components/schemas/Id"
+          description: The user who last edited the note.
     GroupMentions:
       type: array
       description: |

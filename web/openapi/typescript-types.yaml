@@ -77,6 +77,7 @@ responses:
   Replies: Message.replies
   LinkPreview: LinkPreviews[]
   MessageButton: Button
+  MessageRequest: AssignedRequest
   MessagePage: { from: MessagePage, optional: [rev] } # an application's `fetchPage` can omit it
   HistoryParts: MessagePage.included
   DeviceCursor: Cursors.rooms[]
@@ -232,10 +233,11 @@ requests:
     description: The optional fields that relate a message to a quote or a thread, or make it silent.
   SendExtras:
     from: MessageRequest
-    pick: [poll, confirm, forward, data]
-    description: The optional fields that add a poll, a confirmation request, a forward or application data to an outgoing message.
+    pick: [poll, confirm, forward, data, request, note]
+    description: The optional fields that add a poll, a confirmation request, a forward, application data, a task or an approval to an outgoing message, or make it a shared note.
   NewMessage: { from: MessageRequest, extends: [Placement, SendExtras], required: [content] }
   NewPoll: PollRequest
+  RequestInput: RequestInput
   NewScheduledMessage: { from: ScheduledMessageRequest, extends: NewMessage }
   DraftUpdate: saveDraft:request
   DraftPoll: { from: [Draft.poll, "saveDraft:request.poll"] }

@@ -220,7 +220,7 @@ export class KodamaClient {
       throw new ClosedError("client closed");
     }
     if (content !== "" || !(options.files?.length || options.forward)) {
-      checkContent(content, options.messageType ?? "text", this.#router.limits);
+      checkContent(content, options.messageType ?? "text", this.#router.limits, !!options.note);
     }
     if (options.data) {
       checkMessageData(options.data);

@@ -1142,9 +1142,9 @@ export interface Forwarded {
   readonly timestamp: string;
   /**
    * Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768
-   * bytes of UTF-8 for other types. Longer content returns 413. A `text` message that has only
-   * whitespace and invisible characters returns 422. On the WebSocket, these errors are
-   * `too_large` and `bad_request`, and `welcome` reports both limits.
+   * bytes of UTF-8 for a shared note or another type. Longer content returns 413. A `text`
+   * message that has only whitespace and invisible characters returns 422. On the WebSocket,
+   * these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
    */
   readonly content: string;
   readonly files?: readonly Attachment[];
@@ -1802,9 +1802,9 @@ export interface Message extends Placement {
   readonly clientId: string;
   /**
    * Text without NUL characters. The limit is 4,000 code points for the type `text` and 32,768
-   * bytes of UTF-8 for other types. Longer content returns 413. A `text` message that has only
-   * whitespace and invisible characters returns 422. On the WebSocket, these errors are
-   * `too_large` and `bad_request`, and `welcome` reports both limits.
+   * bytes of UTF-8 for a shared note or another type. Longer content returns 413. A `text`
+   * message that has only whitespace and invisible characters returns 422. On the WebSocket,
+   * these errors are `too_large` and `bad_request`, and `welcome` reports both limits.
    */
   readonly content: string;
   /**
@@ -1838,6 +1838,8 @@ export interface Message extends Placement {
   readonly blocks?: readonly Block[];
   readonly poll?: Poll;
   readonly confirmations?: Confirmations;
+  readonly request?: MessageRequest;
+  readonly note?: MessageNote;
   readonly forwarded?: Forwarded;
   /**
    * Previews of the first three links of a `text` message, in order, if the `link_previews`
@@ -1913,6 +1915,12 @@ export interface MessageList {
   readonly nextCursor?: string;
 }
 
+/** Present if the message is a shared note. */
+export interface MessageNote {
+  /** The user who last edited the note. */
+  readonly editorId?: string;
+}
+
 /** Messages in ascending order of `seq`. `hasMore` refers to the requested direction. */
 export interface MessagePage {
   readonly messages: readonly Message[];
@@ -1958,6 +1966,19 @@ export interface MessageReport {
   readonly reason: string;
   readonly state: ReportState;
   readonly createdAt: string;
+}
+
+/** The task or approval that a message asks for. */
+export interface MessageRequest {
+  readonly kind: RequestKind;
+  readonly status: RequestStatus;
+  readonly requesterId: string;
+  readonly assignees: readonly RequestAssignee[];
+  /** Present if every assignee must respond. */
+  readonly needsAll?: true;
+  /** The due day, such as `2027-01-31`, which is the same in every time zone. */
+  readonly dueDate?: string;
+  readonly dueAt?: string;
 }
 
 export interface MessageResponse {
@@ -2603,6 +2624,39 @@ export interface ReportPage {
 
 export type ReportState = "open" | "closed";
 
+export interface RequestAssignee {
+  readonly userId: string;
+  readonly status: RequestStatus;
+  readonly respondedAt?: string;
+}
+
+/** A task or an approval to create. */
+export interface RequestInput {
+  readonly kind: RequestKind;
+  /** Members of the room. */
+  readonly assigneeIds: readonly string[];
+  /**
+   * Whether every assignee must finish a task. By default one is enough. An approval always
+   * needs every assignee.
+   */
+  readonly needsAll?: boolean | undefined;
+  /**
+   * The due day, such as `2027-01-31`, which is the same in every time zone. Cannot be combined
+   * with `dueAt`.
+   */
+  readonly dueDate?: string | undefined;
+  /** The due time. */
+  readonly dueAt?: string | undefined;
+}
+
+export type RequestKind = "task" | "approval";
+
+/**
+ * A task ends as `done`, and an approval as `approved` or `declined`. `returned` means that an
+ * assignee left the room or lost the account, and the requester must reassign the request.
+ */
+export type RequestStatus = "open" | "done" | "approved" | "declined" | "returned";
+
 /** A single-use password reset link. */
 export interface ResetLink {
   readonly code: string;
@@ -2872,8 +2926,8 @@ export interface Self extends User {
 }
 
 /**
- * The optional fields that add a poll, a confirmation request, a forward or application data
- * to an outgoing message.
+ * The optional fields that add a poll, a confirmation request, a forward, application data, a
+ * task or an approval to an outgoing message, or make it a shared note.
  */
 export interface SendExtras {
   /** The content is then the question. */
@@ -2898,6 +2952,16 @@ export interface SendExtras {
    * search, notifications and other clients.
    */
   readonly data?: Readonly<Record<string, unknown>> | undefined;
+  /**
+   * Makes the message a task or an approval. Cannot be combined with `poll`, `confirm` or
+   * `note`.
+   */
+  readonly request?: RequestInput | undefined;
+  /**
+   * Whether the message is a shared note, which other members can edit and which can have 32,768
+   * bytes. Cannot be combined with `poll`, `confirm` or `request`.
+   */
+  readonly note?: boolean | undefined;
 }
 
 /** An entry in a room's file list. */

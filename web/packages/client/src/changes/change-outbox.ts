@@ -119,7 +119,7 @@ export class ChangeOutbox implements LocalChanges {
 
   edit(message: Message, content: string): PendingChange {
     if (content !== "" || !message.files) {
-      checkContent(content, message.messageType, this.#options.limits());
+      checkContent(content, message.messageType, this.#options.limits(), !!message.note);
     }
     const { rev = 0, editedAt } = message;
     return this.#add(message, { kind: "edit", content, rev, ...(editedAt && { editedAt }) });

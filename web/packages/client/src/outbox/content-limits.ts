@@ -6,6 +6,7 @@ export type ContentLimits = Pick<Welcome, "maxContent" | "maxContentOther">;
 /** The limits that apply until a welcome reports the server's. */
 export const DEFAULT_LIMITS: ContentLimits = { maxContent: 4_000 };
 
+const MAX_NOTE_BYTES = 32_768;
 const MAX_SIGNAL_BYTES = 65_536;
 const MAX_DATA_BYTES = 4096;
 
@@ -14,7 +15,12 @@ const MAX_DATA_BYTES = 4096;
  *
  * @throws RefusedError if the server would reject it
  */
-export function checkContent(content: string, messageType: string, limits: ContentLimits): void {
+export function checkContent(
+  content: string,
+  messageType: string,
+  limits: ContentLimits,
+  isNote: boolean,
+): void {
   if (content === "") {
     throw new RefusedError("bad_request", "content is empty");
   }
@@ -22,8 +28,8 @@ export function checkContent(content: string, messageType: string, limits: Conte
   if (content.includes("\0") || /\p{Surrogate}/u.test(content)) {
     throw new RefusedError("bad_request", "content has a NUL or a lone surrogate");
   }
-  const { maxContent, maxContentOther } = limits;
-  if (messageType !== "text" && maxContentOther !== undefined) {
+  const { maxContent, maxContentOther = isNote ? MAX_NOTE_BYTES : undefined } = limits;
+  if ((isNote || messageType !== "text") && maxContentOther !== undefined) {
     if (new TextEncoder().encode(content).length > maxContentOther) {
       throw new RefusedError("too_large", `content exceeds ${maxContentOther} bytes`);
     }
