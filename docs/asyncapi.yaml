@@ -1000,6 +1000,7 @@ components:
               | `views` | `GET /views` |
               | `home` | `GET /bots/{user_id}/home`, if a Home tab is shown |
               | `scheduled` | `GET /scheduled` |
+              | `requests` | `GET /requests` |
               | `settings` | `GET /users/me/notifications` |
               | `blocks` | `GET /blocks` |
               | `all` | All of the above, because the server may have lost frames |

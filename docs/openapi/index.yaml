@@ -259,6 +259,7 @@ x-files:
   - reactions.yaml
   - pins.yaml
   - polls.yaml
+  - requests.yaml
   - notes.yaml
   - link-previews.yaml
   - read-state.yaml

@@ -159,7 +159,7 @@ paths:
           in: query
           description: The parts to return in `included`, separated by commas. The example lists all of them.
           schema: {type: string}
-          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts
+          example: self,notifications,sidebar,threads,mentions,saved,blocks,groups,scheduled,drafts,requests
       responses:
         "200":
           description: The requested parts.
@@ -442,6 +442,7 @@ components:
             blocks: {$ref: "#/components/schemas/UserPage", description: "The body of `GET /blocks`."}
             groups: {$ref: "#/components/schemas/GroupPage", description: "The body of `GET /users/me/groups`."}
             scheduled: {$ref: "#/components/schemas/ScheduledMessagePage", description: "The body of `GET /scheduled?limit=200`."}
+            requests: {$ref: "#/components/schemas/RequestList", description: "The body of `GET /requests`."}
     ChangedProfiles:
       type: object
       required: [users, next_cursor, reset]

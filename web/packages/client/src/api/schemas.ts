@@ -2607,6 +2607,11 @@ export interface Registration extends Credentials {
   readonly setupCode?: string | undefined;
 }
 
+export interface RemindedUsers {
+  /** The number of users who are reminded. */
+  readonly count: number;
+}
+
 /** A summary of the replies in this message's thread, excluding deleted replies. */
 export interface Replies {
   readonly count: number;
@@ -2650,6 +2655,32 @@ export interface RequestInput {
 }
 
 export type RequestKind = "task" | "approval";
+
+export interface RequestList {
+  /** The tasks, approvals and confirmation requests that wait for the caller's response. */
+  readonly owed: readonly Message[];
+  /** The caller's own unfinished requests, including the returned ones. */
+  readonly awaited: readonly Message[];
+  /** Whether a list was cut off because of its length or size. */
+  readonly hasMore: boolean;
+}
+
+export interface RequestPage {
+  readonly messages: readonly Message[];
+  /** Absent on the last page. */
+  readonly nextCursor?: string;
+}
+
+/** An assignee's response. An approval requires `content`. */
+export interface RequestResponse {
+  /** `done` or `open` for a task, and `approved` or `declined` for an approval. */
+  readonly status: "done" | "open" | "approved" | "declined";
+  /**
+   * The message's `content` that the user saw. If the message now has another text, the response
+   * is 409 `changed`.
+   */
+  readonly content?: string | undefined;
+}
 
 /**
  * A task ends as `done`, and an approval as `approved` or `declined`. `returned` means that an
@@ -3463,6 +3494,8 @@ export interface UserState {
   readonly groups?: GroupPage;
   /** The body of `GET /scheduled?limit=200`. */
   readonly scheduled?: ScheduledMessagePage;
+  /** The body of `GET /requests`. */
+  readonly requests?: RequestList;
 }
 
 /** The user's custom status. It has an emoji, text or both. */

@@ -177,6 +177,7 @@ export interface StateChange {
     | "saved"
     | "reminders"
     | "scheduled"
+    | "requests"
     | "room_settings"
     | "settings"
     | "blocks"
