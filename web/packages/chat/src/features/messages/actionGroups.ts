@@ -6,11 +6,13 @@ export type ActionGroups = readonly (readonly MessageAction[])[];
 /** The toolbar beside the menu has the reactions and the button for the thread. */
 export const MENU: Names = [
   ["quote", "edit", "forward"],
-  ["save", "markUnread", "copyLink"],
+  ["remind", "save", "pin"],
+  ["markUnread", "copyLink"],
 ];
 export const SHEET: Names = [
   ["quote", "thread", "edit"],
-  ["copy", "save", "markUnread"],
+  ["remind", "save", "pin"],
+  ["copy", "markUnread"],
 ];
 const MODERATION: readonly MessageAction["name"][] = ["report", "block"];
 

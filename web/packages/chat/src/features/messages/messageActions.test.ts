@@ -47,7 +47,7 @@ test("only admins can quote in an announcement room", () => {
 });
 
 test.each([SELF, OTHER])(
-  "menus have each action once, and at most seven outside the submenu",
+  "menus have each action once, and Pin and Remind me among at most ten outside the submenu",
   (author) => {
     const names = actionsOf(author, room({ role: "admin" }), {});
     for (const layout of [MENU, SHEET]) {
@@ -55,7 +55,10 @@ test.each([SELF, OTHER])(
         names.map((name) => ({ name }) as MessageAction),
         layout,
       );
-      expect([common, last].flat(2).length).toBeLessThanOrEqual(7);
+      expect([common, last].flat(2).length).toBeLessThanOrEqual(10);
+      expect(common.flat().map(({ name }) => name)).toEqual(
+        expect.arrayContaining(["pin", "remind"]),
+      );
       expect(
         [common, more, last]
           .flat(2)
