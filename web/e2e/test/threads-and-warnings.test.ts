@@ -92,6 +92,47 @@ test("reaches any reply of a long thread from a pin, also while it is open", asy
   await onScreen(reply(page, "Reply 1."));
 });
 
+test("an expanded thread fills the main area, and the room behind it stays unread", async () => {
+  const roomId = await group(ken);
+  await post(ann, roomId, "The plan");
+  await stored(roomId, 1);
+  await post(ken, roomId, "First reply", 1);
+  await stored(roomId, 2);
+  const page = await open(`/r/${roomId}/thread/1`);
+  const expanded = page.getByRole("main", { name: "Thread" });
+  const input = expanded.getByRole("textbox", { name: "Reply" });
+  const restore = page.getByRole("button", { name: "Show beside the conversation" });
+  const unread = async () => (await ann.api.room(roomId)).unread;
+  await reply(page, "First reply").waitFor();
+
+  await page.getByRole("button", { name: "Expand the panel" }).press("Enter");
+  await expect(restore).toBeFocused();
+  expect(await expanded.boundingBox()).toEqual(await page.locator("#main").boundingBox());
+  await page.keyboard.press("F6");
+  await expect(sidebar(page).locator(":focus")).toHaveCount(1);
+  await page.keyboard.press("F6");
+  await expect(input).toBeFocused();
+
+  await post(ken, roomId, "Behind the thread");
+  await page.locator("#main").getByText("Behind the thread").first().waitFor({ state: "attached" });
+  await post(ken, roomId, "Second reply", 1);
+  await expect
+    .poll(async () => (await ann.api.threads.list()).threads)
+    .toContainEqual(
+      expect.objectContaining({ message: expect.objectContaining({ roomId }), readSeq: 4 }),
+    );
+  expect(await unread()).toBe(1);
+
+  await page.reload();
+  await restore.click();
+  await thread(page).waitFor();
+  await expect.poll(unread).toBe(0);
+
+  await page.getByRole("button", { name: "Expand the panel" }).click();
+  await page.keyboard.press("Escape");
+  await expect(page.locator("#main :focus, #main:focus")).toHaveCount(1);
+});
+
 test("opens a thread on a phone at the first unread reply, or at a linked one", async () => {
   const roomId = await longThread();
   const readSeq = async () =>

@@ -1,7 +1,7 @@
 import { type Extensions, useChatState } from "@kodama/chat";
 import { LazyUnsentBanner, loadRecovery } from "@kodama/chat/composer";
 import { Layers, MessageContexts, plainEmojiSlot } from "@kodama/chat/conversation";
-import { cx, lazyComponent } from "@kodama/ui";
+import { cx, lazyComponent, mainRegion } from "@kodama/ui";
 import { CoveredContext, contextOf, type Route, useIsSplit, useWidth } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { Suspense, useCallback, useState } from "react";
@@ -28,6 +28,7 @@ import { ConnectionBanner } from "./ConnectionBanner";
 import { Commands } from "./commands/Commands";
 import { MainPane } from "./MainPane";
 import { OwnAvatar } from "./OwnAvatar";
+import { useIsPanelExpanded } from "./panelExpansion";
 import { RouteTitle } from "./RouteTitle";
 import { SidebarLinks } from "./SidebarLinks";
 import { SidePanel } from "./SidePanel";
@@ -80,7 +81,8 @@ function ChatLayout({ route }: { readonly route: Route }) {
   // The Administration area has its own navigation in place of the room list.
   const isAdminArea = route.page === "manage";
   const isInbox = route.page === "inbox" || (route.page === "home" && !listAlone);
-  const isCovered = width === "narrow" && panelRoute !== undefined;
+  const isExpanded = useIsPanelExpanded(panelRoute?.panel);
+  const isCovered = isExpanded || (width === "narrow" && panelRoute !== undefined);
   const context = contextOf(route);
   const isSplit = useIsSplit();
   const hasPanel = panelRoute !== undefined || (context !== undefined && !isSplit);
@@ -103,7 +105,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
         href="#main"
         onClick={(event) => {
           event.preventDefault();
-          document.getElementById("main")?.focus();
+          mainRegion()?.focus();
         }}
         className="sr-only z-50 rounded-lg bg-accent px-4 py-2 font-semibold text-accent-ink focus:not-sr-only focus:fixed focus:top-2 focus:inset-s-2"
       >
@@ -125,7 +127,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
           {listAlone && <h1 className="sr-only">{t("app.name")}</h1>}
           <Sidebar
             openRoomId={roomId}
-            rail={hasPanel && width === "middle"}
+            rail={hasPanel && !isExpanded && width === "middle"}
             searchSlot={(rail) => (
               <SearchButton folded={rail} onPress={() => setOverlay("switcher")} />
             )}
@@ -147,21 +149,23 @@ function ChatLayout({ route }: { readonly route: Route }) {
             }
           />
         </div>
-        <div
-          inert={isCovered}
-          className={cx(
-            "flex min-h-0 min-w-0 flex-1",
-            listAlone ? "pointer-events-none absolute inset-0 -z-10" : "relative",
-            !isAdminArea && !listAlone && "sheet",
-          )}
-        >
-          <CoveredContext value={isCovered || isSwitching}>
-            <MainPane route={route} width={width} />
+        <div className="relative flex min-h-0 min-w-0 flex-1 max-md:contents">
+          <div
+            inert={isCovered}
+            className={cx(
+              "flex min-h-0 min-w-0 flex-1",
+              listAlone ? "pointer-events-none absolute inset-0 -z-10" : "relative",
+              !isAdminArea && !listAlone && "sheet",
+            )}
+          >
+            <CoveredContext value={isCovered || isSwitching}>
+              <MainPane route={route} width={width} />
+            </CoveredContext>
+          </div>
+          <CoveredContext value={isSwitching}>
+            {room && panelRoute && <SidePanel key={room.roomId} room={room} route={panelRoute} />}
           </CoveredContext>
         </div>
-        <CoveredContext value={isSwitching}>
-          {room && panelRoute && <SidePanel key={room.roomId} room={room} route={panelRoute} />}
-        </CoveredContext>
       </div>
       {width === "narrow" && isTabPage(route) && !hasPanel && <TabBar />}
       {isSwitching && (

@@ -1,10 +1,11 @@
 import { ThreadPane } from "@kodama/chat/conversation";
 import type { Room } from "@kodama/client";
-import { Loading, lazyComponent } from "@kodama/ui";
+import { cx, Loading, lazyComponent } from "@kodama/ui";
 import type { Route } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import { Suspense } from "react";
 import { navigate } from "../browser/router";
+import { ExpandPanelButton, useIsPanelExpanded } from "./panelExpansion";
 import { useFocusReturn } from "./useRouteFocus";
 
 const RoomDetails = lazyComponent(() => import("../features/rooms/details/RoomDetails"));
@@ -13,7 +14,10 @@ function closePanel({ roomId }: Room): void {
   navigate({ page: "room", roomId }, "up");
 }
 
-/** The side panel with the room details or a thread. On phones it covers the conversation. */
+/**
+ * The side panel with the room details or a thread. It covers the conversation on phones, and while
+ * it is expanded.
+ */
 export function SidePanel({
   room,
   route,
@@ -24,11 +28,16 @@ export function SidePanel({
   const t = useT();
   useFocusReturn();
   const isThread = route.panel === "thread";
+  const isExpanded = useIsPanelExpanded(route.panel);
   return (
     <aside
       data-part="panel"
+      {...(isExpanded && { "data-expanded": "", role: "main", tabIndex: -1 })}
       aria-label={t(isThread ? "thread.title" : "room.details")}
-      className="sheet absolute inset-0 z-30 flex flex-col [--around:var(--paper)] md:static md:z-auto md:w-88 md:shrink-0 wide:w-[clamp(24rem,30vw,42rem)]"
+      className={cx(
+        "sheet absolute inset-0 z-30 flex flex-col outline-none [--around:var(--paper)]",
+        !isExpanded && "md:static md:z-auto md:w-88 md:shrink-0 wide:w-[clamp(24rem,30vw,42rem)]",
+      )}
     >
       <Suspense fallback={<Loading onClose={() => closePanel(room)} />}>
         {route.root === undefined ? (
@@ -39,6 +48,7 @@ export function SidePanel({
             room={room}
             rootSeq={route.root}
             seq={route.seq}
+            actionsSlot={<ExpandPanelButton panel="thread" />}
             onClose={() => closePanel(room)}
           />
         )}

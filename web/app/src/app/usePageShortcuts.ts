@@ -24,7 +24,7 @@ function visibleRegions(): readonly HTMLElement[] {
     const found = selectors.flatMap((selector) => [
       ...document.querySelectorAll<HTMLElement>(selector),
     ]);
-    return found.find((item) => item.getClientRects().length > 0) ?? [];
+    return found.find((item) => item.getClientRects().length > 0 && !item.closest("[inert]")) ?? [];
   });
 }
 

@@ -1,4 +1,4 @@
-import { focusPage } from "@kodama/ui";
+import { focusPage, mainRegion } from "@kodama/ui";
 import type { Route } from "@kodama/ui/browser";
 import { useEffect, useRef, useState } from "react";
 
@@ -25,7 +25,7 @@ export function useRouteFocus(route: Route): void {
     let frame = 0;
     const focus = () => {
       const { activeElement, body } = document;
-      const main = document.querySelector<HTMLElement>("#main[tabindex]");
+      const main = document.querySelector("#main[tabindex]") && mainRegion();
       if (activeElement !== origin && activeElement !== body) {
         return;
       }

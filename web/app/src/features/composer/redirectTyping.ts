@@ -5,6 +5,7 @@ import {
   isComposing,
   isShortcut,
   MESSAGE_INPUT,
+  mainRegion,
 } from "@kodama/ui";
 import { FIELDS, isNavigating, isWithin, lastClicked, OVERLAYS } from "@kodama/ui/browser";
 
@@ -41,7 +42,7 @@ export function redirectTyping(isRoom: boolean): () => void {
     return panel?.querySelector("[role=log]")
       ? panel
       : isRoom
-        ? document.getElementById("main")
+        ? mainRegion()
         : origin?.closest("[data-conversation]");
   };
   const onKeyDown = (press: KeyboardEvent) => {

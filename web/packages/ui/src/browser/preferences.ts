@@ -15,6 +15,8 @@ export interface Preferences {
   /** Whether messages are written in the rich text editor. Undefined leaves that to the device. */
   readonly richText?: boolean | undefined;
   readonly sound: Sound;
+  /** The kinds of side panel that fill the main area. */
+  readonly expandedPanels?: readonly string[] | undefined;
 }
 
 const KEY = "kodama.preferences";
@@ -46,14 +48,13 @@ export function syncPreferences(): void {
 /** Parses stored preferences, with defaults for missing or invalid values. */
 function parse(text: string | null): Preferences {
   try {
-    const { enterSends, richText, sound } = (JSON.parse(text ?? "{}") ?? {}) as Record<
-      string,
-      unknown
-    >;
+    const { enterSends, richText, sound, expandedPanels } = (JSON.parse(text ?? "{}") ??
+      {}) as Record<string, unknown>;
     return {
       enterSends: typeof enterSends === "boolean" ? enterSends : DEFAULTS.enterSends,
       richText: typeof richText === "boolean" ? richText : undefined,
       sound: sound === "block" || sound === "drop" || sound === "none" ? sound : DEFAULTS.sound,
+      expandedPanels: Array.isArray(expandedPanels) ? expandedPanels.map(String) : undefined,
     };
   } catch {
     return DEFAULTS;

@@ -31,8 +31,12 @@ export function hasKeyboard(): boolean {
   return !matchMedia("(pointer: coarse)").matches;
 }
 
-function mainRegion(): HTMLElement | null {
-  return document.querySelector(host.isEmbedded ? "[data-conversation]" : "#main");
+/** Returns the main region, or the expanded side panel that covers it. */
+export function mainRegion(): HTMLElement | null {
+  return host.isEmbedded
+    ? document.querySelector("[data-conversation]")
+    : (document.querySelector<HTMLElement>("[data-part=panel][data-expanded]") ??
+        document.getElementById("main"));
 }
 
 /**

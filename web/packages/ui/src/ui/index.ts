@@ -19,6 +19,7 @@ export {
   hasText,
   isWorkingInList,
   MESSAGE_INPUT,
+  mainRegion,
 } from "./focus";
 export { Link } from "./Link";
 export { Loading } from "./Loading";

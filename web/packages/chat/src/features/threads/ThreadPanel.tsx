@@ -15,11 +15,13 @@ import { SessionStatus } from "../agents/SessionStatus";
 export default function ThreadPanel({
   room,
   rootSeq,
+  actionsSlot,
   onClose,
   children,
 }: {
   readonly room: Room;
   readonly rootSeq: number;
+  readonly actionsSlot: ReactNode;
   readonly onClose: () => void;
   /** The thread's messages and composer. */
   readonly children: ReactNode;
@@ -61,6 +63,7 @@ export default function ThreadPanel({
             )}
           </IconButton>
         )}
+        {actionsSlot}
         <IconButton label={t("app.close")} onClick={onClose} className="max-md:hidden">
           <X size={19} strokeWidth={1.75} aria-hidden="true" />
         </IconButton>
