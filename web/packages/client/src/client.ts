@@ -1,6 +1,8 @@
 import type { KodamaApi } from "./api/kodama-api.js";
 import type { RoomCall } from "./calls/types.js";
-import { ChangeOutbox, type LocalChanges } from "./changes/change-outbox.js";
+import { ChangeOutbox } from "./changes/change-outbox.js";
+import type { LocalChanges } from "./changes/local-changes.js";
+import { hasMessageAction } from "./changes/pending-change.js";
 import type { ClientOptions } from "./client-options.js";
 import { Reconnector } from "./connection/reconnector.js";
 import type { ConnectionState } from "./connection/types.js";
@@ -105,7 +107,12 @@ export class KodamaClient {
       limits: () => this.#router.limits,
       onMessage: (message) => this.#router.onMessageUpdate(message),
       onUnread: (mark) => this.#router.onUnread(mark),
-      onRejected: (change) => this.#events.emit("refused", change),
+      onRejected: (change) => {
+        this.#events.emit("changeRefused", change);
+        if (hasMessageAction(change)) {
+          this.#events.emit("refused", change);
+        }
+      },
     });
     this.#router = new FrameRouter(options, common, {
       events: this.#events,
@@ -173,7 +180,7 @@ export class KodamaClient {
       sleep(this.#timing.storeWaitMs),
     ]);
     const ids = new Set(stored ?? []);
-    for (const { clientId, state } of [...this.outbox.get(), ...this.changes.pending.get()]) {
+    for (const { clientId, state } of [...this.outbox.get(), ...this.changes.all.get()]) {
       if (state !== "acked" && state !== "stored") {
         ids.add(clientId);
       }
@@ -322,7 +329,7 @@ export class KodamaClient {
       on: this.on.bind(this),
       changes: this.#router.feed,
       versions: this.#router.versions,
-      pendingChanges: this.#changes.pending,
+      pendingChanges: this.#changes.all,
     };
   }
 

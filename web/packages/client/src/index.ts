@@ -56,7 +56,7 @@ export { IndexedDbTokenStore, MemoryTokenStore } from "./auth/token-store.js";
 export type * from "./auth/types.js";
 export type * from "./browser-globals.js";
 export type * from "./calls/types.js";
-export type { LocalChanges } from "./changes/change-outbox.js";
+export type { LocalChanges } from "./changes/local-changes.js";
 export { withChanges } from "./changes/pending-change.js";
 export type * from "./changes/types.js";
 export { KodamaClient } from "./client.js";

@@ -19,7 +19,9 @@ import { MessageChangesApi } from "./messages/message-changes-api.js";
 import { MessageMethods } from "./messages/methods.js";
 import { ThreadsApi } from "./messages/threads-api.js";
 import { ModerationApi } from "./moderation/moderation-api.js";
+import { NoteMethods } from "./notes/methods.js";
 import { NotificationMethods } from "./notifications/methods.js";
+import { RequestMethods } from "./requests/methods.js";
 import { RoomMethods } from "./rooms/methods.js";
 import { SavedMessageMethods } from "./saved/methods.js";
 import { ScheduledApi } from "./scheduled/scheduled-api.js";
@@ -53,6 +55,8 @@ export interface KodamaApi
     InvitationMethods,
     RoomMethods,
     MessageMethods,
+    RequestMethods,
+    NoteMethods,
     SearchMethods,
     SavedMessageMethods,
     NotificationMethods,
@@ -143,6 +147,8 @@ applyMixins(KodamaApi, [
   InvitationMethods,
   RoomMethods,
   MessageMethods,
+  RequestMethods,
+  NoteMethods,
   SearchMethods,
   SavedMessageMethods,
   NotificationMethods,

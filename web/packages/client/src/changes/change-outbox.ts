@@ -1,65 +1,31 @@
-import type { Message } from "../api/schemas.js";
+import type { Message, RequestInput, RequestResponse } from "../api/schemas.js";
 import type { MarkedUnread } from "../connection/types.js";
 import { ClosedError, OutboxFullError, ProblemError } from "../errors.js";
 import { type ContentLimits, checkContent } from "../outbox/content-limits.js";
 import { OutboxJournal } from "../outbox/outbox-journal.js";
 import type { OutboxStore } from "../outbox/types.js";
 import { Backoff } from "../runtime/backoff.js";
-import { Computed } from "../runtime/readable.js";
+import { Computed, filtered } from "../runtime/readable.js";
 import { Timer, type Timing } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
-import { isApplied, isPrivate, isReplaced, supersedes } from "./pending-change.js";
+import type { LocalChanges, SavedMessageRef, SeenMessage } from "./local-changes.js";
+import {
+  hasMessageAction,
+  isApplied,
+  isPrivate,
+  isReplaced,
+  supersedes,
+} from "./pending-change.js";
 import { type ChangeApi, sendChange } from "./send-change.js";
 import type {
+  AnyMessageAction,
+  AnyPendingChange,
   ChangeRefusal,
-  MessageAction,
   MessageRef,
   PendingChange,
   StoredChange,
 } from "./types.js";
-
-/**
- * Optimistic changes to messages. Each change is shown immediately in every timeline, survives a
- * reload, and is sent in order once the client is connected. The message does not have to be
- * loaded. If the server rejects a change, the client rolls it back and emits `refused`.
- */
-export interface LocalChanges {
-  /** The changes that the server has not confirmed yet, and rejected edits. */
-  readonly pending: Readable<readonly PendingChange[]>;
-  /**
-   * Edits one of the user's messages, based on the given state. Empty content keeps only the
-   * attachments.
-   */
-  edit(message: Message, content: string): PendingChange;
-  /** Deletes a message for all users. `discard` can undo this for `undoMs`. */
-  delete(message: MessageRef, undoMs?: number): PendingChange;
-  react(message: MessageRef, reaction: string): PendingChange;
-  unreact(message: MessageRef, reaction: string): PendingChange;
-  pin(message: MessageRef): PendingChange;
-  unpin(message: MessageRef): PendingChange;
-  /** Adds a message to the user's private list of saved messages. */
-  save(message: SavedMessageRef): PendingChange;
-  /** Removes a message and its reminder from that list. `discard` can undo this for `undoMs`. */
-  unsave(message: SavedMessageRef, undoMs?: number): PendingChange;
-  /** Follows the thread of a root message. */
-  follow(message: MessageRef): PendingChange;
-  unfollow(message: MessageRef): PendingChange;
-  /**
-   * Moves the read marker back to before a message. `unread` is the caller's estimate of the
-   * resulting unread count.
-   */
-  markUnread(message: MessageRef, unread: number): PendingChange;
-  /** Discards an unsent change or a rejected edit. Returns false for any other change. */
-  discard(clientId: string): boolean;
-  /**
-   * Sends undoable changes immediately. Resolves when they are stored or cannot be sent for now.
-   */
-  flush(): Promise<void>;
-}
-
-/** The fields needed to save a message. */
-export type SavedMessageRef = Pick<Message, "roomId" | "seq" | "messageId">;
 
 export interface ChangeOutboxOptions {
   readonly api: ChangeApi;
@@ -70,12 +36,12 @@ export interface ChangeOutboxOptions {
   /** Called with the current state of a message from an HTTP response. */
   readonly onMessage: (message: Message) => void;
   readonly onUnread: (mark: MarkedUnread) => void;
-  readonly onRejected: (change: PendingChange) => void;
+  readonly onRejected: (change: AnyPendingChange) => void;
   readonly onError: (error: Error) => void;
 }
 
 interface Item {
-  change: PendingChange;
+  change: AnyPendingChange;
   /** Whether the server has published the message with this change applied. */
   isConfirmed: boolean;
   readonly timer: Timer;
@@ -91,15 +57,16 @@ export class ChangeOutbox implements LocalChanges {
   readonly #options: ChangeOutboxOptions;
   /** In creation order. */
   readonly #items = new Map<string, Item>();
-  readonly #journal: OutboxJournal<StoredChange>;
+  readonly #journal: OutboxJournal<StoredChange<AnyMessageAction>>;
   /** Runs during the backoff after a failed request. */
   readonly #retryTimer = new Timer();
   /** Runs until the next undo period ends. */
   readonly #undoTimer = new Timer();
   readonly #backoff: Backoff;
-  readonly #pending = new Computed<readonly PendingChange[]>(() =>
+  readonly #all = new Computed<readonly AnyPendingChange[]>(() =>
     Array.from(this.#items.values(), (item) => item.change),
   );
+  readonly #pending = filtered(this.#all, hasMessageAction);
   #connection = new AbortController();
   #isRunning = false;
   #running = Promise.resolve();
@@ -111,6 +78,10 @@ export class ChangeOutbox implements LocalChanges {
     const { timing, random } = options;
     this.#backoff = new Backoff(timing.backoffBaseMs, timing.backoffCapMs, random);
     this.#connection.abort();
+  }
+
+  get all(): Readable<readonly AnyPendingChange[]> {
+    return this.#all;
   }
 
   get pending(): Readable<readonly PendingChange[]> {
@@ -143,6 +114,24 @@ export class ChangeOutbox implements LocalChanges {
 
   unpin(message: MessageRef): PendingChange {
     return this.#add(message, { kind: "unpin" });
+  }
+
+  setRequest(message: MessageRef, request: RequestInput): AnyPendingChange {
+    return this.#add(message, { kind: "setRequest", request });
+  }
+
+  removeRequest(message: MessageRef): AnyPendingChange {
+    return this.#add(message, { kind: "removeRequest" });
+  }
+
+  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): AnyPendingChange {
+    const isDecision = status === "approved" || status === "declined";
+    const response = { status, ...(isDecision && { content: message.content }) };
+    return this.#add(message, { kind: "respondToRequest", response });
+  }
+
+  shareAsNote(message: MessageRef): AnyPendingChange {
+    return this.#add(message, { kind: "shareAsNote" });
   }
 
   save(message: SavedMessageRef): PendingChange {
@@ -202,7 +191,7 @@ export class ChangeOutbox implements LocalChanges {
   // Lifecycle
 
   /** Loads the owner's stored changes and starts persisting. Call it once, before connecting. */
-  async open(store: OutboxStore<StoredChange>, owner: string): Promise<void> {
+  async open(store: OutboxStore<StoredChange<AnyMessageAction>>, owner: string): Promise<void> {
     const stored = await this.#journal.open(store, owner);
     const later = [...this.#items];
     this.#items.clear();
@@ -260,7 +249,11 @@ export class ChangeOutbox implements LocalChanges {
   // -------------------------------------------------------------------------------------------
   // Items
 
-  #add(message: MessageRef, deed: MessageAction, undoMs = 0): PendingChange {
+  #add<Action extends AnyMessageAction>(
+    message: MessageRef,
+    deed: Action,
+    undoMs = 0,
+  ): PendingChange<Action> {
     const { roomId, seq, messageId } = message;
     if (this.#isClosed) {
       throw new ClosedError("client closed");
@@ -277,7 +270,7 @@ export class ChangeOutbox implements LocalChanges {
       throw new OutboxFullError(`${this.#options.maxEntries} changes pending`);
     }
     const createdAtMs = Date.now();
-    const change: PendingChange = {
+    const change: PendingChange<Action> = {
       clientId: randomUuid(),
       roomId,
       seq,
@@ -297,12 +290,12 @@ export class ChangeOutbox implements LocalChanges {
       this.#remove(other);
     }
     this.#persist(item);
-    this.#pending.changed();
+    this.#all.changed();
     void this.#pump();
     return change;
   }
 
-  #restore(stored: readonly StoredChange[]): void {
+  #restore(stored: readonly StoredChange<AnyMessageAction>[]): void {
     for (const { owner: _, order: __, ...change } of stored) {
       if (!this.#items.has(change.clientId)) {
         const state = change.refusal ? "refused" : "queued";
@@ -315,7 +308,7 @@ export class ChangeOutbox implements LocalChanges {
       }
     }
     if (stored.length > 0) {
-      this.#pending.changed();
+      this.#all.changed();
     }
   }
 
@@ -330,16 +323,16 @@ export class ChangeOutbox implements LocalChanges {
     });
   }
 
-  #update(item: Item, next: Partial<PendingChange>): void {
+  #update(item: Item, next: Partial<AnyPendingChange>): void {
     item.change = { ...item.change, ...next };
-    this.#pending.changed();
+    this.#all.changed();
   }
 
   #remove(item: Item): void {
     const { clientId, state } = item.change;
     item.timer.stop();
     if (this.#items.delete(clientId)) {
-      this.#pending.changed();
+      this.#all.changed();
       if (state !== "stored") {
         this.#journal.remove(clientId);
       }
@@ -434,22 +427,22 @@ export class ChangeOutbox implements LocalChanges {
   }
 }
 
-function isUndoable({ state, dueAtMs }: PendingChange): boolean {
+function isUndoable({ state, dueAtMs }: AnyPendingChange): boolean {
   return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
 }
 
 /**
  * Rebases an edit on an earlier edit of the same message: on its result if known, else on its base.
  */
-function rebase(
-  deed: MessageAction,
-  before: { readonly deed: MessageAction; readonly now?: Message },
-): MessageAction {
+function rebase<Action extends AnyMessageAction>(
+  deed: Action,
+  before: { readonly deed: AnyMessageAction; readonly now?: Message },
+): Action {
   if (deed.kind !== "edit" || before.deed.kind !== "edit") {
     return deed;
   }
   const { rev = 0, editedAt } = before.now ?? before.deed;
-  return { kind: "edit", content: deed.content, rev, ...(editedAt && { editedAt }) };
+  return { ...deed, rev, editedAt };
 }
 
 /**

@@ -1,12 +1,25 @@
 import { placementOf } from "../api/messages/placement.js";
 import type { Message, Reaction } from "../api/schemas.js";
-import type { MessageAction, MessageRef, PendingChange, PrivateMessageAction } from "./types.js";
+import { withRequestAction } from "./pending-request.js";
+import type {
+  AnyMessageAction,
+  AnyPendingChange,
+  MessageAction,
+  MessageRef,
+  PendingChange,
+  PrivateMessageAction,
+} from "./types.js";
 
 /**
  * Returns whether an action leaves the message unchanged, so that the server publishes no change.
  */
-export function isPrivate(deed: MessageAction): deed is PrivateMessageAction {
+export function isPrivate(deed: AnyMessageAction): deed is PrivateMessageAction {
   return /^(?:(?:un)?(?:save|follow)|markUnread)$/.test(deed.kind);
+}
+
+/** Returns whether a change belongs to `LocalChanges.pending` and the event `refused`. */
+export function hasMessageAction(change: AnyPendingChange): change is PendingChange {
+  return !/Request$|^shareAsNote$/.test(change.deed.kind);
 }
 
 /** Returns whether a restore of the server has given the position of one message to the other. */
@@ -19,13 +32,13 @@ export function isReplaced({ messageId }: MessageRef, other: MessageRef): boolea
  */
 export function withChanges(
   message: Message,
-  changes: readonly PendingChange[],
+  changes: readonly AnyPendingChange[],
   selfId: string,
 ): Message {
   return changes.reduce((state, change) => withChange(state, change, selfId), message);
 }
 
-function withChange(message: Message, change: PendingChange, selfId: string): Message {
+function withChange(message: Message, change: AnyPendingChange, selfId: string): Message {
   const { deed, createdAtMs, state } = change;
   if (
     state === "refused" ||
@@ -41,7 +54,8 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
     case "edit": {
       // The mention ranges and the blocks refer to the old text.
       const { mentions: _, groupMentions: __, blocks: ___, ...rest } = message;
-      return { ...rest, ...editedContent(message, deed.content), editedAt: now };
+      const note = message.note && { note: { editorId: selfId } };
+      return { ...rest, ...editedContent(message, deed.content), ...note, editedAt: now };
     }
     case "delete":
       return toTombstone(message);
@@ -54,6 +68,12 @@ function withChange(message: Message, change: PendingChange, selfId: string): Me
     case "react":
     case "unreact":
       return { ...message, reactions: applyReaction(message.reactions ?? [], deed, selfId) };
+    case "shareAsNote":
+      return { ...message, note: {} };
+    case "setRequest":
+    case "removeRequest":
+    case "respondToRequest":
+      return withRequestAction(message, deed, selfId, now);
   }
 }
 
@@ -78,7 +98,7 @@ function leavesOnlyFiles({ files }: Message, content: string): boolean {
 /** Returns whether a message already reflects an action. */
 export function isApplied(
   message: Message,
-  deed: Exclude<MessageAction, PrivateMessageAction>,
+  deed: Exclude<AnyMessageAction, PrivateMessageAction>,
 ): boolean {
   const known = "reaction" in deed && message.reactions?.find((one) => isSameReaction(one, deed));
   switch (deed.kind) {
@@ -97,11 +117,18 @@ export function isApplied(
     case "unreact":
       // If `mine` is absent, the reaction may still be the user's.
       return known ? known.mine === false : true;
+    case "shareAsNote":
+      return message.note !== undefined;
+    case "removeRequest":
+      return message.request === undefined;
+    case "setRequest":
+    case "respondToRequest":
+      return false; // The HTTP response has the message, and ends the change.
   }
 }
 
 /** Returns whether the later of two actions on one message makes the earlier one obsolete. */
-export function supersedes(later: MessageAction, earlier: MessageAction): boolean {
+export function supersedes(later: AnyMessageAction, earlier: AnyMessageAction): boolean {
   if (isPrivate(later) || isPrivate(earlier)) {
     return later.kind.replace(/^un/, "") === earlier.kind.replace(/^un/, "");
   }
@@ -111,7 +138,10 @@ export function supersedes(later: MessageAction, earlier: MessageAction): boolea
   if ("reaction" in later && "reaction" in earlier) {
     return isSameReaction(later, earlier);
   }
-  const isPin = (deed: MessageAction) => deed.kind === "pin" || deed.kind === "unpin";
+  if (later.kind === "setRequest" || later.kind === "removeRequest") {
+    return false; // A response or a change of kind between the two depends on the earlier one.
+  }
+  const isPin = (deed: AnyMessageAction) => deed.kind === "pin" || deed.kind === "unpin";
   return later.kind === earlier.kind || (isPin(later) && isPin(earlier));
 }
 

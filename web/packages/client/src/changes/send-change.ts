@@ -3,18 +3,26 @@ import type { MessageChangesApi } from "../api/messages/message-changes-api.js";
 import type { Message } from "../api/schemas.js";
 import { ProblemError } from "../errors.js";
 import { isApplied } from "./pending-change.js";
-import type { MessageAction, MessageRef, PendingChange } from "./types.js";
+import type { AnyPendingChange, MessageAction, MessageRef } from "./types.js";
 
 /** The HTTP API methods that change a message or the user's private state for it. */
 export type ChangeApi = Pick<
   KodamaApi,
-  "changes" | "threads" | "saveMessage" | "unsaveMessage" | "markUnread"
+  | "changes"
+  | "threads"
+  | "saveMessage"
+  | "unsaveMessage"
+  | "markUnread"
+  | "setRequest"
+  | "removeRequest"
+  | "respondToRequest"
+  | "shareAsNote"
 >;
 
 /** Sends a change to the server. Returns the updated message if the response contains it. */
 export async function sendChange(
   api: ChangeApi,
-  { roomId, seq, messageId, deed }: PendingChange,
+  { roomId, seq, messageId, deed }: AnyPendingChange,
   signal: AbortSignal,
 ): Promise<Message | undefined> {
   switch (deed.kind) {
@@ -29,6 +37,15 @@ export async function sendChange(
     case "unpin":
       await api.changes[deed.kind](roomId, seq, { signal, messageId });
       return undefined;
+    case "setRequest":
+      return api.setRequest(roomId, seq, deed.request, { signal, messageId });
+    case "removeRequest":
+      await api.removeRequest(roomId, seq, { signal, messageId });
+      return undefined;
+    case "respondToRequest":
+      return api.respondToRequest(roomId, seq, deed.response, { signal, messageId });
+    case "shareAsNote":
+      return api.shareAsNote(roomId, seq, { signal, messageId });
     case "save":
     case "unsave":
       await api[`${deed.kind}Message`](deed.messageId, { signal });

@@ -1,4 +1,4 @@
-import type { Message } from "../api/schemas.js";
+import type { Message, RequestInput, RequestResponse } from "../api/schemas.js";
 import type { StoredItem } from "../outbox/types.js";
 
 /** Identifies a message by room and sequence number. With `messageId`, a change reaches no other message. */
@@ -30,11 +30,22 @@ export type PrivateMessageAction =
   /** Marks this message and all later ones as unread. */
   | { readonly kind: "markUnread" };
 
+/** An action on a task or an approval. */
+export type RequestAction =
+  | { readonly kind: "setRequest"; readonly request: RequestInput }
+  | { readonly kind: "removeRequest" }
+  | { readonly kind: "respondToRequest"; readonly response: RequestResponse };
+
+/** `MessageAction` is a closed set. This type adds the other actions, and later versions may add more. */
+export type AnyMessageAction = MessageAction | RequestAction | { readonly kind: "shareAsNote" };
+
+export type AnyPendingChange = PendingChange<AnyMessageAction>;
+
 /** A local change to a message that the server has not confirmed yet. */
-export interface PendingChange extends MessageRef {
+export interface PendingChange<Action = MessageAction> extends MessageRef {
   /** A UUID. */
   readonly clientId: string;
-  readonly deed: MessageAction;
+  readonly deed: Action;
   /** The creation time, in milliseconds since the epoch. */
   readonly createdAtMs: number;
   /** The end of the undo period. The change is not sent before this time. */
@@ -63,7 +74,7 @@ export interface ChangeRefusal {
   readonly message: string;
 }
 
-/** The persisted form of a pending change. */
-export interface StoredChange
+/** The persisted form of a pending change. A store must keep any action, without interpreting it. */
+export interface StoredChange<Action = MessageAction>
   extends StoredItem,
-    Omit<PendingChange, "state" | "dueAtMs" | "clientId"> {}
+    Omit<PendingChange<Action>, "state" | "dueAtMs" | "clientId"> {}

@@ -4,7 +4,7 @@ import { isInRoom } from "../api/messages/placement.js";
 import type { HistoryRange } from "../api/messages/types.js";
 import type { Message, MessagePage } from "../api/schemas.js";
 import type { ChangeFeed } from "../changes/change-feed.js";
-import type { PendingChange } from "../changes/types.js";
+import type { AnyPendingChange } from "../changes/types.js";
 import type { RoomHead } from "../connection/types.js";
 import { KodamaError, ProblemError, toError } from "../errors.js";
 import type { KodamaEvents } from "../events.js";
@@ -33,9 +33,9 @@ export interface TimelineSource extends ReplyOptions {
   readonly userId: string;
   readonly changes: ChangeFeed;
   /** The local changes that the server has not confirmed. */
-  readonly pendingChanges: Readable<readonly PendingChange[]>;
+  readonly pendingChanges: Readable<readonly AnyPendingChange[]>;
   readonly outbox: Readable<readonly OutboxEntry[]>;
-  on<K extends keyof KodamaEvents>(
+  on<K extends "message" | "gap" | "restored" | "head" | "welcome" | "room">(
     event: K,
     listener: (value: KodamaEvents[K]) => void,
   ): () => void;

@@ -125,7 +125,9 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     }),
     client.on("message", (message) => onMessage(message)),
     client.on("mention", ({ userId }) => cacheAuthor(userId)),
-    client.on("refused", (change) => chat.notify(describeRejection(change, currentTranslator()))),
+    client.on("changeRefused", (change) =>
+      chat.notify(describeRejection(change, currentTranslator())),
+    ),
     client.on("read", (mark) => {
       if (mark.userId !== selfId) {
         chat.members.ensureMember(mark.roomId, mark.userId);

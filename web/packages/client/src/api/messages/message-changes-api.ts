@@ -22,9 +22,9 @@ export class MessageChangesApi extends ApiBase {
   }
 
   /**
-   * Edits one of the caller's messages. If `rev` is given and the message has changed since that
-   * revision, rejects with the code `changed`. While the message has a vote or a confirmation,
-   * rejects with `has_responses`.
+   * Edits one of the caller's messages, or a shared note, which requires `rev`. If the message has
+   * changed since `rev`, rejects with the code `changed`. While the message has a vote, a
+   * confirmation or an approver's decision, rejects with `has_responses`.
    *
    * @param content the new text, or an empty string to keep only the attachments
    */

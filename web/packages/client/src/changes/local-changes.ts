@@ -1,0 +1,57 @@
+import type { Message, RequestInput, RequestResponse } from "../api/schemas.js";
+import type { Readable } from "../runtime/types.js";
+import type { AnyPendingChange, MessageRef, PendingChange } from "./types.js";
+
+/**
+ * Optimistic changes to messages. Each change is shown immediately in every timeline, survives a
+ * reload, and is sent in order once the client is connected. The message does not have to be
+ * loaded. If the server rejects a change, the client rolls it back and emits `changeRefused`.
+ */
+export interface LocalChanges {
+  /** The changes that the server has not confirmed yet, and rejected edits. Pass them to `withChanges`. */
+  readonly all: Readable<readonly AnyPendingChange[]>;
+  /** Like `all`, without the actions on tasks and approvals and without `shareAsNote`. */
+  readonly pending: Readable<readonly PendingChange[]>;
+  /**
+   * Edits one of the user's messages or a shared note, based on the given state. Empty content
+   * keeps only the attachments.
+   */
+  edit(message: Message, content: string): PendingChange;
+  /** Deletes a message for all users. `discard` can undo this for `undoMs`. */
+  delete(message: MessageRef, undoMs?: number): PendingChange;
+  react(message: MessageRef, reaction: string): PendingChange;
+  unreact(message: MessageRef, reaction: string): PendingChange;
+  pin(message: MessageRef): PendingChange;
+  unpin(message: MessageRef): PendingChange;
+  /** Makes a message a task or an approval, or replaces its assignees and due date. */
+  setRequest(message: MessageRef, request: RequestInput): AnyPendingChange;
+  removeRequest(message: MessageRef): AnyPendingChange;
+  /** Finishes or reopens a task, or decides an approval. The server rejects a decision if the text has changed. */
+  respondToRequest(message: SeenMessage, status: RequestResponse["status"]): AnyPendingChange;
+  /** Permanently turns one of the user's messages into a note that other members can edit. */
+  shareAsNote(message: MessageRef): AnyPendingChange;
+  /** Adds a message to the user's private list of saved messages. */
+  save(message: SavedMessageRef): PendingChange;
+  /** Removes a message and its reminder from that list. `discard` can undo this for `undoMs`. */
+  unsave(message: SavedMessageRef, undoMs?: number): PendingChange;
+  /** Follows the thread of a root message. */
+  follow(message: MessageRef): PendingChange;
+  unfollow(message: MessageRef): PendingChange;
+  /**
+   * Moves the read marker back to before a message. `unread` is the caller's estimate of the
+   * resulting unread count.
+   */
+  markUnread(message: MessageRef, unread: number): PendingChange;
+  /** Discards an unsent change or a rejected edit. Returns false for any other change. */
+  discard(clientId: string): boolean;
+  /**
+   * Sends undoable changes immediately. Resolves when they are stored or cannot be sent for now.
+   */
+  flush(): Promise<void>;
+}
+
+/** A message with the text that the user saw. */
+export type SeenMessage = MessageRef & Pick<Message, "content">;
+
+/** The fields needed to save a message. */
+export type SavedMessageRef = Pick<Message, "roomId" | "seq" | "messageId">;
