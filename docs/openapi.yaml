@@ -3145,6 +3145,18 @@ paths:
                 value: {client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: "{\"poll\":1}", message_type: poll}
               answer:
                 value: {client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: 見頃です, quote_seq: 12, thread_seq: 7, in_room: true}
+              task:
+                value:
+                  client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f
+                  content: Book the room
+                  request: {kind: task, assignee_ids: ["18236051738625"], needs_all: true, due_date: "2027-01-31"}
+              approval:
+                value:
+                  client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f
+                  content: A new laptop
+                  request: {kind: approval, assignee_ids: ["18236051738625"], due_at: "2027-01-31T08:00:00.000Z"}
+              note:
+                value: {client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: "# Agenda", note: true}
       responses:
         "202":
           description: The message is durable and will appear in the history.

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kodama.client.frame.Attachment;
 import io.kodama.client.frame.Message;
+import io.kodama.client.frame.Note;
 import io.kodama.client.frame.Post;
 import io.kodama.client.frame.Reaction;
 import io.kodama.client.http.PostApi;
@@ -59,6 +60,10 @@ public final class Change {
   /** The ID that the message must have, or null for any. */
   private final @Nullable String messageId;
 
+  /** Whether this edits a shared note, which can be longer than a message. */
+  @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+  private final boolean note;
+
   @JsonCreator
   private Change(
       @JsonProperty("id") UUID id,
@@ -69,7 +74,8 @@ public final class Change {
       @JsonProperty("rev") @Nullable Long rev,
       @JsonProperty("before") @Nullable String before,
       @JsonProperty("madeAtMs") long madeAtMs,
-      @JsonProperty("messageId") @Nullable String messageId) {
+      @JsonProperty("messageId") @Nullable String messageId,
+ @JsonProperty("note") boolean note) {
     this.id = id;
     this.kind = kind;
     this.roomId = roomId;
@@ -79,10 +85,11 @@ public final class Change {
     this.before = before;
     this.madeAtMs = madeAtMs;
     this.messageId = messageId;
+    this.note = note;
   }
 
   private Change(Kind kind, String roomId, long seq, String text) {
-    this(UUID.randomUUID(), kind, roomId, seq, text, null, null, System.currentTimeMillis(), null);
+    this(UUID.randomUUID(), kind, roomId, seq, text, null, null, System.currentTimeMillis(), null, false);
   }
 
   /**
@@ -96,7 +103,8 @@ public final class Change {
 
   /**
    * Returns a conditional edit. It is rejected if the content no longer matches {@code post}, for
-   * example after an edit on another device. The rejection includes the current message.
+   * example after an edit on another device. The rejection includes the current message. A shared
+   * note, also of another member, requires this kind of edit.
    */
   public static Change edit(Post post, String content) {
     return new Change(
@@ -108,7 +116,7 @@ public final class Change {
         post.rev(),
         post.message().content(),
         System.currentTimeMillis(),
-        post.message().messageId());
+        post.message().messageId(), post.note() != null);
   }
 
   /** Returns a change that deletes the message for all users. */
@@ -142,7 +150,11 @@ public final class Change {
    * already has it.
    */
   public Change ifMessageId(String expectedId) {
-    return new Change(id, kind, roomId, seq, text, rev, before, madeAtMs, expectedId);
+    return new Change(id, kind, roomId, seq, text, rev, before, madeAtMs, expectedId, note);
+  }
+
+  boolean editsNote() {
+    return note;
   }
 
   boolean hasTarget() {
@@ -234,6 +246,7 @@ public final class Change {
           post.toBuilder()
               .message(applyEdit(post))
               .editedAt(madeAt)
+              .note(post.note() == null ? null : new Note(me))
               .mentions(List.of())
               .groupMentions(List.of())
               .build();

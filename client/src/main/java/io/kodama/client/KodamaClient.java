@@ -100,7 +100,7 @@ public final class KodamaClient implements AutoCloseable {
    */
   public CompletionStage<Void> change(Change change) {
     RefusedException rejection =
-        RequestValidator.validate(change.text(), runtime.loop().maxContent());
+        RequestValidator.validate(change, runtime.loop().maxContent());
     if (rejection != null) {
       return CompletableFuture.failedStage(rejection);
     }

@@ -4,6 +4,7 @@ import io.kodama.client.frame.ClientFrame;
 import io.kodama.client.frame.ErrorCode;
 import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.frame.NewPost;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ final class RequestValidator {
 
   /** Maximum length of an event's JSON data, in characters. The server's limit is lower. */
   private static final int MAX_EVENT_DATA_LENGTH = 64 * 1024;
+
+  private static final int MAX_NOTE_BYTES = 32_768;
 
   private RequestValidator() {}
 
@@ -40,7 +43,17 @@ final class RequestValidator {
         || post.messageType().length() > MAX_NAME_LENGTH) {
       return new RefusedException(ErrorCode.BAD_REQUEST, "the room ID or message type is too long");
     }
-    return validate(post.content(), maxContent);
+    return post.isNote() ? validateNote(post.content()) : validate(post.content(), maxContent);
+  }
+
+  static @Nullable RefusedException validate(Change change, int maxContent) {
+    return change.editsNote() ? validateNote(change.text()) : validate(change.text(), maxContent);
+  }
+
+  private static @Nullable RefusedException validateNote(String content) {
+    return content.getBytes(StandardCharsets.UTF_8).length > MAX_NOTE_BYTES
+        ? new RefusedException(ErrorCode.TOO_LARGE, "content is longer than " + MAX_NOTE_BYTES + " bytes")
+        : validate(content, MAX_NOTE_BYTES);
   }
 
   static void checkPage(long afterSeq, int limit) {

@@ -4,6 +4,7 @@ import io.kodama.client.OutboxStore;
 import io.kodama.client.frame.ForwardSource;
 import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
+import io.kodama.client.frame.NewRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -14,6 +15,8 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,6 +80,8 @@ public final class FileOutbox implements OutboxStore {
               case "file_ids" -> message.withFiles(List.of(value.split(",", -1)));
               case "poll" -> message.withPoll(decodePoll(value));
               case "confirm" -> message.requestingConfirmation();
+              case "request" -> message.withRequest(decodeRequest(value));
+              case "note" -> message.asNote();
               case "forward" -> {
                 String[] source = value.split(",", 2);
                 yield message.forwarding(source[1], Long.parseLong(source[0]));
@@ -110,6 +115,7 @@ public final class FileOutbox implements OutboxStore {
             switch (option.getKey()) {
               case "file_ids" -> String.join(",", message.fileIds());
               case "poll" -> encodePoll(Objects.requireNonNull(message.poll()));
+              case "request" -> encodeRequest(Objects.requireNonNull(message.request()));
               case "forward" -> {
                 ForwardSource source = Objects.requireNonNull(message.forward());
                 yield source.seq() + "," + source.roomId();
@@ -139,6 +145,27 @@ public final class FileOutbox implements OutboxStore {
             .toList(),
         Boolean.parseBoolean(parts[0]),
         Boolean.parseBoolean(parts[1]));
+  }
+
+  /** Joins the fields with commas. The assignees come last. */
+  private static String encodeRequest(NewRequest request) {
+    return String.join(
+        ",",
+        request.kind(),
+        Boolean.toString(request.needsAll()),
+        Objects.toString(request.dueDate(), ""),
+        Objects.toString(request.dueAt(), ""),
+        String.join(",", request.assigneeIds()));
+  }
+
+  private static NewRequest decodeRequest(String value) {
+    String[] parts = value.split(",", -1);
+    return new NewRequest(
+        parts[0],
+        Stream.of(parts).skip(4).toList(),
+        Boolean.parseBoolean(parts[1]),
+        parts[2].isEmpty() ? null : LocalDate.parse(parts[2]),
+        parts[3].isEmpty() ? null : Instant.parse(parts[3]));
   }
 
   @Override

@@ -42,6 +42,7 @@ final class FrameFields {
           "buttons",
           "options",
           "links",
+"assignees",
           "participants",
           "surviving_rooms",
           "read_markers");
@@ -51,7 +52,7 @@ final class FrameFields {
 
   /** The message fields that hold objects. */
   private static final Set<String> OBJECT_FIELDS =
-      Set.of("replies", "poll", "confirmations", "forwarded", "call");
+      Set.of("replies", "poll", "confirmations", "request", "note", "forwarded", "call");
 
   private final ParseMode mode;
   private final Map<String, Object> values = new HashMap<>();

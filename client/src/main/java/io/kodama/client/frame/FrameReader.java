@@ -236,6 +236,8 @@ final class FrameReader {
 
   static Post post(FrameFields in) {
     FrameFields replies = in.objectOrNull("replies");
+    FrameFields request = in.objectOrNull("request");
+    FrameFields note = in.objectOrNull("note");
     return Post.of(message(in))
         .rev(in.numberOr("rev", 0))
         .editedAt(in.instantOrNull("edited_at"))
@@ -253,6 +255,8 @@ final class FrameReader {
         .buttons(in.objects("buttons").stream().map(FrameReader::button).toList())
         .poll(poll(in.objectOrNull("poll")))
         .confirmations(confirmations(in.objectOrNull("confirmations")))
+        .request(request == null ? null : AssignedRequest.read(request))
+        .note(note == null ? null : new Note(note.textOrNull("editor_id")))
         .forwarded(forwarded(in.objectOrNull("forwarded")))
         .links(in.objects("links").stream().map(FrameReader::link).toList())
         .call(callSummary(in.objectOrNull("call")))

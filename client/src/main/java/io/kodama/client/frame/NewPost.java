@@ -21,6 +21,8 @@ public final class NewPost {
   private static final String FILE_IDS = "file_ids";
   private static final String POLL = "poll";
   private static final String CONFIRM = "confirm";
+  private static final String REQUEST = "request";
+  private static final String NOTE = "note";
   private static final String FORWARD = "forward";
 
   private final UUID clientId;
@@ -102,6 +104,16 @@ public final class NewPost {
     return with(CONFIRM, true);
   }
 
+  /** Returns a copy that is a task or an approval. */
+  public NewPost withRequest(NewRequest request) {
+    return with(REQUEST, request.toWire());
+  }
+
+  /** Returns a copy that other members can edit, and that can have 32,768 bytes. */
+  public NewPost asNote() {
+    return with(NOTE, true);
+  }
+
   /**
    * Returns a copy that forwards a text or file message that the sender can read. The content is
    * then a comment, and may be empty.
@@ -169,6 +181,14 @@ public final class NewPost {
   /** Returns whether the members are asked to confirm the message. */
   public boolean confirm() {
     return options.containsKey(CONFIRM);
+  }
+
+  public @Nullable NewRequest request() {
+    return options.get(REQUEST) instanceof Map<?, ?> wire ? NewRequest.fromWire(wire) : null;
+  }
+
+  public boolean isNote() {
+    return options.containsKey(NOTE);
   }
 
   public @Nullable ForwardSource forward() {

@@ -57,6 +57,8 @@ public final class Post {
     builder.blocks = state.blocks();
     builder.poll = state.poll();
     builder.confirmations = state.confirmations();
+    builder.request = state.request();
+    builder.note = state.note();
     builder.forwarded = state.forwarded();
     builder.links = state.links();
     builder.call = state.call();
@@ -162,6 +164,16 @@ public final class Post {
     return state.confirmations();
   }
 
+  /** Returns the task or approval, or null. */
+  public @Nullable AssignedRequest request() {
+    return state.request();
+  }
+
+  /** Returns null unless the message is a shared note. */
+  public @Nullable Note note() {
+    return state.note();
+  }
+
   /** Returns the forwarded message, or null. Without a comment, both have the same content. */
   public @Nullable Forwarded forwarded() {
     return state.forwarded();
@@ -251,6 +263,8 @@ public final class Post {
     private List<Block> blocks = List.of();
     private @Nullable Poll poll;
     private @Nullable Confirmations confirmations;
+    private @Nullable AssignedRequest request;
+    private @Nullable Note note;
     private @Nullable Forwarded forwarded;
     private List<LinkPreview> links = List.of();
     private @Nullable CallSummary call;
@@ -347,6 +361,16 @@ public final class Post {
       return this;
     }
 
+    public Builder request(@Nullable AssignedRequest current) {
+      this.request = current;
+      return this;
+    }
+
+    public Builder note(@Nullable Note current) {
+      this.note = current;
+      return this;
+    }
+
     public Builder forwarded(@Nullable Forwarded current) {
       this.forwarded = current;
       return this;
@@ -392,6 +416,8 @@ public final class Post {
               blocks,
               poll,
               confirmations,
+ request,
+ note,
               forwarded,
               links,
               call,

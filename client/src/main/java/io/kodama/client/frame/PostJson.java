@@ -73,6 +73,8 @@ final class PostJson {
       writeButtons(post.buttons(), out);
       writePoll(post.poll(), out);
       writeConfirmations(post.confirmations(), out);
+      writeRequest(post.request(), out);
+      writeNote(post.note(), out);
       writeForwarded(post.forwarded(), out);
       writeLinks(post.links(), out);
       writeCall(post.call(), out);
@@ -203,6 +205,40 @@ final class PostJson {
       out.writeNumberField("count", confirmations.count());
       writeOptional("mine", confirmations.mine(), out);
       out.writeEndObject();
+    }
+
+    private static void writeRequest(@Nullable AssignedRequest request, JsonGenerator out)
+        throws IOException {
+      if (request == null) {
+        return;
+      }
+      out.writeObjectFieldStart("request");
+      out.writeStringField("kind", request.kind());
+      out.writeStringField("status", request.status());
+      out.writeStringField("requester_id", request.requesterId());
+      out.writeArrayFieldStart("assignees");
+      for (AssignedRequest.Assignee assignee : request.assignees()) {
+        out.writeStartObject();
+        out.writeStringField("user_id", assignee.userId());
+        out.writeStringField("status", assignee.status());
+        write("responded_at", assignee.respondedAt(), out);
+        out.writeEndObject();
+      }
+      out.writeEndArray();
+      writeFlag("needs_all", request.needsAll(), out);
+      if (request.dueDate() != null) {
+        out.writeStringField("due_date", request.dueDate().toString());
+      }
+      write("due_at", request.dueAt(), out);
+      out.writeEndObject();
+    }
+
+    private static void writeNote(@Nullable Note note, JsonGenerator out) throws IOException {
+      if (note != null) {
+        out.writeObjectFieldStart("note");
+        writeOptional("editor_id", note.editorId(), out);
+        out.writeEndObject();
+      }
     }
 
     private static void writeForwarded(@Nullable Forwarded forwarded, JsonGenerator out)

@@ -23,6 +23,8 @@ record PostState(
     List<Block> blocks,
     @Nullable Poll poll,
     @Nullable Confirmations confirmations,
+    @Nullable AssignedRequest request,
+    @Nullable Note note,
     @Nullable Forwarded forwarded,
     List<LinkPreview> links,
     @Nullable CallSummary call,

@@ -21,6 +21,8 @@ import io.kodama.client.frame.LiveEvent;
 import io.kodama.client.frame.Message;
 import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
+import io.kodama.client.frame.NewRequest;
+import java.time.LocalDate;
 import io.kodama.client.frame.PostPage;
 import io.kodama.client.frame.ServerFrame;
 import java.io.IOException;
@@ -204,11 +206,22 @@ public final class WireJson {
     }
     post = send.has("poll") ? post.withPoll(read(send.get("poll"), NewPoll.class)) : post;
     post = send.path("confirm").asBoolean() ? post.requestingConfirmation() : post;
+    post = send.has("request") ? post.withRequest(readRequest(send.get("request"))) : post;
+    post = send.path("note").asBoolean() ? post.asNote() : post;
     if (send.has("forward")) {
       post =
           post.forwarding(send.at("/forward/room_id").asText(), send.at("/forward/seq").asLong());
     }
     return send.path("quiet").asBoolean() ? post.quietly() : post;
+  }
+
+  private static NewRequest readRequest(JsonNode json) {
+    return new NewRequest(
+        json.get("kind").asText(),
+        json.get("assignee_ids").valueStream().map(JsonNode::asText).toList(),
+        json.path("needs_all").asBoolean(),
+        json.has("due_date") ? LocalDate.parse(json.get("due_date").asText()) : null,
+        json.has("due_at") ? Instant.parse(json.get("due_at").asText()) : null);
   }
 
   public static ObjectNode typed(String type, Object frame) {

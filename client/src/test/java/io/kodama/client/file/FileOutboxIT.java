@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kodama.client.OutboxStore.Pending;
 import io.kodama.client.frame.NewPoll;
 import io.kodama.client.frame.NewPost;
+import io.kodama.client.frame.NewRequest;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -61,7 +64,11 @@ class FileOutboxIT {
                 .withPoll(new NewPoll(List.of("a,b + 100%", "🌸".repeat(100)), false, true))
                 .requestingConfirmation(),
             NewPost.to("room", "").forwarding("other", 7),
-            NewPost.to("room", "{}").withType("poll"));
+            NewPost.to("room", "{}").withType("poll"),
+            NewPost.to("room", "Task")
+                .withRequest(NewRequest.task("1", "2").needingAll().due(LocalDate.of(2027, 1, 31))),
+            NewPost.to("room", "Approval").withRequest(NewRequest.approval("1").due(Instant.EPOCH)),
+            NewPost.to("room", "Note").asNote());
     try (FileOutbox outbox = FileOutbox.open(file)) {
       posts.forEach(outbox::addPost);
     }
@@ -70,7 +77,7 @@ class FileOutboxIT {
       assertThat(outbox.loadPosts()).isEqualTo(posts);
       assertThat(outbox.load())
           .extracting(Pending::content)
-          .containsExactly("こだま", "When?", "", "{}");
+          .containsExactly("こだま", "When?", "", "{}", "Task", "Approval", "Note");
     }
   }
 

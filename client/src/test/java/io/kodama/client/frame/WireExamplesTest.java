@@ -63,6 +63,8 @@ class WireExamplesTest {
           "group_mentions",
           "poll",
           "confirmations",
+          "request",
+          "note",
           "forwarded",
           "links",
           "streaming",
@@ -88,6 +90,8 @@ class WireExamplesTest {
           "file_ids",
           "poll",
           "confirm",
+          "request",
+          "note",
           "forward");
 
   /** Frame types that clients receive only if they opt in. */

@@ -198,6 +198,12 @@ final class ExampleFrames {
     if (json.get("call") instanceof ObjectNode call) {
       call.set("duration_seconds", call.remove("duration_s"));
     }
+    if (json.get("request") instanceof ObjectNode request) {
+      request.set("requester", request.remove("requester_id"));
+    }
+    if (json.get("note") instanceof ObjectNode note) {
+      note.set("editor", note.remove("editor_id"));
+    }
     json.remove(List.of("group_mentions", "forwarded", "blocks", "data"));
     MessageExtras extras = WireJson.read(json, MessageExtras.class).withGroupMentions(mentions);
     if (message.has("blocks")) {

@@ -1,5 +1,7 @@
 package io.kodama.core.protocol;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -29,7 +31,11 @@ import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import io.kodama.model.MessageRequest;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -55,7 +61,7 @@ final class WireJson {
 
   private static SimpleModule values() {
     SimpleModule module = new SimpleModule();
-    for (Class<?> id : List.of(RoomId.class, UserId.class, DeviceId.class, FileId.class)) {
+    for (Class<?> id : List.of(Instant.class, LocalDate.class, RoomId.class, UserId.class, DeviceId.class, FileId.class)) {
       module.addSerializer(id, ToStringSerializer.instance);
     }
     return module
@@ -70,6 +76,7 @@ final class WireJson {
             MessageId.class,
             new TextReader<>(MessageId.class, id -> MessageId.parse(id).orElseThrow()))
         .addDeserializer(DeviceId.class, new TextReader<>(DeviceId.class, DeviceId::new))
+        .addDeserializer(LocalDate.class, new TextReader<>(LocalDate.class, LocalDate::parse))
         .addDeserializer(Instant.class, new TextReader<>(Instant.class, Instant::parse));
   }
 
@@ -135,6 +142,24 @@ final class WireJson {
     }
   }
 
+  /** Fails if the frame has set a property that only the server may set. */
+  private static void putPreset(ObjectNode options, MessageExtras preset) {
+    assertThat(preset.withData(null).withRequest(null).withNote(null)).isEqualTo(MessageExtras.NONE);
+    if (preset.data() != null) {
+      options.set("data", ApiJson.read(preset.data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+    }
+    if (preset.request() instanceof MessageRequest request) {
+      ObjectNode json = options.putObject("request");
+      json.put("kind", request.kind().name().toLowerCase(Locale.ROOT));
+      request.assignees().forEach(one -> json.withArrayProperty("assignee_ids").add(one.userId().toString()));
+      json.put("needs_all", request.needsAll() ? Boolean.TRUE : null);
+      json.put("due_date", Objects.toString(request.dueDate(), null));
+      json.put("due_at", Objects.toString(request.dueAt(), null));
+      json.properties().removeIf(field -> field.getValue().isNull());
+    }
+    options.put("note", preset.note() != null);
+  }
+
   /** Parses a server value from its JSON. */
   static <T> T read(JsonNode json, Class<T> type) throws JsonProcessingException {
     return JSON.treeToValue(json, type);
@@ -153,16 +178,9 @@ final class WireJson {
       json.setAll(placement);
     }
     if (json.remove("options") instanceof ObjectNode options) {
-      if (frame instanceof ClientFrame.Send send
-          && send.options().preset().equals(MessageExtras.NONE)) {
-        options.remove("preset"); // only the server sets it
-      }
-      if (frame instanceof ClientFrame.Send send && send.options().preset().data() != null) {
+      if (frame instanceof ClientFrame.Send send) {
         options.remove("preset");
-        options.set(
-            "data",
-            ApiJson.read(
-                send.options().preset().data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+        putPreset(options, send.options().preset());
       }
       if (options.get("poll") instanceof ObjectNode poll) {
         List<JsonNode> texts = poll.findValues("text");
