@@ -75,7 +75,7 @@ public final class Change {
       @JsonProperty("before") @Nullable String before,
       @JsonProperty("madeAtMs") long madeAtMs,
       @JsonProperty("messageId") @Nullable String messageId,
- @JsonProperty("note") boolean note) {
+      @JsonProperty("note") boolean note) {
     this.id = id;
     this.kind = kind;
     this.roomId = roomId;
@@ -89,7 +89,17 @@ public final class Change {
   }
 
   private Change(Kind kind, String roomId, long seq, String text) {
-    this(UUID.randomUUID(), kind, roomId, seq, text, null, null, System.currentTimeMillis(), null, false);
+    this(
+        UUID.randomUUID(),
+        kind,
+        roomId,
+        seq,
+        text,
+        null,
+        null,
+        System.currentTimeMillis(),
+        null,
+        false);
   }
 
   /**
@@ -116,7 +126,8 @@ public final class Change {
         post.rev(),
         post.message().content(),
         System.currentTimeMillis(),
-        post.message().messageId(), post.note() != null);
+        post.message().messageId(),
+        post.note() != null);
   }
 
   /** Returns a change that deletes the message for all users. */

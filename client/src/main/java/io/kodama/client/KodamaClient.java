@@ -99,8 +99,7 @@ public final class KodamaClient implements AutoCloseable {
    *     described for {@link #send}.
    */
   public CompletionStage<Void> change(Change change) {
-    RefusedException rejection =
-        RequestValidator.validate(change, runtime.loop().maxContent());
+    RefusedException rejection = RequestValidator.validate(change, runtime.loop().maxContent());
     if (rejection != null) {
       return CompletableFuture.failedStage(rejection);
     }

@@ -52,7 +52,8 @@ final class RequestValidator {
 
   private static @Nullable RefusedException validateNote(String content) {
     return content.getBytes(StandardCharsets.UTF_8).length > MAX_NOTE_BYTES
-        ? new RefusedException(ErrorCode.TOO_LARGE, "content is longer than " + MAX_NOTE_BYTES + " bytes")
+        ? new RefusedException(
+            ErrorCode.TOO_LARGE, "content is longer than " + MAX_NOTE_BYTES + " bytes")
         : validate(content, MAX_NOTE_BYTES);
   }
 

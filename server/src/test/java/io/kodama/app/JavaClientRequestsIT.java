@@ -97,7 +97,10 @@ class JavaClientRequestsIT {
       await().until(() -> timeline.posts().size() == 1);
       assertThat(timeline.posts().getFirst().note()).isEqualTo(new Note(null));
 
-      editor.change(Change.edit(timeline.posts().getFirst(), text + "!")).toCompletableFuture().join();
+      editor
+          .change(Change.edit(timeline.posts().getFirst(), text + "!"))
+          .toCompletableFuture()
+          .join();
 
       await().until(() -> timeline.posts().getFirst().rev() > 0);
       assertThat(timeline.posts().getFirst().note()).isEqualTo(new Note(ken));

@@ -68,7 +68,15 @@ class WireExamplesTest {
         .filter(frame -> frame.path("type").asText().equals("send"))
         .filter(
             frame ->
-                Stream.of("quote_seq", "thread_seq", "file_ids", "poll", "forward", "data", "request", "note")
+                Stream.of(
+                        "quote_seq",
+                        "thread_seq",
+                        "file_ids",
+                        "poll",
+                        "forward",
+                        "data",
+                        "request",
+                        "note")
                     .noneMatch(frame::has));
   }
 

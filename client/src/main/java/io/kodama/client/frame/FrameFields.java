@@ -42,7 +42,7 @@ final class FrameFields {
           "buttons",
           "options",
           "links",
-"assignees",
+          "assignees",
           "participants",
           "surviving_rooms",
           "read_markers");

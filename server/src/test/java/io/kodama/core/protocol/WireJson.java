@@ -27,16 +27,16 @@ import io.kodama.model.DeviceId;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageId;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import io.kodama.model.MessageRequest;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -61,7 +61,14 @@ final class WireJson {
 
   private static SimpleModule values() {
     SimpleModule module = new SimpleModule();
-    for (Class<?> id : List.of(Instant.class, LocalDate.class, RoomId.class, UserId.class, DeviceId.class, FileId.class)) {
+    for (Class<?> id :
+        List.of(
+            Instant.class,
+            LocalDate.class,
+            RoomId.class,
+            UserId.class,
+            DeviceId.class,
+            FileId.class)) {
       module.addSerializer(id, ToStringSerializer.instance);
     }
     return module
@@ -144,14 +151,18 @@ final class WireJson {
 
   /** Fails if the frame has set a property that only the server may set. */
   private static void putPreset(ObjectNode options, MessageExtras preset) {
-    assertThat(preset.withData(null).withRequest(null).withNote(null)).isEqualTo(MessageExtras.NONE);
+    assertThat(preset.withData(null).withRequest(null).withNote(null))
+        .isEqualTo(MessageExtras.NONE);
     if (preset.data() != null) {
-      options.set("data", ApiJson.read(preset.data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
+      options.set(
+          "data", ApiJson.read(preset.data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
     }
     if (preset.request() instanceof MessageRequest request) {
       ObjectNode json = options.putObject("request");
       json.put("kind", request.kind().name().toLowerCase(Locale.ROOT));
-      request.assignees().forEach(one -> json.withArrayProperty("assignee_ids").add(one.userId().toString()));
+      request
+          .assignees()
+          .forEach(one -> json.withArrayProperty("assignee_ids").add(one.userId().toString()));
       json.put("needs_all", request.needsAll() ? Boolean.TRUE : null);
       json.put("due_date", Objects.toString(request.dueDate(), null));
       json.put("due_at", Objects.toString(request.dueAt(), null));
