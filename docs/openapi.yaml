@@ -3910,7 +3910,7 @@ paths:
         Turns the caller's own text message into a shared note, which every member who may post in the room can edit with `editMessage`.
         This cannot be undone. To send a new note, set `note` in `sendMessage`.
 
-        Returns 422 for a poll, a confirmation request, a task, an approval, a forwarded message and a message without text.
+        Returns 422 for a poll, a confirmation request, a task, an approval, a forward, and a message with buttons or without text.
         Returns 409 `deleted` if the message has been deleted.
       parameters:
         - $ref: "#/components/parameters/ExpectedMessageId"
@@ -3953,7 +3953,7 @@ paths:
       summary: List the versions of a note
       description: |
         The server keeps the last 50 versions of a shared note, including the current one. To restore a version, edit the note with its
-        `content`. Returns 404 if the message is not a note.
+        `content`. The list is empty unless the message is a note.
       parameters:
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 50, default: 20}}
         - $ref: "#/components/parameters/Cursor"

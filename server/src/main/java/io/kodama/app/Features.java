@@ -24,6 +24,7 @@ import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.mcp.McpFeature;
 import io.kodama.feature.mentions.MentionsFeature;
 import io.kodama.feature.moderation.ModerationFeature;
+import io.kodama.feature.notes.NotesFeature;
 import io.kodama.feature.notifications.NotificationsFeature;
 import io.kodama.feature.permissions.PermissionsFeature;
 import io.kodama.feature.pins.PinsFeature;
@@ -84,6 +85,7 @@ public final class Features {
     add(new ReactionsFeature(core));
     add(new ThreadsFeature(core));
     add(new PinsFeature(core));
+    add(new NotesFeature(core));
     add(new MentionsFeature(core));
     add(new InboxFeature(core));
     add(new ReadReceiptsFeature(core));

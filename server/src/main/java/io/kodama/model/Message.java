@@ -100,6 +100,12 @@ public record Message(
     return ownText().isEmpty() && extras.forwardedText().isEmpty() && !allFiles().isEmpty();
   }
 
+  /** Returns the user who wrote the current text: the last editor of a note, or the author. */
+  public UserId writer() {
+    MessageExtras.Note note = extras.note();
+    return note == null || note.editor() == null ? userId : note.editor();
+  }
+
   public boolean isDeleted() {
     return messageType.equals(DELETED_TYPE);
   }

@@ -335,9 +335,10 @@ public record MessageExtras(
    * Marks a message that all members can edit.
    *
    * @param editor the user who made the last edit; null if there was none
+   * @param coedited whether a user other than the author has ever edited it
    */
-  public record Note(@Nullable UserId editor) {
-    public static final Note NEW = new Note(null);
+  public record Note(@Nullable UserId editor, boolean coedited) {
+    public static final Note NEW = new Note(null, false);
   }
 
   /** A link preview. */

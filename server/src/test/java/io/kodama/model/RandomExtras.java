@@ -59,7 +59,7 @@ public final class RandomExtras {
         random.nextBoolean() ? null : "[{\"type\":\"divider\"}]",
         full ? "{\"total_Cents\":4200}" : null,
         random.nextBoolean() ? null : request(new UserId(id), full),
-        random.nextBoolean() ? null : new MessageExtras.Note(full ? new UserId(id) : null));
+        random.nextBoolean() ? null : new MessageExtras.Note(full ? new UserId(id) : null, full));
   }
 
   private static MessageRequest request(UserId user, boolean full) {

@@ -164,6 +164,9 @@ class ErasureIT {
     catalog.execute(
         "UPDATE messages SET accepted_at = now() - interval '2 days' WHERE room_id = "
             + expired.room());
+    catalog.execute(
+        "UPDATE note_versions SET edited_at = now() - interval '2 days' WHERE room_id = "
+            + expired.room());
     admin.call("PUT /rooms/" + expired.room() + "/retention", "{'retention_days':1}");
 
     awaitGone(deleted.marker(), closed.marker(), expired.marker());

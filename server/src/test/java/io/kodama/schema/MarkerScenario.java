@@ -57,7 +57,10 @@ public record MarkerScenario(
     String link =
         user.post(room, "'content':'%s?%s'", services.receiver(ExternalServices.PAGE), word());
     awaitRow("link_images WHERE room_id = " + room);
+    String note = user.post(room, "'content':'# %s','note':true", word());
+    user.call("PATCH " + note, "{'content':'# %s','rev':0}", word());
     return List.of(
+        note,
         first,
         poll,
         link,

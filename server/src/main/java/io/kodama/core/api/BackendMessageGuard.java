@@ -52,7 +52,7 @@ public record BackendMessageGuard(SendingRules rules, MessageStore messages) {
     }
     // The store rejects the edit of another user's message, unless it is a note.
     boolean mayEdit = message.userId().equals(member.userId()) || message.extras().note() != null;
-    CheckedContent edit = mayEdit ? toEdit(message, change) : null;
+    CheckedContent edit = mayEdit ? toEdit(message, member.userId(), change) : null;
     if (check != null && edit != null) {
       requireApproval(check, edit);
     }
@@ -84,18 +84,20 @@ public record BackendMessageGuard(SendingRules rules, MessageStore messages) {
   }
 
   /** Returns null if the change adds no text, such as the retry of an edit that was applied. */
-  private static @Nullable CheckedContent toEdit(Message message, Change change) {
+  private static @Nullable CheckedContent toEdit(Message message, UserId editor, Change change) {
     return switch (change) {
       case Change.Edit edit when !edit.content().equals(message.content()) ->
-          CheckedContent.ofEdit(message, edit.content(), List.of(), null);
+          CheckedContent.ofEdit(message, editor, edit.content(), List.of(), null);
       case Change.BotUpdate update ->
           CheckedContent.ofEdit(
               message,
+              editor,
               Objects.requireNonNullElse(update.content(), message.content()),
               update.buttons(),
               update.source());
       case Change.FinishStream finish when !finish.interrupted() ->
-          CheckedContent.ofEdit(message, finish.content(), finish.buttons(), finish.source());
+          CheckedContent.ofEdit(
+              message, editor, finish.content(), finish.buttons(), finish.source());
       default -> null;
     };
   }

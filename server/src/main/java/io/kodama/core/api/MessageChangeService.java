@@ -22,6 +22,7 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.MessageText;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
@@ -172,6 +173,7 @@ public final class MessageChangeService {
           new RoomAction.Retract();
       case Change.SetLinks _,
           Change.SetBlocks _,
+          Change.Erase _,
           Change.EraseVoter _,
           Change.UpdateFile _,
           Change.ReturnRequest _ ->
@@ -315,6 +317,12 @@ public final class MessageChangeService {
           ApiException.of(
               Code.HAS_RESPONSES,
               "An approver has already decided, and a decision is final. Send a new request.");
+      case NOTE_READ_ONLY ->
+          ApiException.notAllowed("Only members who may post in this room can edit its notes.");
+      case NOTE_TOO_LONG ->
+          ApiException.of(
+              Code.TOO_LARGE,
+              "content of a note must have at most " + MessageText.MAX_OTHER_BYTES + " bytes");
       case REV_REQUIRED -> ApiException.invalid("rev is required to edit a shared note");
       case TOO_MANY_REACTIONS ->
           ApiException.invalid(

@@ -145,6 +145,7 @@ public final class MessageSubmitter {
       case EMPTY,
           NOT_TEXT,
           BAD_TYPE,
+          BAD_NOTE,
           RESERVED_TYPE,
           NO_SUCH_MESSAGE,
           NO_SUCH_FILE,

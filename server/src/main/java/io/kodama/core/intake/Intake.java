@@ -246,6 +246,9 @@ public final class Intake {
         && !MessageText.isText(submission.messageType())) {
       return Reason.TEXT_TYPE_REQUIRED;
     }
+    if (submission.isInvalidNote()) {
+      return Reason.BAD_NOTE;
+    }
     return switch (submission.checkContent()) {
       case OK -> null;
       case EMPTY -> submission.needsText() ? Reason.EMPTY : null;

@@ -109,6 +109,11 @@ public record MessageSubmission(
             : Attachment.MAX_WITH_BLOCKS);
   }
 
+  boolean isInvalidNote() {
+    return options.preset().note() != null
+        && (!MessageText.isText(messageType) || options.forward() != null || !buttons.isEmpty());
+  }
+
   /** Returns true if the message has files and no text. */
   boolean isFilesOnly() {
     return !fileIds.isEmpty()

@@ -70,7 +70,7 @@ public sealed interface SubmissionOutcome {
             + MessageText.MAX_CODE_POINTS
             + " characters, or "
             + MessageText.MAX_OTHER_BYTES
-            + " bytes for message types other than text"),
+            + " bytes for a note and for message types other than text"),
     NOT_TEXT("content must not contain a NUL character or a lone surrogate"),
     BAD_TYPE("message_type must have 1 to 32 characters from a-z 0-9 _ . -"),
     RESERVED_TYPE("message_type must not be deleted or file, which are reserved for the server"),
@@ -86,6 +86,7 @@ public sealed interface SubmissionOutcome {
             + Poll.MAX_OPTION_CODE_POINTS
             + " characters."),
     TEXT_TYPE_REQUIRED("message_type must be text for a poll or a forward"),
+    BAD_NOTE("note requires the message_type text, and cannot be combined with forward or buttons"),
     NOT_FORWARDABLE("forward must refer to a text or file message that you can read"),
     TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
     NAMES_TOO_MANY("Only room admins can mention this many users with @all, @here or a group."),

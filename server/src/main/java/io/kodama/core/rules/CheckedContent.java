@@ -34,10 +34,14 @@ public record CheckedContent(
     implements CheckRequest {
 
   public static CheckedContent ofEdit(
-      Message message, String content, List<Button> buttons, @Nullable String source) {
+      Message message,
+      UserId editor,
+      String content,
+      List<Button> buttons,
+      @Nullable String source) {
     return new CheckedContent(
         message.roomId(),
-        message.userId(),
+        editor,
         message.clientId(),
         message.seq(),
         message.typeWithText(),

@@ -92,6 +92,8 @@ public final class MessageChangeRules {
           case Change.RemoveLinks() -> MessageExtrasRules.removeLinks(message, request.userId());
           case Change.UpdateFile(Attachment file) -> updateFile(message, file);
           case Change.Delete() -> delete(message, request);
+          case Change.Erase() ->
+              NoteRules.isCoedited(message) ? new Verdict.Unchanged() : delete(message, request);
           case Change.React(String reaction, boolean on) when on == reacted ->
               on && message.isDeleted()
                   ? rejected(RejectionReason.DELETED)
@@ -135,11 +137,12 @@ public final class MessageChangeRules {
 
   private static Verdict edit(
       Message message, ChangeRequest request, Change.Edit edit, List<Mention> mentions) {
-    if (!message.userId().equals(request.userId())) {
-      return rejected(RejectionReason.NOT_ALLOWED);
-    }
+    // A tombstone does not show whether it was a note, which other members could edit.
     if (message.isDeleted()) {
       return rejected(RejectionReason.DELETED);
+    }
+    if (!message.userId().equals(request.userId())) {
+      return rejected(RejectionReason.NOT_ALLOWED);
     }
     if (message.extras().call() != null) {
       return rejected(RejectionReason.CALL_SUMMARY);

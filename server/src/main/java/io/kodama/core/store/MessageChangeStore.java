@@ -83,6 +83,12 @@ public interface MessageChangeStore {
     record Delete() implements Change {}
 
     /**
+     * Deletes a message of an erased user, unless it is a note that other users have edited. The
+     * server requests it.
+     */
+    record Erase() implements Change {}
+
+    /**
      * A change of a reaction.
      *
      * @param reaction in the canonical form of {@link io.kodama.model.ReactionText}
@@ -280,6 +286,9 @@ public interface MessageChangeStore {
     BAD_RESPONSE,
     /** The change would alter or bypass an approver's decision. */
     DECIDED,
+    /** The member may not post in the room, and so may not edit the notes of others. */
+    NOTE_READ_ONLY,
+    NOTE_TOO_LONG,
     /** The edit of a note does not state the revision that it is based on. */
     REV_REQUIRED,
     /** The message already has {@link MessageChangeRules#MAX_REACTIONS} distinct reactions. */

@@ -84,8 +84,10 @@ public final class MessageExtrasJson {
     if (extras.request() != null) {
       MessageRequestJson.write(json.putObject("request"), extras.request());
     }
-    if (extras.note() instanceof Note(var editor)) {
-      json.putObject("note").put("editor", editor == null ? null : editor.value());
+    if (extras.note() instanceof Note(var editor, boolean coedited)) {
+      json.putObject("note")
+          .put("editor", editor == null ? null : editor.value())
+          .put("coedited", coedited);
     }
     return json.toString();
   }
@@ -195,7 +197,8 @@ public final class MessageExtrasJson {
 
   private static Note note(JsonNode json) {
     return json.hasNonNull("editor")
-        ? new Note(new UserId(json.path("editor").longValue()))
+        ? new Note(
+            new UserId(json.path("editor").longValue()), json.path("coedited").booleanValue())
         : Note.NEW;
   }
 

@@ -69,6 +69,12 @@ public sealed interface StoreEvent {
   /** Tracked messages are about to be stored or changed, in this order. Their rooms are locked. */
   record MessagesChanged(List<MessageTransition> transitions) implements StoreEvent {}
 
-  /** A room's messages up to {@code seq} have expired, and are about to be deleted. */
+  /** An erased user's messages were deleted, except for the notes that others have edited. */
+  record UserMessagesDeleted(UserId user) implements StoreEvent {}
+
+  /**
+   * A room's messages up to {@code seq} have expired, and are about to be deleted. Recently edited
+   * notes remain.
+   */
   record MessagesExpired(RoomId room, long seq) implements StoreEvent {}
 }

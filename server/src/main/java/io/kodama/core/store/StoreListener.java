@@ -4,6 +4,7 @@ import io.kodama.platform.db.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
@@ -26,5 +27,7 @@ public interface StoreListener {
    * MessageEventBatch} describes. It shares the round trip of the change, which holds the room's
    * lock.
    */
-  Sql messageStatement();
+  default Optional<Sql> messageStatement() {
+    return Optional.empty();
+  }
 }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 record HeldTextStore(Database database, LegalHold hold) {
 
   /** Each kind has a file of the same name in the archive. */
-  static final List<String> KINDS = List.of("scheduled", "rooms", "threads", "reports", "profiles");
+  static final List<String> KINDS =
+      List.of("scheduled", "rooms", "threads", "reports", "profiles", "notes");
 
   static final Sql DELETE_RELEASED = Sql.of("delete_released");
   private static final Sql LIST_CURRENT = Sql.of("list_current");

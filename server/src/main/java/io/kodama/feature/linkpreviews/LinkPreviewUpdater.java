@@ -121,7 +121,7 @@ record LinkPreviewUpdater(
         .isApproved(
             new CheckedText(
                 message.roomId(),
-                message.userId(),
+                message.writer(),
                 message.seq(),
                 new RoomAction.PreviewLink(link)));
   }

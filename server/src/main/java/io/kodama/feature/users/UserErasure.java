@@ -64,14 +64,20 @@ public record UserErasure(ChatDatabase database) {
 
   /**
    * Deletes all messages and reactions of a user in batches of a few hundred, and returns when none
-   * is left. Calling it again after an interruption resumes the work.
+   * is left, except for notes that others have edited. Calling it again after an interruption
+   * resumes the work.
    */
   public void deleteMessages(UserId user, Instant now) {
     for (RoomId room : listAllRooms(user)) {
       database.messages().deleteByAuthor(room, user, now);
       new ParticipationErasure(database, room, user, now).deleteReactions();
     }
-    database.write(ERASE_REPORTED_MESSAGES).set("user_id", user).update();
+    database.transact(
+        "delete the copies of the messages of user " + user,
+        connection -> {
+          new StoreEvent.UserMessagesDeleted(user).publish(connection);
+          return ERASE_REPORTED_MESSAGES.on(connection).set("user_id", user).update();
+        });
   }
 
   /** Removes a deleted user from the voters of all polls. */

@@ -180,7 +180,7 @@ public final class ChangeBatch {
       case Verdict.Unchanged() -> new Outcome.Done(message);
       case Verdict.Rejected(RejectionReason reason) -> new Outcome.Rejected(reason);
       case Verdict.Conflict() -> new Outcome.Conflict(message);
-      case Verdict.Changed _ when exceedsMentionLimit(request) ->
+      case Verdict.Changed _ when exceedsMentionLimit(message, request) ->
           new Outcome.Rejected(RejectionReason.NAMES_TOO_MANY);
       case Verdict.Changed(Message next) -> {
         if (next.isDeleted()) {
@@ -212,10 +212,10 @@ public final class ChangeBatch {
     };
   }
 
-  private boolean exceedsMentionLimit(ChangeRequest request) {
+  private boolean exceedsMentionLimit(Message before, ChangeRequest request) {
     String content = request.change().content();
     return content != null
-        && mentionResolver.exceedsMentionLimit(request.roomId(), request.userId(), content);
+        && mentionResolver.exceedsMentionLimit(before, request.userId(), content);
   }
 
   /**
@@ -306,7 +306,9 @@ public final class ChangeBatch {
     for (ChangeRequest request : requests) {
       Message message = messages.get(new MessageRowKey(request.roomId(), request.seq()));
       Long thread = message == null ? null : message.placement().threadSeq();
-      if (thread != null && request.change() instanceof Change.Delete) {
+      boolean deletes =
+          request.change() instanceof Change.Delete || request.change() instanceof Change.Erase;
+      if (thread != null && deletes) {
         threads.add(new MessageRowKey(request.roomId(), thread));
       }
     }

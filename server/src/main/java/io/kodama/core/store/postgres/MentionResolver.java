@@ -15,6 +15,7 @@ import io.kodama.platform.db.SqlValues;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +58,11 @@ final class MentionResolver {
 
   private record Match(int from, int to, Target target) {}
 
-  private record GroupRecipient(Message message, long groupId, UserId user) {}
+  private record GroupRecipient(Message message, long groupId, UserId user) {
+    @Nullable Instant noteEditedAt() {
+      return message.extras().note() == null ? null : message.revision().editedAt();
+    }
+  }
 
   private final OnlineFilter presence;
   private final Set<Candidate> candidates = new LinkedHashSet<>();
@@ -128,7 +134,7 @@ final class MentionResolver {
 
   /** Returns the allowed mentions of one member or all members in a collected text. */
   List<Mention> resolve(RoomId room, UserId author, String text) {
-    return toMentions(match(room, author, text));
+    return toMentions(match(room, author, text), Target::allowed);
   }
 
   /**
@@ -141,13 +147,27 @@ final class MentionResolver {
             before.roomId(),
             editor,
             text,
-            Mentions.usersByName(before.ownText(), before.mentions())));
+            Mentions.usersByName(before.ownText(), before.mentions())),
+        target -> isAllowedIn(before, target));
   }
 
-  private static List<Mention> toMentions(List<Match> matches) {
+  /** Any editor may keep the mentions that a note already has. */
+  private static boolean isAllowedIn(Message before, Target target) {
+    if (target.allowed() || before.extras().note() == null) {
+      return target.allowed();
+    }
+    return switch (target) {
+      case Members _ -> before.mentions().stream().anyMatch(mention -> mention.userId() == null);
+      case Group group ->
+          before.extras().groupMentions().stream()
+              .anyMatch(mention -> mention.groupId() == group.id());
+    };
+  }
+
+  private static List<Mention> toMentions(List<Match> matches, Predicate<Target> isAllowed) {
     List<Mention> mentions = new ArrayList<>(0);
     for (Match match : matches) {
-      if (match.target() instanceof Members members && members.allowed()) {
+      if (match.target() instanceof Members members && isAllowed.test(members)) {
         mentions.add(new Mention(match.from(), match.to(), members.user()));
       }
     }
@@ -170,9 +190,9 @@ final class MentionResolver {
     Set<Long> recorded = new HashSet<>();
     message.extras().groupMentions().forEach(mention -> recorded.add(mention.groupId()));
     List<GroupMention> mentions = new ArrayList<>(0);
-    for (Match match : match(message.roomId(), message.userId(), text)) {
+    for (Match match : match(message.roomId(), message.writer(), text)) {
       if (match.target() instanceof Group group
-          && group.allowed()
+          && isAllowedIn(message, group)
           && (mayAdd || recorded.contains(group.id()))) {
         mentions.add(new GroupMention(match.from(), match.to(), group.id()));
         if (recorded.add(group.id())) {
@@ -193,6 +213,8 @@ final class MentionResolver {
           .setLongs("room_ids", groupRecipients, one -> one.message().roomId().value())
           .setLongs("seqs", groupRecipients, one -> one.message().seq())
           .setLongs("revs", groupRecipients, one -> one.message().revision().rev())
+          .setLongs("writer_ids", groupRecipients, one -> one.message().writer().value())
+          .setTimes("note_edits", groupRecipients, GroupRecipient::noteEditedAt)
           .setLongs("group_ids", groupRecipients, GroupRecipient::groupId)
           .setLongs("user_ids", groupRecipients, one -> one.user().value())
           .update();
@@ -202,6 +224,11 @@ final class MentionResolver {
   /** Returns whether a collected text mentions more users than its author is allowed to. */
   boolean exceedsMentionLimit(RoomId room, UserId author, String text) {
     return match(room, author, text).stream().anyMatch(match -> !match.target().allowed());
+  }
+
+  boolean exceedsMentionLimit(Message before, UserId editor, String text) {
+    return match(before.roomId(), editor, text).stream()
+        .anyMatch(match -> !isAllowedIn(before, match.target()));
   }
 
   /** Finds the longest known name at each position. */

@@ -28,10 +28,11 @@ WHERE g.group_id = 0 OR NOT (SELECT is_guest FROM users WHERE user_id = d.writer
 -- Runs before the message's details are written. After an edit, note_mentions then activates the rows. The users who are online now
 -- are unrelated to an imported or long delayed message.
 INSERT INTO mentions AS n (room_id, seq, user_id, message_id, rev, author_id, is_on, via_groups, sent_at)
-SELECT d.room_id, d.seq, d.user_id, min(m.message_id), nullif(min(d.rev), 0), min(m.user_id), min(d.rev) = 0, array_agg(d.group_id), min(m.accepted_at)
-FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :group_ids::bigint[], :user_ids::bigint[])
-  AS d (room_id, seq, rev, group_id, user_id)
-CROSS JOIN LATERAL (SELECT message_id, user_id, accepted_at FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
+SELECT d.room_id, d.seq, d.user_id, min(m.message_id), nullif(min(d.rev), 0), min(d.writer_id), min(d.rev) = 0, array_agg(d.group_id),
+  coalesce(min(d.note_edited_at), min(m.accepted_at))
+FROM unnest(:room_ids::bigint[], :seqs::bigint[], :revs::bigint[], :group_ids::bigint[], :user_ids::bigint[], :writer_ids::bigint[],
+  :note_edits::timestamptz[]) AS d (room_id, seq, rev, group_id, user_id, writer_id, note_edited_at)
+CROSS JOIN LATERAL (SELECT message_id, accepted_at FROM messages WHERE room_id = d.room_id AND seq = d.seq LIMIT 1) m
 WHERE d.group_id <> 0 OR d.rev > 0 OR m.accepted_at > now() - interval '1 hour'
 GROUP BY d.room_id, d.seq, d.user_id
 ON CONFLICT (room_id, seq, user_id) DO UPDATE SET via_groups = n.via_groups || excluded.via_groups

@@ -24,7 +24,9 @@ public final class MessageEventBatch {
 
   static final Sql WRITE =
       Sql.combine(
-          StoreListener.ALL.stream().map(StoreListener::messageStatement).toArray(Sql[]::new));
+          StoreListener.ALL.stream()
+              .flatMap(listener -> listener.messageStatement().stream())
+              .toArray(Sql[]::new));
 
   private enum Kind {
     EDITED,

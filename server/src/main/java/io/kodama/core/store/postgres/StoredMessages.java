@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -207,17 +208,16 @@ public record StoredMessages(ChatDatabase database) {
   /** Deletes messages on behalf of their authors, and commits if that changes any. */
   public List<Outcome> delete(Connection connection, List<Message> messages, Instant now)
       throws SQLException {
-    return apply(
-        connection,
-        messages.stream()
-            .filter(message -> !message.isDeleted())
-            .map(message -> deletion(message.roomId(), message.seq(), message.userId(), now))
-            .toList());
+    return apply(connection, messages, new Change.Delete(), now);
   }
 
-  /** Deletes all messages of a user in a room, with one transaction for each few hundred. */
+  /**
+   * Deletes the messages of a user in a room, with one transaction for each few hundred. Notes that
+   * other users have edited remain.
+   */
   public void deleteByAuthor(RoomId room, UserId author, Instant now) {
     String operation = "delete messages of user " + author;
+    Set<Long> kept = new HashSet<>();
     boolean hasMore;
     do {
       hasMore =
@@ -226,7 +226,7 @@ public record StoredMessages(ChatDatabase database) {
               size ->
                   database.transact(
                       operation,
-                      connection -> deleteLocal(connection, room, author, size, now) == size));
+                      connection -> eraseLocal(connection, room, author, kept, size, now) == size));
     } while (hasMore);
     // The external store has no index by author, so the whole room is scanned.
     for (Long after = 0L; database.remote() != null && after != null; ) {
@@ -235,22 +235,44 @@ public record StoredMessages(ChatDatabase database) {
               new Range(room, after, Long.MAX_VALUE), author, MessageFields.METADATA, CHUNK_SIZE);
       ReadBudget.batches(
               chunk.items(),
-              part -> database.transact(operation, connection -> delete(connection, part, now)))
+              part ->
+                  database.transact(
+                      operation, connection -> apply(connection, part, new Change.Erase(), now)))
           .forEach(_ -> {});
       after = chunk.next();
     }
   }
 
-  private int deleteLocal(Connection connection, RoomId room, UserId author, int limit, Instant now)
+  /** Skips the messages in {@code kept}, and adds those that remain. */
+  private int eraseLocal(
+      Connection connection, RoomId room, UserId author, Set<Long> kept, int limit, Instant now)
       throws SQLException {
     List<ChangeRequest> deletions =
         LIST_USER_MESSAGE_SEQS
             .on(connection)
             .set("room_id", room)
             .set("user_id", author)
+            .setLongs("kept", kept, seq -> seq)
             .set("limit", limit)
-            .all(row -> deletion(room, row.getLong(1), author, now));
-    return apply(connection, deletions).size();
+            .all(row -> byAuthor(room, row.getLong(1), author, new Change.Erase(), now));
+    for (Outcome outcome : apply(connection, deletions)) {
+      if (outcome instanceof Outcome.Done(Message message) && !message.isDeleted()) {
+        kept.add(message.seq());
+      }
+    }
+    return deletions.size();
+  }
+
+  private List<Outcome> apply(
+      Connection connection, List<Message> messages, Change change, Instant now)
+      throws SQLException {
+    return apply(
+        connection,
+        messages.stream()
+            .filter(message -> !message.isDeleted())
+            .map(
+                message -> byAuthor(message.roomId(), message.seq(), message.userId(), change, now))
+            .toList());
   }
 
   private List<Outcome> apply(Connection connection, List<ChangeRequest> changes)
@@ -258,8 +280,9 @@ public record StoredMessages(ChatDatabase database) {
     return new ChangeBatch(connection, database.remoteInTransaction()).apply(changes);
   }
 
-  private static ChangeRequest deletion(RoomId room, long seq, UserId author, Instant now) {
-    return new ChangeRequest(room, seq, author, new Change.Delete(), false, Instant.EPOCH, now);
+  private static ChangeRequest byAuthor(
+      RoomId room, long seq, UserId author, Change change, Instant now) {
+    return new ChangeRequest(room, seq, author, change, false, Instant.EPOCH, now);
   }
 
   private TieredMessageReader reader(@Nullable RemoteTier remote, MessageFields fields) {

@@ -23,4 +23,5 @@ CROSS JOIN LATERAL (SELECT * FROM messages WHERE room_id = d.room_id AND seq = c
 
 -- name: list_user_message_seqs
 -- A batch of a user's messages in a room, excluding deleted ones.
-SELECT seq FROM messages WHERE room_id = :room_id AND user_id = :user_id AND message_type <> 'deleted' LIMIT :limit
+SELECT seq FROM messages WHERE room_id = :room_id AND user_id = :user_id AND message_type <> 'deleted' AND seq <> ALL (:kept::bigint[])
+LIMIT :limit

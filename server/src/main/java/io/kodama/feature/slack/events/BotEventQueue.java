@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,8 @@ public final class BotEventQueue implements StoreListener {
   private static final Sql LEAVE = Sql.combine(Sql.of("queue_departures"), JOIN);
 
   @Override
-  public Sql messageStatement() {
-    return QUEUE_MESSAGE_EVENTS;
+  public Optional<Sql> messageStatement() {
+    return Optional.of(QUEUE_MESSAGE_EVENTS);
   }
 
   @Override
@@ -73,7 +74,7 @@ public final class BotEventQueue implements StoreListener {
         queueRoomChange(connection, room, type, "deleted", by);
         QUEUE_RELEASED_ACCOUNTS.on(connection).run();
       }
-      case StoreEvent.MessagesChanged _ -> {}
+      case StoreEvent.MessagesChanged _, StoreEvent.UserMessagesDeleted _ -> {}
       case StoreEvent.MessagesExpired(RoomId room, long seq) ->
           DELETE_EXPIRED_THREADS.on(connection).set("room_id", room).set("seq", seq).run();
     }

@@ -173,7 +173,7 @@ public record SlackMessageJson(CoreStores stores, String baseUrl, Viewer bot) {
     Instant editedAt = message.revision().editedAt();
     if (editedAt != null) {
       json.putObject("edited")
-          .put("user", user)
+          .put("user", SlackIds.user(message.writer()))
           .put("ts", new SlackTs(editedAt.getEpochSecond(), 0).toString());
     }
     writeThread(json, message, related);

@@ -146,6 +146,10 @@ public record SlackMessageService(CoreServices core, ApiContext api) {
       throw new SlackException(
           "streaming_state_conflict", "Stop the stream before updating the message.");
     }
+    if (current.extras().note() != null) {
+      throw new SlackException(
+          "cant_update_message", "Edit a shared note through the HTTP API, with its rev.");
+    }
     SlackContent content = parser().parse(SlackAudience.of(member), message);
     return change(
         member,
