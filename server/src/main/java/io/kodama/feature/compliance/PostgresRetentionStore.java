@@ -17,11 +17,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 
-/** The PostgreSQL implementation of {@link RetentionStore}. */
+/**
+ * The PostgreSQL implementation of {@link RetentionStore}. A room's {@code expired_seq} also passes
+ * a recently edited note, so that later messages expire on time. The note then remains outside the
+ * history until its last edit expires.
+ */
 public record PostgresRetentionStore(ChatDatabase database) implements RetentionStore {
 
   private static final Sql FIND_RETENTION_DAYS = Sql.of("find_retention_days");
@@ -30,6 +37,8 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
   private static final Sql LIST_OVERDUE_ROOMS = Sql.of("list_overdue_rooms");
   private static final Sql TRY_RETENTION_LOCK = Sql.of("try_retention_lock");
   private static final Sql LOCK_ROOM_EXPIRY = Sql.of("lock_room_expiry");
+  private static final Sql LIST_NOTE_EDITS = Sql.of("list_note_edits");
+  private static final Sql DELETE_SAVED_NOTES = Sql.of("delete_saved_notes");
   private static final Sql ADVANCE_EXPIRED_SEQ = Sql.of("advance_expired_seq");
 
   /** Small enough that writers in the room wait a few hundredths of a second at most. */
@@ -108,33 +117,70 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
                   .set("room_id", room)
                   .set("days", serverDays)
                   .one(row -> new Expiry(row.getLong(1), row.getInt(2)));
-          if (expiry.isEmpty()) {
-            return ExpiryResult.DONE;
-          }
-          long after = expiry.get().expiredSeq();
-          Range range = new Range(room, after, after + size + 1);
-          List<Message> oldest =
-              database.messages().read(connection, range, MessageFields.METADATA);
-          List<Message> expired =
-              oldest.stream()
-                  .limit(size)
-                  .takeWhile(message -> expiry.get().isExpired(message, now))
-                  .toList();
-          int count = expired.size();
-          boolean advanced =
-              ADVANCE_EXPIRED_SEQ
-                  .on(connection)
-                  .set("room_id", room)
-                  .set("seq", after + count)
-                  .set("oldest_at", count < oldest.size() ? oldest.get(count).timestamp() : null)
-                  .updateAny();
-          if (advanced) {
-            new StoreEvent.MessagesExpired(room, after + count).publish(connection);
-          }
-          database.messages().delete(connection, expired, now);
-          return count == size ? ExpiryResult.MORE : ExpiryResult.DONE;
+          return expiry.isEmpty()
+              ? ExpiryResult.DONE
+              : expire(connection, room, expiry.get(), now, size);
         });
   }
+
+  private ExpiryResult expire(
+      Connection connection, RoomId room, Expiry expiry, Instant now, int size)
+      throws SQLException {
+    long after = expiry.expiredSeq();
+    List<Message> oldest = read(connection, new Range(room, after, after + size + 1));
+    List<Message> expired =
+        oldest.stream()
+            .limit(size)
+            .takeWhile(message -> expiry.isExpired(message.timestamp(), now))
+            .toList();
+    int count = expired.size();
+    Set<Long> kept = new HashSet<>();
+    List<Message> deleted = new ArrayList<>();
+    for (NoteEdit note : listNoteEdits(connection, room, after + count)) {
+      if (!expiry.isExpired(note.editedAt(), now)) {
+        kept.add(note.seq());
+      } else if (note.seq() <= after && deleted.size() < size) {
+        deleted.addAll(read(connection, new Range(room, note.seq() - 1, note.seq())));
+      }
+    }
+    boolean hasMore = count == size || deleted.size() == size;
+    if (!deleted.isEmpty()) {
+      DELETE_SAVED_NOTES
+          .on(connection)
+          .set("room_id", room)
+          .setLongs("seqs", deleted, Message::seq)
+          .update();
+    }
+    boolean advanced =
+        ADVANCE_EXPIRED_SEQ
+            .on(connection)
+            .set("room_id", room)
+            .set("seq", after + count)
+            .setLongs("kept", kept, seq -> seq)
+            .set("oldest_at", count < oldest.size() ? oldest.get(count).timestamp() : null)
+            .updateAny();
+    if (advanced) {
+      new StoreEvent.MessagesExpired(room, after + count).publish(connection);
+    }
+    expired.stream().filter(message -> !kept.contains(message.seq())).forEach(deleted::add);
+    database.messages().delete(connection, deleted, now);
+    return hasMore ? ExpiryResult.MORE : ExpiryResult.DONE;
+  }
+
+  private List<Message> read(Connection connection, Range range) throws SQLException {
+    return database.messages().read(connection, range, MessageFields.METADATA);
+  }
+
+  private static List<NoteEdit> listNoteEdits(Connection connection, RoomId room, long upTo)
+      throws SQLException {
+    return LIST_NOTE_EDITS
+        .on(connection)
+        .set("room_id", room)
+        .set("seq", upTo)
+        .all(row -> new NoteEdit(row.getLong(1), SqlValues.instant(row, 2)));
+  }
+
+  private record NoteEdit(long seq, Instant editedAt) {}
 
   /**
    * A room's expiry state.
@@ -143,8 +189,8 @@ public record PostgresRetentionStore(ChatDatabase database) implements Retention
    */
   private record Expiry(long expiredSeq, int days) {
 
-    boolean isExpired(Message message, Instant now) {
-      return days > 0 && message.timestamp().isBefore(now.minus(Duration.ofDays(days)));
+    boolean isExpired(Instant writtenAt, Instant now) {
+      return days > 0 && writtenAt.isBefore(now.minus(Duration.ofDays(days)));
     }
   }
 }
