@@ -41,8 +41,9 @@ final class ParserRule {
           new Restriction("io.netty.*(QueryString|HttpPost\\w+)Decoder.<init>", "Forms"),
           new Restriction(
               "org.apache.commons.csv.CSV(Parser|Format).parse", "CsvTable UserMappingFile"),
-          // HtmlText runs only in the worker process, and PageTags limits the nodes.
-          new Restriction("org.jsoup.parser.StreamParser.parse\\w*", "HtmlText PageTags"),
+          // HtmlText runs only in the worker process, and the others limit the nodes.
+          new Restriction(
+              "org.jsoup.parser.StreamParser.parse\\w*", "HtmlText PageTags BoundedHtml"),
           // These run only in the worker process. The server's class path lacks most of them.
           new Restriction(
               "(javax.xml.stream|org.xml.sax|org.apache.poi|org.apache.tika.parser.(mail|microsoft|odf))\\..*",

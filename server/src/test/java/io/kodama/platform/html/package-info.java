@@ -1,0 +1,4 @@
+@NullMarked
+package io.kodama.platform.html;
+
+import org.jspecify.annotations.NullMarked;
