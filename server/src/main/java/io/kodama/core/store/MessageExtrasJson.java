@@ -196,10 +196,9 @@ public final class MessageExtrasJson {
   }
 
   private static Note note(JsonNode json) {
-    return json.hasNonNull("editor")
-        ? new Note(
-            new UserId(json.path("editor").longValue()), json.path("coedited").booleanValue())
-        : Note.NEW;
+    return new Note(
+        json.hasNonNull("editor") ? new UserId(json.path("editor").longValue()) : null,
+        json.path("coedited").booleanValue());
   }
 
   private static GroupMention groupMention(JsonNode json) {

@@ -16,12 +16,16 @@ import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageRequest;
+import io.kodama.model.MessageRequest.Assignee;
+import io.kodama.model.MessageRequest.Kind;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -120,6 +124,38 @@ class MessageExtrasExportIT {
     }
   }
 
+  @Test
+  void shouldShowTasksApprovalsAndNotes() throws Exception {
+    UserId ben = team.account("ben").userId();
+    List<Assignee> assignees = List.of(new Assignee(ben));
+    LocalDate due = LocalDate.of(2027, 1, 31);
+    send(
+        "Order tea",
+        MessageExtras.NONE.withRequest(
+            new MessageRequest(Kind.TASK, null, assignees, false, due, null)));
+    team.change(
+        send(
+            "Buy a kettle?",
+            MessageExtras.NONE.withRequest(
+                new MessageRequest(Kind.APPROVAL, null, assignees, true, null, null))),
+        ben,
+        new Change.RespondToRequest(MessageRequest.Status.DECLINED, "Buy a kettle?"));
+    team.change(
+        send("Agenda", MessageExtras.NONE.withNote(MessageExtras.Note.NEW)),
+        ben,
+        new Change.Edit("# Minutes\n## *Tea*\ntext", 0L));
+    team.send(room, ann, "text", "# Literal");
+
+    for (OutputFormat format : List.of(OutputFormat.HTML, OutputFormat.MATTERMOST)) {
+      assertThat(TestZips.read(team.export(format, ExportScope.ROOMS)).toString())
+          .contains("Task from 名 a, due 2027-01-31: open", "名 b: open")
+          .contains("Approval request from 名 a: declined", "名 b: declined (20")
+          .contains("Shared note, last edited by 名 b");
+    }
+    assertThat(TestZips.read(team.export(OutputFormat.HTML, ExportScope.ROOMS)).toString())
+        .contains("<h3>Minutes</h3><h4><em>Tea</em></h4><p>text</p>", "<p># Literal</p>");
+  }
+
   private static boolean hasLinkJobs(TestTeam target) {
     return target
         .stores
@@ -182,12 +218,14 @@ class MessageExtrasExportIT {
         {"type":"message","message":{"room":"old","seq":2,"author":"1","time":2000,"text":"b","poll":{"options":[]}}}
         {"type":"message","message":{"room":"old","seq":3,"author":"1","time":3000,"text":"c","links":[{"url":"javascript:x"}]}}
         {"type":"message","message":{"room":"old","seq":4,"author":"1","time":4000,"text":"d","call":{"duration_s":-1}}}
+        {"type":"message","message":{"room":"old","seq":5,"author":"1","time":5000,"text":"e","request":{"kind":"approval","assignees":[{"user":"1","status":"done"}]}}}
+        {"type":"message","message":{"room":"old","seq":6,"author":"1","time":6000,"text":"f","request":{"kind":"task","assignees":[{"user":"unknown"}]}}}
         """;
 
     ImportReport report = team.importFrom(Files.writeString(folder.resolve("kodama.jsonl"), lines));
 
-    assertThat(report.count(ImportReport.Kind.OTHER, ImportReport.Result.LEFT_OUT)).isEqualTo(3);
+    assertThat(report.count(ImportReport.Kind.OTHER, ImportReport.Result.LEFT_OUT)).isEqualTo(5);
     RoomId old = new ExportStore(team.stores.database()).findRoomsByNameOrId("old").getFirst();
-    assertThat(team.messages(old)).hasSize(4).allMatch(message -> message.extras().isEmpty());
+    assertThat(team.messages(old)).hasSize(6).allMatch(message -> message.extras().isEmpty());
   }
 }

@@ -21,6 +21,10 @@ import io.kodama.model.MessageExtras.Call;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageProperties;
+import io.kodama.model.MessageRequest;
+import io.kodama.model.MessageRequest.Assignee;
+import io.kodama.model.MessageRequest.Kind;
+import io.kodama.model.MessageRequest.Status;
 import io.kodama.model.Placement;
 import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
@@ -28,6 +32,7 @@ import io.kodama.model.RoomType;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,7 +49,7 @@ class MessagePropertiesIT {
   };
 
   /** Assigned again by the importing server, like all IDs. */
-  private static final String[] REASSIGNED = {".*Ids?", ".*rev"};
+  private static final String[] REASSIGNED = {".*Ids?", ".*rev", ".*editor", ".*requester"};
 
   private static final String URL = "https://docs.example/plan";
 
@@ -78,6 +83,10 @@ class MessagePropertiesIT {
               copy.isEqualTo(values);
             }
           });
+
+      assertThat(List.of("extras.note.editor", "extras.request.requester"))
+          .map(imported::get)
+          .containsOnly(List.of(to.account("ben").userId()));
 
       assertThat(deleteUnderHold())
           .as("the snapshots of a legal hold")
@@ -119,6 +128,20 @@ class MessagePropertiesIT {
     reply(MessageExtras.NONE.withData("{\"total_Cents\":4200}"));
     reply(MessageExtras.NONE.withForwarded(Forwarded.of(root, true)));
     reply(MessageExtras.NONE.withCall(new Call(7, List.of(ann), true)));
+    Message note = reply(MessageExtras.NONE.withNote(MessageExtras.Note.NEW));
+    team.change(note, ben, new Change.Edit("# Minutes", 0L));
+    List<Assignee> assignees = List.of(new Assignee(ben));
+    Message approval =
+        reply(
+            MessageExtras.NONE.withRequest(
+                new MessageRequest(
+                    Kind.APPROVAL, null, assignees, true, LocalDate.of(2027, 1, 31), null)));
+    team.change(approval, ben, new Change.RespondToRequest(Status.DECLINED, "Reply"));
+    team.change(
+        reply(MessageExtras.NONE),
+        ben,
+        new Change.SetRequest(
+            new MessageRequest(Kind.TASK, null, assignees, false, null, team.now())));
     team.change(
         reply(SendOptions.STREAMING.toExtras()),
         ann,

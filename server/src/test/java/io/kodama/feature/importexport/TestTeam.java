@@ -268,13 +268,19 @@ final class TestTeam implements AutoCloseable {
 
   ImportReport importWith(Path file, UserMapping mapping, boolean isDryRun)
       throws StartupException {
+    return importWith(file, mapping, ImportFileFetcher.NONE, isDryRun);
+  }
+
+  ImportReport importWith(
+      Path file, UserMapping mapping, ImportFileFetcher fetcher, boolean isDryRun)
+      throws StartupException {
     return ImportRunner.run(
         stores,
         TestTeam::id,
         InstantSource.system(),
         config,
         new ImportFile(file, ZoneOffset.UTC, null),
-        ImportFileFetcher.NONE,
+        fetcher,
         mapping,
         isDryRun,
         _ -> {},

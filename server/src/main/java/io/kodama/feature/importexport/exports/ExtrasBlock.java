@@ -2,20 +2,24 @@ package io.kodama.feature.importexport.exports;
 
 import io.kodama.core.records.MessageRecord;
 import io.kodama.feature.importexport.exports.ExportWriter.ExportedMessage;
+import io.kodama.model.Message;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Poll;
 import io.kodama.model.UserId;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A forward, poll, confirmation request or link preview as readable text, for the formats that have
- * no fields for them.
+ * A forward, poll, confirmation request, task, approval, note or link preview as readable text, for
+ * the formats that have no fields for them.
  *
  * @param title plain text
  * @param body Markdown; may be empty
@@ -44,6 +48,13 @@ record ExtrasBlock(String title, String body, List<String> items) {
               "Confirmed", extras.confirmations().count(), exported.record().confirmedBy(), users);
       blocks.add(new ExtrasBlock("Confirmation requested", "", List.of(total)));
     }
+    if (extras.request() != null) {
+      blocks.add(request(extras.request(), exported.message(), users));
+    }
+    if (extras.note() instanceof MessageExtras.Note(var editor, _)) {
+      String edit = editor == null ? "" : ", last edited by " + users.get(editor).displayName();
+      blocks.add(new ExtrasBlock("Shared note" + edit, "", List.of()));
+    }
     if (extras.call() != null) {
       List<String> names =
           extras.call().userIds().stream().map(user -> users.get(user).displayName()).toList();
@@ -71,6 +82,30 @@ record ExtrasBlock(String title, String body, List<String> items) {
             + (poll.multiple() ? ", multiple choice" : "")
             + (poll.closed() ? ", closed" : "");
     return new ExtrasBlock(title, "", totals);
+  }
+
+  private static ExtrasBlock request(MessageRequest request, Message message, ExportedUsers users) {
+    boolean isTask = request.kind() == MessageRequest.Kind.TASK;
+    Temporal due = request.dueDate() == null ? request.dueAt() : request.dueDate();
+    String title =
+        "%s from %s%s%s: %s"
+            .formatted(
+                isTask ? "Task" : "Approval request",
+                users.get(request.requesterOf(message)).displayName(),
+                isTask && request.needsAll() ? ", for each assignee" : "",
+                due == null ? "" : ", due " + due,
+                word(request.status()));
+    List<String> responses = new ArrayList<>();
+    for (MessageRequest.Assignee assignee : request.assignees()) {
+      String time = assignee.respondedAt() == null ? "" : " (" + assignee.respondedAt() + ")";
+      responses.add(
+          users.get(assignee.userId()).displayName() + ": " + word(assignee.status()) + time);
+    }
+    return new ExtrasBlock(title, "", responses);
+  }
+
+  private static String word(MessageRequest.Status status) {
+    return status.name().toLowerCase(Locale.ROOT);
   }
 
   private static String total(String label, long count, List<UserId> named, ExportedUsers users) {

@@ -111,7 +111,8 @@ final class HtmlExportWriter implements ExportWriter {
         switch (message.messageType()) {
           case Message.FILE_TYPE -> "";
           case MessageText.DEFAULT_TYPE ->
-              SafeMarkdown.render(message.ownText(), mentionsOf(message));
+              SafeMarkdown.render(
+                  message.ownText(), mentionsOf(message), message.extras().note() != null);
           default -> SafeMarkdown.preformatted(message.content());
         });
     for (ExtrasBlock block : ExtrasBlock.of(exported, exportedUsers)) {

@@ -6,17 +6,19 @@ import io.kodama.model.Attachment;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Poll;
 import io.kodama.model.UserId;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
- * Writes a message's files, poll, confirmations, forward, link previews and call summary in the
- * Kodama format.
+ * Writes a message's files, poll, confirmations, forward, link previews, call summary, request and
+ * note in the Kodama format.
  */
 record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
 
@@ -46,6 +48,15 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
     }
     if (extras.streaming() || extras.interrupted()) {
       line.put("interrupted", true); // no bot will finish the copy
+    }
+    if (extras.request() != null) {
+      line.put("request", request(extras.request()));
+    }
+    if (extras.note() instanceof MessageExtras.Note(var editor, boolean coedited)) {
+      Map<String, Object> note = new LinkedHashMap<>();
+      note.put("editor", editor == null ? null : id(editor));
+      note.put("coedited", coedited);
+      line.put("note", note);
     }
     if (extras.data() != null) {
       line.put("data", extras.data());
@@ -83,6 +94,27 @@ record KodamaExtrasWriter(ExportArchive archive, ExportedUsers users) {
         record.votes().stream()
             .map(vote -> Map.of("user", id(vote.userId()), "options", vote.options()))
             .toList());
+    return fields;
+  }
+
+  private Map<String, Object> request(MessageRequest request) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("kind", request.kind().name().toLowerCase(Locale.ROOT));
+    fields.put("requester", request.requester() == null ? null : id(request.requester()));
+    fields.put("assignees", request.assignees().stream().map(this::assignee).toList());
+    fields.put("needs_all", request.needsAll());
+    fields.put("due_date", request.dueDate() == null ? null : request.dueDate().toString());
+    fields.put("due_at", request.dueAt() == null ? null : request.dueAt().toEpochMilli());
+    return fields;
+  }
+
+  private Map<String, Object> assignee(MessageRequest.Assignee assignee) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("user", id(assignee.userId()));
+    fields.put("status", assignee.status().name().toLowerCase(Locale.ROOT));
+    if (assignee.respondedAt() != null) {
+      fields.put("responded_at", assignee.respondedAt().toEpochMilli());
+    }
     return fields;
   }
 

@@ -7,6 +7,8 @@ import io.kodama.model.summary.SyntaxScanner;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +29,12 @@ final class SafeMarkdown {
       table { border-collapse: collapse } th, td { padding: .1rem .6rem; border: 1px solid #8886 }
       """;
 
+  private static final Pattern HEADING = Pattern.compile("(#{1,3})[ \t]++(?=\\S)");
+
   private record OpenList(int indent, String tag) {}
 
   private final String source;
+  private final boolean hasHeadings;
   private final SyntaxScanner syntax;
   private final StringBuilder html = new StringBuilder();
   private final InlineHtml inline;
@@ -42,15 +47,23 @@ final class SafeMarkdown {
   private int quoteDepth;
   private int blankLines;
 
-  private SafeMarkdown(String source, List<InlineHtml.Name> mentions) {
+  private SafeMarkdown(String source, List<InlineHtml.Name> mentions, boolean hasHeadings) {
+    this.hasHeadings = hasHeadings;
     this.source = source;
     this.syntax = SyntaxScanner.of(source);
     this.inline = new InlineHtml(source, syntax, mentions, html);
   }
 
   static String render(String text, List<InlineHtml.Name> mentions) {
+    return render(text, mentions, false);
+  }
+
+  /**
+   * @param hasHeadings true for a note
+   */
+  static String render(String text, List<InlineHtml.Name> mentions, boolean hasHeadings) {
     return "<div class=\"text\" dir=\"auto\">"
-        + new SafeMarkdown(text, mentions).writeLines()
+        + new SafeMarkdown(text, mentions, hasHeadings).writeLines()
         + "</div>\n";
   }
 
@@ -85,6 +98,15 @@ final class SafeMarkdown {
   }
 
   private void writeText(BlockLine line) {
+    Matcher heading = HEADING.matcher(source).region(line.start(), line.to());
+    if (hasHeadings && line.depth() == 0 && heading.lookingAt()) {
+      // The page and the message have the first two levels.
+      enter(List.of());
+      enter(List.of("h" + (2 + heading.end(1) - heading.start(1))));
+      inline.write(heading.end(), line.to());
+      blankLines = 0;
+      return;
+    }
     List<String> path = lists.isEmpty() ? path("p") : path();
     if (inline.shown(line.start(), line.to()).isBlank()) {
       blankLines++;

@@ -1,16 +1,20 @@
 package io.kodama.feature.importexport.imports;
 
+import io.kodama.core.intake.GatedDrafts;
 import io.kodama.feature.importexport.access.AccessRule;
 import io.kodama.feature.importexport.imports.ImportReport.Kind;
 import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.platform.config.TeamOverrides;
+import io.kodama.platform.version.GatedFeature;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,7 @@ final class ImportContents implements ImportSource.Sink {
   private final Set<String> authors = new LinkedHashSet<>();
   private final Set<String> roomsWithMessages = new LinkedHashSet<>();
   private final MemoryBudget budget = new MemoryBudget("users, rooms and emoji");
+  private final ImportDependencies ports;
   private final MessageSpool spool;
   private final ImportReport report;
   private final Runnable onMessage;
@@ -43,7 +48,9 @@ final class ImportContents implements ImportSource.Sink {
   private List<String> blockedWords = List.of();
   private boolean hasUnreadableMessages;
 
-  ImportContents(MessageSpool spool, ImportReport report, Runnable onMessage) {
+  ImportContents(
+      ImportDependencies ports, MessageSpool spool, ImportReport report, Runnable onMessage) {
+    this.ports = ports;
     this.spool = spool;
     this.report = report;
     this.onMessage = onMessage;
@@ -128,9 +135,25 @@ final class ImportContents implements ImportSource.Sink {
       if (roomsWithMessages.add(message.room())) {
         budget.charge(message.room(), message.room());
       }
+      requireGate(message.extras().note() != null, GatedDrafts.NOTES);
+      requireGate(message.extras().request() != null, GatedDrafts.REQUESTS);
       spool.add(message);
       onMessage.run();
     }
+  }
+
+  private void requireGate(boolean isNeeded, GatedFeature gate) {
+    if (isNeeded && !ports.imports().database().versions().allows(gate)) {
+      throw new ImportLimitException(
+          "The export has tasks, approvals or notes. Import it after all servers are upgraded.");
+    }
+  }
+
+  @Override
+  public Optional<InputStream> download(SourceFile file) throws IOException {
+    return ports.files().isAvailable(file)
+        ? Optional.of(ports.files().download(file))
+        : Optional.empty();
   }
 
   @Override

@@ -80,6 +80,10 @@ public final class ImportFileFetcher {
           .open(file.path())
           .orElseThrow(() -> new FileNotFoundException("it is not in the export"));
     }
+    return download(file);
+  }
+
+  InputStream download(SourceFile file) throws IOException {
     URI address = URI.create(String.valueOf(file.url()));
     for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
       HttpResponse<InputStream> response = get(address);

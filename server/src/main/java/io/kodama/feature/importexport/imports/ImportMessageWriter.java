@@ -247,8 +247,8 @@ final class ImportMessageWriter {
   }
 
   /**
-   * Splits a source message that exceeds the limits of one message. The texts of the parts
-   * concatenate to the original text.
+   * Splits a source message that exceeds the limits of one message. Each part of a note is a note.
+   * The parts of another text concatenate to the original.
    */
   private List<Draft> toDrafts(RoomId target, ImportItem item, Map<UUID, Long> seqs)
       throws IOException {
@@ -272,14 +272,17 @@ final class ImportMessageWriter {
     }
     List<Attachment> forwardedFiles = this.files.storeForwarded(target, author(message), item);
     MessageExtras extras = message.extras().initialState(accounts, forwardedFiles);
-    boolean staysWhole = own != null && MessageText.checkLong(text) == MessageText.Check.OK;
+    List<String> texts = split(text, own != null, extras.note() != null);
+    if (extras.note() != null && texts.size() > 1) {
+      report.changed(SkipReason.SPLIT_NOTE, details.nameOf(message));
+    }
     List<Draft> drafts = new ArrayList<>();
-    int from = 0;
     int attached = 0;
-    while (from < text.length() || attached < files.size()) {
-      int to = staysWhole ? text.length() : endOfPart(text, from);
+    while (drafts.size() < texts.size() || attached < files.size()) {
       int next = Math.min(files.size(), attached + Attachment.MAX_PER_MESSAGE);
-      String part = text.substring(from, to);
+      String part = drafts.size() < texts.size() ? texts.get(drafts.size()) : "";
+      MessageExtras continuation =
+          MessageExtras.NONE.withNote(part.isEmpty() ? null : extras.note());
       drafts.add(
           new Draft(
                   target,
@@ -295,19 +298,27 @@ final class ImportMessageWriter {
                   MessageExtras.NONE,
                   /* imported= */ false,
                   /* keepsThreadUnread= */ false)
-              .asImported(drafts.isEmpty() ? extras : MessageExtras.NONE));
-      from = to;
+              .asImported(drafts.isEmpty() ? extras : continuation));
       attached = next;
     }
     return drafts;
   }
 
-  private static int endOfPart(String text, int from) {
-    int to = from;
-    for (int count = 0; count < MessageText.MAX_CODE_POINTS && to < text.length(); count++) {
-      to += Character.charCount(text.codePointAt(to));
+  private static List<String> split(String text, boolean mayBeLong, boolean isNote) {
+    if (isNote) {
+      return NoteSplitter.split(text);
     }
-    return to;
+    if (mayBeLong && MessageText.checkLong(text) == MessageText.Check.OK) {
+      return List.of(text);
+    }
+    List<String> parts = new ArrayList<>();
+    for (int from = 0, to = 0; from < text.length(); from = to) {
+      for (int count = 0; count < MessageText.MAX_CODE_POINTS && to < text.length(); count++) {
+        to += Character.charCount(text.codePointAt(to));
+      }
+      parts.add(text.substring(from, to));
+    }
+    return parts;
   }
 
   /** Content that is not valid for its custom type is imported as text. */

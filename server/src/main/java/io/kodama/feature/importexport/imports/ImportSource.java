@@ -53,6 +53,11 @@ public interface ImportSource extends AutoCloseable {
       emoji(emoji);
     }
 
+    /** Downloads a file that the source must read. Returns empty if its host is not allowed. */
+    default Optional<InputStream> download(SourceFile file) throws IOException {
+      return Optional.empty();
+    }
+
     /** Adds a sentence to the report. */
     default void note(String text) {}
 

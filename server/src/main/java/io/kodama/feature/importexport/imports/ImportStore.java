@@ -353,6 +353,7 @@ public record ImportStore(ChatDatabase database) {
               .setTimes("times", pairs, Entry::getValue)
               .all(row -> row.getBoolean(2) && edited.add(new MessageRowKey(room, row.getLong(1))));
           MessageEventBatch.publishEdits(connection, edited);
+          new StoreEvent.EditTimesImported(room, times).publish(connection);
           return true;
         });
   }

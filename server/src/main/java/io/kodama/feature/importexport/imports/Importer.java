@@ -51,6 +51,7 @@ public final class Importer {
       ProgressThrottle throttle = new ProgressThrottle();
       ImportContents contents =
           new ImportContents(
+              ports,
               spool,
               report,
               () -> {

@@ -97,6 +97,11 @@ final class MessageChangeImporter {
         changes.add(new PlannedChange(item, reaction.user(), react, message.atMillis()));
       }
     }
+    if (message.extras().request() instanceof SourceRequest request
+        && request.hasUnknownAssignee(accounts)) {
+      report.skipped(
+          Kind.OTHER, SkipReason.UNKNOWN_USER, "the task or approval of " + nameOf(message));
+    }
     for (PlannedChange response : responses(item)) {
       if (accounts.sourceUser(response.user()) == null) {
         report.skipped(

@@ -16,6 +16,8 @@ public enum SkipReason {
   NOT_APPLICABLE("refers to a user, group or room that is not imported, or bans a current member"),
   OVER_LIMIT("exceeds the limit of 100 pins in a room or 20 different reactions to a message"),
   NO_THREAD("is imported outside its thread, whose first message is not in the export"),
+  SPLIT_NOTE("is longer than one note, and is imported as several consecutive notes"),
+  NOT_SHARED("is not shared in a conversation of the export"),
   TOO_LONG("is longer than the limit for one line"),
   EMPTY("is empty"),
   DUPLICATE("is a duplicate"),

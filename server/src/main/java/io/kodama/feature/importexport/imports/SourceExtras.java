@@ -28,10 +28,33 @@ public record SourceExtras(
     boolean interrupted,
     @Nullable String slackSource,
     @Nullable String blocks,
-    @Nullable String data) {
+    @Nullable String data,
+    @Nullable SourceRequest request,
+    @Nullable SourceNote note) {
 
   public static final SourceExtras NONE =
-      new SourceExtras(null, null, null, List.of(), false, null, false, null, null, null);
+      new SourceExtras(
+          null, null, null, List.of(), false, null, false, null, null, null, null, null);
+
+  static final SourceExtras NOTE =
+      new SourceExtras(
+          null,
+          null,
+          null,
+          List.of(),
+          false,
+          null,
+          false,
+          null,
+          null,
+          null,
+          null,
+          new SourceNote(null, false));
+
+  /**
+   * @param editor the last editor, if any
+   */
+  public record SourceNote(@Nullable String editor, boolean coedited) {}
 
   /**
    * @param votes oldest first
@@ -102,7 +125,12 @@ public record SourceExtras(
       extras =
           extras.withCall(new MessageExtras.Call(call.durationSeconds(), users, call.missed()));
     }
+    if (note != null) {
+      UserId editor = note.editor() == null ? null : accounts.userId(note.editor());
+      extras = extras.withNote(new MessageExtras.Note(editor, note.coedited()));
+    }
     return extras
+        .withRequest(request == null ? null : request.toRequest(accounts))
         .withStream(interrupted ? new MessageExtras.StreamState.Ended(0, true) : null)
         .withSource(slackSource)
         .withBlocks(blocks)

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param inRoom whether a reply is also shown in the room
  * @param text in Kodama's Markdown
  * @param editedMillis 0 if never edited
+ * @param note whether a message of another product is a shared note
  * @param own null unless the source is Kodama
  */
 public record SourceMessage(
@@ -32,6 +33,7 @@ public record SourceMessage(
     boolean pinned,
     List<SourceReaction> reactions,
     List<SourceFile> files,
+    boolean note,
     @Nullable KodamaFields own) {
 
   /** Creates a message from another chat product. */
@@ -61,11 +63,15 @@ public record SourceMessage(
         pinned,
         reactions,
         files,
+        false,
         null);
   }
 
   SourceExtras extras() {
-    return own == null ? SourceExtras.NONE : own.extras();
+    if (own != null) {
+      return own.extras();
+    }
+    return note ? SourceExtras.NOTE : SourceExtras.NONE;
   }
 
   /** Returns a rough size in memory, in bytes. */

@@ -74,7 +74,9 @@ public final class BotEventQueue implements StoreListener {
         queueRoomChange(connection, room, type, "deleted", by);
         QUEUE_RELEASED_ACCOUNTS.on(connection).run();
       }
-      case StoreEvent.MessagesChanged _, StoreEvent.UserMessagesDeleted _ -> {}
+      case StoreEvent.MessagesChanged _,
+          StoreEvent.EditTimesImported _,
+          StoreEvent.UserMessagesDeleted _ -> {}
       case StoreEvent.MessagesExpired(RoomId room, long seq) ->
           DELETE_EXPIRED_THREADS.on(connection).set("room_id", room).set("seq", seq).run();
     }

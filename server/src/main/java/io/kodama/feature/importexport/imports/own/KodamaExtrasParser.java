@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the extras of an exported message. */
@@ -59,7 +60,27 @@ final class KodamaExtrasParser {
             ? slackSource(message.path("slack_source").asText())
             : null,
         message.hasNonNull("blocks") ? blocks(message.path("blocks").asText()) : null,
-        message.hasNonNull("data") ? data(message.path("data").asText()) : null);
+        message.hasNonNull("data") ? data(message.path("data").asText()) : null,
+        message.hasNonNull("request") ? KodamaRequestParser.read(message.path("request")) : null,
+        message.hasNonNull("note") ? note(message) : null);
+  }
+
+  private static SourceExtras.SourceNote note(JsonNode message) {
+    require(
+        MessageText.isText(message.path("message_type").textValue())
+            && Stream.of(
+                    "poll",
+                    "confirmations",
+                    "forwarded",
+                    "call",
+                    "request",
+                    "slack_source",
+                    "blocks")
+                .noneMatch(message::hasNonNull),
+        "a note must be plain text");
+    JsonNode note = message.path("note");
+    return new SourceExtras.SourceNote(
+        optionalId(note.path("editor")), note.path("coedited").asBoolean());
   }
 
   private static @Nullable String data(String text) {

@@ -173,6 +173,7 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
         message.path("pinned").asBoolean(),
         reactions,
         files,
+        false,
         new KodamaFields(
             type,
             KodamaExportFields.text(message.path("quote")),
@@ -190,7 +191,7 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
       sink.skipped(
           ImportReport.Kind.OTHER,
           SkipReason.BROKEN,
-          "the poll, confirmation, forward, link, call or Slack source in %s (%s)"
+          "the poll, confirmation, forward, link, call, request, note or Slack source in %s (%s)"
               .formatted(place, e.getMessage()));
       return SourceExtras.NONE;
     }

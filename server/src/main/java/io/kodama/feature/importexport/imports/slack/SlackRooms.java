@@ -12,6 +12,7 @@ import io.kodama.feature.importexport.imports.SourceRoom;
 import io.kodama.feature.importexport.imports.SourceRoom.Kind;
 import io.kodama.platform.slack.SlackMentionResolver;
 import io.kodama.platform.slack.SlackMessageConverter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -37,7 +38,13 @@ final class SlackRooms {
   private final Set<String> ambiguousNames = new HashSet<>();
   private final Set<Pin> pins = new HashSet<>();
 
-  private record Pin(String room, String ts) {}
+  private final Set<String> ids = new HashSet<>();
+  private final Map<String, List<String>> roomsByCanvas = new HashMap<>();
+
+  /**
+   * @param id the timestamp of a message, or the ID of a file
+   */
+  private record Pin(String room, String id) {}
 
   SlackRooms(SlackLayout layout, Sink sink) {
     this.layout = layout;
@@ -101,6 +108,28 @@ final class SlackRooms {
       pins.add(new Pin(id, name(pin.path("id"))));
       SlackFields.checkCount(pins.size(), "pinned messages");
     }
+    ids.add(id);
+    addCanvas(id, room.at("/properties/canvas"));
+    room.at("/properties/tabs").forEach(tab -> addCanvas(id, tab.path("data")));
+  }
+
+  /** A channel's canvas and the canvases in its tabs count as pinned. */
+  private void addCanvas(String room, JsonNode canvas) {
+    String file = name(canvas.path("file_id"));
+    if (!file.isEmpty() && pins.add(new Pin(room, file))) {
+      roomsByCanvas.computeIfAbsent(file, _ -> new ArrayList<>()).add(room);
+      SlackFields.checkCount(pins.size(), "pinned messages");
+    }
+  }
+
+  /** Returns whether a list of the export has this conversation. */
+  boolean has(String id) {
+    return ids.contains(id);
+  }
+
+  /** Returns the conversations that have a canvas as their own or in a tab. */
+  List<String> showing(String canvas) {
+    return roomsByCanvas.getOrDefault(canvas, List.of());
   }
 
   private String qualified(String name, String workspace) {
@@ -138,7 +167,7 @@ final class SlackRooms {
     return Optional.ofNullable(namesById.get(id));
   }
 
-  boolean isPinned(String room, String ts) {
-    return pins.contains(new Pin(room, ts));
+  boolean isPinned(String room, String id) {
+    return pins.contains(new Pin(room, id));
   }
 }

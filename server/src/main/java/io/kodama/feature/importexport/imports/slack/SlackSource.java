@@ -26,8 +26,7 @@ import java.util.function.Consumer;
 public final class SlackSource implements ImportSource {
 
   /** Lists of objects that Kodama does not have. The report names each entry. */
-  private static final List<String> DOCUMENTS =
-      List.of("canvases.json", "lists.json", "huddle_transcripts.json");
+  private static final List<String> DOCUMENTS = List.of("lists.json", "huddle_transcripts.json");
 
   private final ImportArchive archive;
   private final SlackLayout layout;
@@ -55,6 +54,10 @@ public final class SlackSource implements ImportSource {
     readRooms(rooms, new SlackExportMentionResolver(users, rooms, false), sink);
     SlackEmoji.read(archive, sink, unread::remove);
     readMessages(new SlackMessageParser(users, rooms, this::upload, sink), rooms, sink);
+    SlackCanvasParser canvases = new SlackCanvasParser(this, users, rooms, this::upload, sink);
+    for (String file : layout.find(List.of("canvases.json"))) {
+      forEachRecord(file, Kind.OTHER, sink, canvases::read);
+    }
     users.finish();
     reportUnread(sink);
   }
