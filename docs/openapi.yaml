@@ -8617,7 +8617,7 @@ paths:
 
         - `account.json`, `sign-ins.json` (with MCP tokens and notification settings), `activity.json` and, if the caller has an avatar, `picture.jpg`.
         - `rooms.json`, `messages.json` (the caller's own messages), `reactions.json`, `responses.json` (confirmations, and votes that are
-          not anonymous), `calls.json`, `saved.json` and `scheduled.json`, each with one item per line.
+          not anonymous), `calls.json`, `note-versions.json`, `saved.json` and `scheduled.json`, each with one item per line.
         - `sidebar.json` and, if the caller has such data, `usernames.json`, `email.json`, `usage.json`, `drafts.json`,
           `groups.json`, `moderation.json`, `ldap.json` and `scim.json`.
         - `files/`, with the files that the caller uploaded.
@@ -8866,6 +8866,7 @@ paths:
         - `earlier-responses.json`: withdrawn, changed and erased responses, each with `room_id`, `seq` and `ended_at`.
         - `scheduled.json`, `rooms.json`, `threads.json`, `reports.json` and `profiles.json`: scheduled messages, room names and topics, the titles and
           prompts of agent threads, the reasons of reports, and statuses. `replaced_at` is null for a current version.
+        - `notes.json`: the versions of shared notes, with the editor as `user_id`. `replaced_at` is null until a version is deleted.
         - `reactions.json`, `responses.json` and `calls.json`: a held user's own current responses and calls, as in `GET /users/me/archive`.
         - `deleted-files.json`: the deleted files.
         - `files/`: all files.
