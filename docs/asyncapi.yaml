@@ -1321,6 +1321,7 @@ components:
               slow_mode_s: {type: integer, minimum: 1, maximum: 21600, description: The minimum seconds between a member's messages. Absent if slow mode is off.}
               topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
               posts_from: {const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
+              members_manage: {const: true, description: "Present if members can pin messages, set the topic and add colleagues."}
           - type: object
             required: [type, room_id, change, user_id, role]
             properties:

@@ -50,6 +50,8 @@ paths:
         The owner and room admins can add members. Only the owner can promote or demote room admins. Setting the role `owner` transfers
         ownership to an existing member, and the previous owner becomes a room admin. Setting a member's current role has no effect and
         returns 204. A role change never changes the member's `sources`.
+
+        With the room setting `members_manage`, other members can also add users, except guests and bots.
       requestBody:
         required: true
         content:

@@ -12,6 +12,8 @@ paths:
         Any member can pin a message, except in channels, where only the owner and room admins can. A room can have at most 100 pinned
         messages. Returns 409 `deleted` if the message has been deleted.
 
+        With the room setting `members_manage`, members other than guests and bots can also pin and unpin in a channel.
+
         In an announcement room, only the owner and room admins can pin a thread reply or their own message, or unpin a message.
       parameters:
         - $ref: "#/components/parameters/ExpectedMessageId"

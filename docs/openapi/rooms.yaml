@@ -155,7 +155,7 @@ paths:
       summary: Update a room
       description: |
         Renames, archives or configures a group or channel. Requires the room owner or a room admin. Only the owner can archive a room.
-        In a room with `equal_rights`, members can set the name and the topic, and unarchive it.
+        In a room with `equal_rights`, members can set the name and the topic, and unarchive it. With `members_manage`, they can set the topic.
         Omitted fields are unchanged.
 
         An archived room can still be read and searched, but sending or changing a message returns 403. Set `archived: false` to
@@ -399,6 +399,9 @@ components:
           minimum: 0
           maximum: 21600
           description: The minimum time between a member's messages, in seconds. Only for a channel or a named group.
+        members_manage:
+          type: [boolean, "null"]
+          description: Lets members pin messages, set the topic and add colleagues. Only for a channel or a named group. The default is false.
         events_from:
           description: Who can publish live events. Only for a channel or a named group.
           oneOf: [{$ref: "#/components/schemas/EventsFrom"}, {type: "null"}]
@@ -495,6 +498,7 @@ components:
           description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
         posts_from: {type: string, const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
+        members_manage: {type: boolean, const: true, description: "Present if members can pin messages, set the topic and add colleagues. An announcement room or a managed room ignores it."}
     RoomPage:
       type: object
       description: Newest activity first.
@@ -524,11 +528,16 @@ components:
           description: |
             `admins` makes this an announcement room: a member's message returns 403, except a thread reply without `in_room`. Members
             can still react, vote and confirm. Room admins and incoming webhooks are exempt. The default is `members`.
+        members_manage:
+          type: [boolean, "null"]
+          description: |
+            Lets members other than guests and bots pin and unpin messages, set the topic, and add users other than guests and bots.
+            An announcement room or a managed room ignores it. The default is false.
         make_private:
           type: [boolean, "null"]
           description: |
             `true` turns a channel into a group, which cannot be undone. Requires the owner. The room keeps its ID, members, messages and
-            settings, and stops being a default channel.
+            settings, and stops being a default channel. `members_manage` becomes false, unless the request sets it.
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.

@@ -224,7 +224,7 @@ requests:
   NewRoom:
     {
       from: [RoomRequest, "NewRooms.rooms[]"],
-      omit: [unique, equal_rights, topic, slow_mode_s, events_from],
+      omit: [unique, equal_rights, topic, slow_mode_s, members_manage, events_from],
     }
   AdminRoomChange: KeptRoomChange
   Placement:

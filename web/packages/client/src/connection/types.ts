@@ -98,6 +98,8 @@ export interface RoomChange {
   readonly topic?: string;
   /** `admins` in an announcement room; otherwise absent. */
   readonly postsFrom?: PostsFrom;
+  /** Present if members can pin messages, set the topic and add colleagues. */
+  readonly membersManage?: true;
   /** The user whose role changed; present together with `role`. */
   readonly userId?: string;
   readonly role?: Role;

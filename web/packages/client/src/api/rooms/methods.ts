@@ -30,6 +30,8 @@ export abstract class RoomMethods extends ApiBase {
     room: NewRoom & {
       readonly unique?: boolean | undefined;
       readonly equalRights?: boolean | undefined;
+      /** Lets members pin messages, set the topic and add colleagues. The room needs a name. */
+      readonly membersManage?: boolean | undefined;
     },
     options?: CallOptions,
   ): Promise<Room> {
@@ -63,6 +65,8 @@ export abstract class RoomMethods extends ApiBase {
       /** Up to 250 characters. An empty string removes the topic. */
       readonly topic?: string | undefined;
       readonly postsFrom?: PostsFrom | undefined;
+      /** Lets members pin messages, set the topic and add colleagues. */
+      readonly membersManage?: boolean | undefined;
       /** Turns a channel into a private group, permanently. For the owner. */
       readonly makePrivate?: boolean | undefined;
     },

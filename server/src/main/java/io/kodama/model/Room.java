@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param archived whether it is read-only
  * @param slowModeSeconds the minimum time between a member's messages, or 0
  * @param topic empty if it has none
+ * @param membersManage whether members may pin messages, set the topic and add users
  * @param managed whether only the backend of an application changes it. It never changes.
  */
 public record Room(
@@ -26,6 +27,7 @@ public record Room(
     int slowModeSeconds,
     String topic,
     PostsFrom postsFrom,
+    boolean membersManage,
     boolean managed) {
 
   /** In code points. */
@@ -52,6 +54,7 @@ public record Room(
         0,
         "",
         PostsFrom.MEMBERS,
+        false,
         false);
   }
 

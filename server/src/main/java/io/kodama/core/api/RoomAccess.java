@@ -84,12 +84,11 @@ public record RoomAccess(
   }
 
   /**
-   * Returns the membership of a room admin, or of any member of a group message with equal rights.
-   * The caller must still check each change.
+   * Returns the membership of a room admin, or of any member of a room that has equal rights or {@code members_manage}. The caller must still check each change.
    */
   public Membership requireEditor(ApiRequest request) {
     Membership member = requireMember(request.roomInPath(), request.userId());
-    if (!rooms.hasEqualRights(member.room())) {
+    if (!member.room().membersManage() && !rooms.hasEqualRights(member.room())) {
       guard.require(request.caller(), member, new RoomAction.Administer());
     }
     return member;

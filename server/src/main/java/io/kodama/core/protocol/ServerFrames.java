@@ -386,6 +386,9 @@ public final class ServerFrames {
     if (room.postsFrom() == PostsFrom.ADMINS) {
       json.writeStringField("posts_from", "admins");
     }
+    if (room.membersManage()) {
+ json.writeBooleanField("members_manage", true);
+}
   }
 
   static byte[] frame(String type, Body body) {

@@ -1,11 +1,11 @@
 -- name: find_room
 SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-  admins_only, managed
+  admins_only, members_manage, managed
 FROM rooms WHERE room_id = :room_id
 
 -- name: find_membership
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-       m.role, m.read_seq, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+       m.role, m.read_seq, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
        r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
@@ -13,14 +13,14 @@ WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 -- name: find_preview
 -- The columns of find_membership.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-       'member' AS role, r.last_seq AS read_seq, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+       'member' AS role, r.last_seq AS read_seq, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
        r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 FROM rooms r WHERE r.room_id = :room_id AND {may_preview}
 
 -- name: find_outsider
 -- The columns of find_membership.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-       'member' AS role, r.last_seq AS read_seq, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+       'member' AS role, r.last_seq AS read_seq, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
        r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 FROM rooms r, bots b JOIN users u USING (user_id)
 WHERE r.room_id = :room_id AND r.room_type = 'channel' AND b.user_id = :user_id AND 'post_public' = ANY (b.grants)
@@ -39,7 +39,7 @@ ON CONFLICT (room_id, user_id) DO UPDATE SET left_at = excluded.left_at WHERE ro
 -- name: count_unread
 -- The columns of find_membership, followed by the number of unread messages.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped}) AS unread, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+       m.role, m.read_seq, greatest(0, r.last_seq - m.read_seq - {skipped}) AS unread, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
        r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
@@ -48,7 +48,7 @@ WHERE m.room_id = :room_id AND m.user_id = :user_id AND m.left_at IS NULL
 -- Excludes archived channels, which are found only by name. A guest's list starts from the guest's rooms.
 WITH viewer AS (SELECT EXISTS (SELECT FROM users WHERE user_id = :viewer AND is_guest) AS is_guest)
 SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-  admins_only, managed
+  admins_only, members_manage, managed
 FROM (
   (SELECT * FROM rooms WHERE NOT (SELECT is_guest FROM viewer) AND room_type = 'channel' AND archived_at IS NULL
    ORDER BY name_key USING ~<~, room_id LIMIT :limit)
@@ -79,7 +79,7 @@ candidates AS (
       AND name_parts(coalesce(search_key, E'\n' || name_key || E'\n')) @> name_parts((SELECT part FROM wanted)) OFFSET 0) r
   WHERE (SELECT part = :part FROM wanted) OR room_id NOT IN (SELECT room_id FROM starting))
 SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-  admins_only, managed
+  admins_only, members_manage, managed
 FROM (SELECT *, coalesce(search_key, E'\n' || name_key || E'\n') AS names FROM candidates) r
 WHERE room_type = 'channel' AND strpos(names, :part) > 0
 ORDER BY archived_at IS NOT NULL,

@@ -120,7 +120,7 @@ record RoomCreationBatch(Connection connection) {
               false,
               0,
               "",
-              PostsFrom.MEMBERS,
+              PostsFrom.MEMBERS, false,
               requested.managed()),
           members);
     }

@@ -20,6 +20,6 @@ SELECT * FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :roles::text[], :
 -- name: find_direct_rooms
 -- The lower id of each pair comes first.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-       r.direct_low, r.direct_high, r.slow_mode_s, r.topic, r.admins_only, r.managed
+       r.direct_low, r.direct_high, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed
 FROM unnest(:lower_ids::bigint[], :higher_ids::bigint[]) AS d (low, high)
 JOIN rooms r ON r.room_type = 'direct' AND r.direct_low = d.low AND r.direct_high = d.high

@@ -26,7 +26,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
   private record Settings(
       @Nullable String name,
       String topic,
-      PostsFrom postsFrom,
+      PostsFrom postsFrom, boolean membersManage,
       String eventsFrom,
       int slowMode,
       Instant readAt,
@@ -84,6 +84,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
         .changed("room_type", before.roomType(), after.roomType())
         .changed("name", before.name(), after.name())
         .changed("posts_from", before.postsFrom(), after.postsFrom())
+        .changed("members_manage", before.membersManage(), after.membersManage())
         .changed("events_from", before.eventsFrom(), after.eventsFrom())
         .changed("slow_mode_s", before.slowMode(), after.slowMode());
   }
@@ -97,7 +98,7 @@ public record RoomSettingsChange(Database database, RoomId room) {
                 new Settings(
                     row.getString("name"),
                     row.getString("topic"),
-                    PostsFrom.of(row.getBoolean("admins_only")),
+                    PostsFrom.of(row.getBoolean("admins_only")), row.getBoolean("members_manage"),
                     row.getString("events_from"),
                     row.getInt("slow_mode_s"),
                     SqlValues.instant(row, "read_at"),

@@ -1,13 +1,13 @@
 -- name: lock_settings
 SELECT name, topic, admins_only, coalesce(events_from, CASE room_type WHEN 'channel' THEN 'admins' ELSE 'members' END) AS events_from,
-  slow_mode_s, now() AS read_at,
+  members_manage, slow_mode_s, now() AS read_at,
   room_type, data
 FROM rooms WHERE room_id = :room_id FOR NO KEY UPDATE
 
 -- name: make_private
--- The default of events_from depends on the type, so the channel's is kept.
+-- The default of events_from depends on the type, so the channel's is kept. Only room admins add members to the now private history.
 WITH no_longer_default AS (DELETE FROM default_channels WHERE room_id = :room_id)
-UPDATE rooms SET room_type = 'group', made_private_at = now(), events_from = coalesce(events_from, 'admins')
+UPDATE rooms SET room_type = 'group', made_private_at = now(), members_manage = false, events_from = coalesce(events_from, 'admins')
 WHERE room_id = :room_id AND room_type = 'channel'
 
 -- name: set_data

@@ -192,7 +192,14 @@ public sealed interface RoomAction {
   /** Appoints or demotes a room admin, or transfers ownership. */
   record ChangeRole() implements RoomAction {}
 
-  /** Sets the room's name, topic or purpose. */
+  record SetTopic(String topic) implements RoomAction {
+    @Override
+    public Stream<String> texts() {
+      return Stream.of(topic);
+    }
+  }
+
+  /** Sets the room's name or purpose. */
   record Describe(String text) implements RoomAction {
     @Override
     public Stream<String> texts() {
@@ -200,7 +207,7 @@ public sealed interface RoomAction {
     }
   }
 
-  /** Sets slow mode, or who may post or publish live events. */
+  /** Sets slow mode, or who may post, manage the room or publish live events. */
   record Configure() implements RoomAction {}
 
   /** Adds an incoming webhook, or adds or confirms an outgoing one, which has no name. */

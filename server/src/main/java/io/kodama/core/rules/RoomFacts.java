@@ -17,6 +17,7 @@ public record RoomFacts(
     @Nullable RoomType type,
     boolean archived,
     boolean managed,
+    boolean membersManage,
     RoomRules rules,
     ActingAs actor,
     UserFacts users,
@@ -31,7 +32,7 @@ public record RoomFacts(
       ActingAs actor,
       UserFacts users,
       BlockedWords words) {
-    this(type, archived, false, rules, actor, users, words, Set.of());
+    this(type, archived, false, false, rules, actor, users, words, Set.of());
   }
 
   /**
@@ -44,6 +45,7 @@ public record RoomFacts(
    * @param bot whether the actor is a bot
    * @param equalRights whether the room began as a group message, and so has no owner
    * @param managedUser whether the actor is a managed user
+   * @param addsOutsider whether an added user is a guest, a bot or a managed user
    */
   record UserFacts(
       boolean guest,
@@ -52,8 +54,8 @@ public record RoomFacts(
       boolean banned,
       boolean bot,
       boolean equalRights,
-      boolean managedUser) {
-    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false, false);
+      boolean managedUser, boolean addsOutsider) {
+    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false, false, false);
   }
 
   /** Returns the facts for publishing or watching live events. */
@@ -64,12 +66,12 @@ public record RoomFacts(
         access.archived(),
         new RoomRules(isMember && access.denied(), Duration.ZERO, PostsFrom.MEMBERS, Set.of()),
         ActingAs.of(access.role()),
-        new UserFacts(false, false, false, !isMember && access.denied(), false, false, false),
+        new UserFacts(false, false, false, !isMember && access.denied(), false, false, false, false),
         BlockedWords.NONE);
   }
 
   public RoomFacts withPermissions(Set<TeamPermission> granted) {
-    return new RoomFacts(type, archived, managed, rules, actor, users, words, granted);
+    return new RoomFacts(type, archived, managed, membersManage, rules, actor, users, words, granted);
   }
 
   boolean isAdmin() {

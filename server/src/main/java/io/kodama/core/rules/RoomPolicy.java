@@ -8,6 +8,7 @@ import static io.kodama.core.rules.Rule.BLOCKED_ROOM;
 import static io.kodama.core.rules.Rule.BLOCKED_USER;
 import static io.kodama.core.rules.Rule.BLOCKED_WORD;
 import static io.kodama.core.rules.Rule.CHANNEL_PINS;
+import static io.kodama.core.rules.Rule.COLLEAGUES_ONLY;
 import static io.kodama.core.rules.Rule.DIRECT_ROOM;
 import static io.kodama.core.rules.Rule.EQUAL_RIGHTS;
 import static io.kodama.core.rules.Rule.EVENT_PUBLISHERS;
@@ -69,9 +70,10 @@ public final class RoomPolicy {
         : interval;
   }
 
-  static boolean needsUserFacts(RoomAction action, ActingAs actor) {
+  static boolean needsUserFacts(RoomAction action, ActingAs actor, boolean membersManage) {
     List<Rule> rules = rulesFor(action);
     return actor == ActingAs.MANAGING_BOT
+        || (membersManage && rules.contains(CHANNEL_PINS))
         || rules.contains(MANAGED_USER)
         || rules.contains(ADMINS_ONLY)
         || rules.contains(GUEST)
@@ -103,7 +105,7 @@ public final class RoomPolicy {
           asBot ? List.of(DIRECT_ROOM, ARCHIVED, BANNED) : List.of(BANNED);
       case RoomAction.Leave() -> List.of(DIRECT_ROOM, MANAGED_ROOM);
       case RoomAction.AddMember _ ->
-          List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, GUEST, ARCHIVED, BLOCKED_USER, BANNED);
+          List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, GUEST, COLLEAGUES_ONLY, ARCHIVED, BLOCKED_USER, BANNED);
       case RoomAction.RemoveMember(Role role) ->
           switch (role) {
             case MEMBER -> MANAGING;
@@ -114,7 +116,7 @@ public final class RoomPolicy {
           on
               ? List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY, GUEST)
               : List.of(DIRECT_ROOM, GUEST);
-      case RoomAction.Describe _ ->
+      case RoomAction.SetTopic _, RoomAction.Describe _ ->
           List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, ARCHIVED, BLOCKED_WORD);
       case RoomAction.Configure(), RoomAction.Moderate() ->
           List.of(DIRECT_ROOM, EQUAL_RIGHTS, MANAGED_ROOM, ADMINS_ONLY, ARCHIVED);
@@ -152,7 +154,7 @@ public final class RoomPolicy {
       case ADMINS_ONLY ->
           facts.users().equalRights()
               ? facts.users().bot() || facts.users().guest()
-              : !facts.isAdmin() && !botManages(facts);
+              : !facts.isAdmin() && !botManages(facts) && !(isOpenToMembers(action) && memberManages(facts));
       case OWNER_ONLY ->
           facts.users().equalRights()
               ? facts.users().bot()
@@ -161,13 +163,14 @@ public final class RoomPolicy {
       case EVENT_PUBLISHERS ->
           !(action instanceof RoomAction.PublishEvent event && publishes(event, facts));
       case GUEST -> facts.users().guest() && !facts.isBackend();
+      case COLLEAGUES_ONLY -> facts.users().addsOutsider() && memberManages(facts);
       case TEAM_PERMISSION ->
           action.permission() != null && !facts.permissions().contains(action.permission());
       case ARCHIVED -> facts.archived();
       case CHANNEL_PINS ->
           facts.actor() == ActingAs.MANAGING_BOT
               ? facts.isAnnouncementRoom()
-              : facts.type() == RoomType.CHANNEL && !facts.isAdmin();
+              : facts.type() == RoomType.CHANNEL && !facts.isAdmin() && !memberManages(facts);
       case BLOCKED_ROOM -> facts.rules().blocked();
       case BLOCKED_USER ->
           (facts.users().blocked() && !facts.isBackend())
@@ -188,6 +191,20 @@ public final class RoomPolicy {
     return facts.actor() == ActingAs.MANAGING_BOT
         && !facts.isAnnouncementRoom()
         && !facts.users().guest();
+  }
+
+  /** Returns whether the actor has no role, but the rights that {@code members_manage} gives. */
+  private static boolean memberManages(RoomFacts facts) {
+    return facts.membersManage()
+        && facts.actor() == ActingAs.USER
+        && !facts.managed()
+        && !facts.isAnnouncementRoom()
+        && !facts.users().guest()
+        && !facts.users().bot();
+  }
+
+  private static boolean isOpenToMembers(RoomAction action) {
+    return action instanceof RoomAction.SetTopic || action instanceof RoomAction.AddMember;
   }
 
   private static boolean publishes(RoomAction.PublishEvent event, RoomFacts facts) {

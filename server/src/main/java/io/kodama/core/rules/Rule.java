@@ -14,6 +14,7 @@ public enum Rule {
   OWNER_PROTECTED("The room owner cannot be removed or banned from the room."),
   EVENT_PUBLISHERS("You are not allowed to publish live events in this room."),
   GUEST("Guests cannot do this. Ask a member of the team."),
+  COLLEAGUES_ONLY("Only the room owner and room admins can add guests and bots."),
   TEAM_PERMISSION("You do not have permission to do this. Contact an administrator."),
   ARCHIVED("The room is archived and read-only."),
   CHANNEL_PINS("Only the room owner and room admins can pin or unpin messages here."),

@@ -42,7 +42,8 @@ SELECT EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_guest) AS guest
   EXISTS (SELECT FROM unnest(:subjects::bigint[]) AS id WHERE is_banned(:room_id::bigint, id)) AS banned,
   EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_bot) AS bot,
   EXISTS (SELECT FROM rooms r WHERE room_id = :room_id::bigint AND {equal_rights}) AS equal_rights,
-  EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_managed) AS managed_user
+  EXISTS (SELECT FROM users WHERE user_id = :user_id AND is_managed) AS managed_user,
+  EXISTS (SELECT FROM users WHERE user_id = ANY (:subjects::bigint[]) AND (is_guest OR is_bot OR is_managed)) AS adds_outsider
 
 -- name: find_blocked_words
 SELECT blocked_words FROM team_settings

@@ -121,7 +121,7 @@ public final class SendingRules implements AutoCloseable {
   /** Returns facts with which only the texts of an action can break a rule. */
   public RoomFacts factsForTexts() {
     return new RoomFacts(
-        null, false, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
+        null, false, false, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
   }
 
   /**
@@ -131,7 +131,7 @@ public final class SendingRules implements AutoCloseable {
    */
   public RoomFacts loadFacts(@Nullable Room room, UserId user, ActingAs actor, RoomAction action) {
     UserFacts users =
-        RoomPolicy.needsUserFacts(action, actor)
+        RoomPolicy.needsUserFacts(action, actor, room != null && room.membersManage())
             ? store.findUserFacts(room == null ? null : room.roomId(), user, action.addedUsers())
             : UserFacts.NONE;
     if (room == null) {
@@ -144,7 +144,7 @@ public final class SendingRules implements AutoCloseable {
             room.postsFrom(),
             Set.of());
     return new RoomFacts(
-        room.type(), room.archived(), room.managed(), rules, actor, users, words, Set.of());
+        room.type(), room.archived(), room.managed(), room.membersManage(), rules, actor, users, words, Set.of());
   }
 
   /** Reads a membership, and counts the member's last stored message for slow mode. */

@@ -67,7 +67,7 @@ public record AdminRoomRoutes(
   private static ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inCreation(
             "/rooms",
-            "archived events_from slow_mode_s posts_from make_private retention_days owner_id unique equal_rights")
+            "archived events_from slow_mode_s posts_from members_manage make_private retention_days owner_id unique equal_rights")
         .defaultValue("posts_from", _ -> "members")
         .defaultValue(
             "events_from",

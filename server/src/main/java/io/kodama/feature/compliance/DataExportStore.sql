@@ -4,7 +4,7 @@ SELECT email FROM users WHERE user_id = :user_id AND NOT former
 -- name: list_user_memberships
 -- The rooms of which the user is or was a member.
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-  m.role, m.joined_at, m.left_at, CASE WHEN f.room_id IS NULL THEN r.name ELSE f.name END AS visible_name, r.slow_mode_s, r.topic, r.admins_only, r.managed
+  m.role, m.joined_at, m.left_at, CASE WHEN f.room_id IS NULL THEN r.name ELSE f.name END AS visible_name, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed
 FROM room_members m JOIN rooms r ON r.room_id = m.room_id
 LEFT JOIN former_room_names f ON f.room_id = m.room_id AND f.user_id = m.user_id AND f.left_at = m.left_at
 WHERE m.user_id = :user_id ORDER BY m.room_id

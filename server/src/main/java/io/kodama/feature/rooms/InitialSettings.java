@@ -9,11 +9,11 @@ import io.kodama.model.RoomType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings in a request that creates a room. Each is null if it is omitted or has its default
+ * The settings in a request that creates a room. Each is null or false if it is omitted or has its default
  * value.
  */
 record InitialSettings(
-    @Nullable String topic, @Nullable Integer slowModeS, @Nullable EventPublishers eventsFrom) {
+    @Nullable String topic, @Nullable Integer slowModeS, @Nullable EventPublishers eventsFrom, boolean membersManage) {
 
   /** Throws 422 for an invalid value, and for a setting that this kind of room cannot have. */
   static InitialSettings parse(CreateRoomRequest body, RoomType type, @Nullable String name) {
@@ -33,10 +33,14 @@ record InitialSettings(
     if (name == null && publishers != byDefault) {
       throw needsName("events_from");
     }
+    boolean membersManage = Boolean.TRUE.equals(body.membersManage());
+    if (name == null && membersManage) {
+ throw needsName("members_manage");
+}
     return new InitialSettings(
         topic.isEmpty() ? null : topic,
         slowMode == 0 ? null : slowMode,
-        publishers == byDefault ? null : publishers);
+        publishers == byDefault ? null : publishers, membersManage);
   }
 
   static ApiException needsName(String field) {
@@ -51,6 +55,9 @@ record InitialSettings(
     if (slowModeS != null) {
       roomAdmin.setSlowMode(room, slowModeS);
     }
+    if (membersManage) {
+ roomAdmin.setMembersManage(room, true);
+}
     if (topic != null) {
       roomAdmin.setTopic(room, topic);
     }

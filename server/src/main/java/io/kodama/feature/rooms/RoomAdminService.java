@@ -73,6 +73,12 @@ public record RoomAdminService(
     }
   }
 
+  void setMembersManage(RoomId room, boolean on) {
+ if (store.setMembersManage(room, on)) {
+ publishUpdate(room);
+}
+}
+
   void setEventPublishers(RoomId room, EventPublishers from) {
     if (rooms.setPublishers(room, from)) {
       publishUpdate(room);

@@ -53,6 +53,7 @@ public record RoomAdminStore(ChatDatabase database) {
   private static final Sql SET_SLOW_MODE = Sql.of("set_slow_mode");
   private static final Sql SET_TOPIC = Sql.of("set_topic");
   private static final Sql SET_POSTS_FROM = Sql.of("set_posts_from");
+  private static final Sql SET_MEMBERS_MANAGE = Sql.of("set_members_manage");
 
   /**
    * Lists rooms whose normalized name contains a text, or all rooms if the text is empty.
@@ -295,6 +296,11 @@ public record RoomAdminStore(ChatDatabase database) {
                     .set("room_id", room)
                     .set("admins_only", from == PostsFrom.ADMINS)
                     .updateAny());
+  }
+
+  /** Returns whether the setting changed. */
+  boolean setMembersManage(RoomId room, boolean on) {
+    return new RoomSettingsChange(database, room).apply(connection -> SET_MEMBERS_MANAGE.on(connection).set("room_id", room).set("members_manage", on).updateAny());
   }
 
   /** Filters rooms by state. */

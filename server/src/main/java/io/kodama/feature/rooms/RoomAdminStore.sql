@@ -50,7 +50,7 @@ WITH listed AS NOT MATERIALIZED (
    ORDER BY max(bytes) DESC, room_id DESC LIMIT :limit))
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at AS owner_created_at, u.deactivated,
-  coalesce(f.files, 0) AS file_count, coalesce(f.bytes, 0) AS file_bytes, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+  coalesce(f.files, 0) AS file_count, coalesce(f.bytes, 0) AS file_bytes, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
   r.data, {room_external_id} AS external_id
 FROM page CROSS JOIN LATERAL (SELECT * FROM rooms WHERE room_id = page.room_id OFFSET 0) r
 LEFT JOIN LATERAL (SELECT user_id FROM room_members WHERE room_id = r.room_id AND role = 'owner' OFFSET 0) o ON true
@@ -61,7 +61,7 @@ ORDER BY CASE WHEN :largest THEN coalesce(f.bytes, 0) END DESC, r.room_id DESC
 -- name: find_room
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
   r.last_message_at, r.archived_at, u.user_id, u.username, u.display_name, u.is_admin, u.created_at AS owner_created_at, u.deactivated,
-  coalesce(f.files, 0) AS file_count, coalesce(f.bytes, 0) AS file_bytes, r.slow_mode_s, r.topic, r.admins_only, r.managed,
+  coalesce(f.files, 0) AS file_count, coalesce(f.bytes, 0) AS file_bytes, r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed,
   r.data, {room_external_id} AS external_id
 FROM rooms r
 LEFT JOIN room_members o ON o.room_id = r.room_id AND o.role = 'owner'
@@ -132,6 +132,9 @@ UPDATE rooms SET slow_mode_s = :seconds WHERE room_id = :room_id AND slow_mode_s
 
 -- name: set_topic
 UPDATE rooms SET topic = :topic WHERE room_id = :room_id AND topic <> :topic
+
+-- name: set_members_manage
+UPDATE rooms SET members_manage = :members_manage WHERE room_id = :room_id AND members_manage <> :members_manage
 
 -- name: set_posts_from
 UPDATE rooms SET admins_only = :admins_only WHERE room_id = :room_id AND admins_only <> :admins_only

@@ -27,6 +27,7 @@ record RoomComparisons(RoomStore rooms) {
         setting("topic", Room::topic),
         setting("slow_mode_s", Room::slowModeSeconds),
         setting("posts_from", room -> ApiJson.wireName(room.postsFrom())),
+        setting("members_manage", Room::membersManage),
         setting("events_from", room -> ApiJson.wireName(rooms.findPublishers(room))),
         setting("make_private", room -> room.type() != RoomType.CHANNEL));
   }

@@ -66,7 +66,7 @@ public record RoomManagementRoutes(
 
   private ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
-            "room_id room_type name created_at topic slow_mode_s posts_from events_from make_private managed external_id")
+            "room_id room_type name created_at topic slow_mode_s posts_from members_manage events_from make_private managed external_id")
         // The field that writes the value decides, also when the request is repeated.
         .changing(
             "owner",

@@ -67,7 +67,7 @@ public record RoomRoutes(
       @Nullable Boolean equalRights,
       @Nullable String topic,
       @Nullable Long slowModeS,
-      @Nullable String eventsFrom) {}
+      @Nullable String eventsFrom, @Nullable Boolean membersManage) {}
 
   record Page(
       List<RoomView> rooms,
@@ -85,7 +85,7 @@ public record RoomRoutes(
     InitialSettings settings = InitialSettings.parse(body, type, name);
     String topic = settings.topic();
     if (topic != null) {
-      access.guard().requireTexts(new RoomAction.Describe(topic));
+      access.guard().requireTexts(new RoomAction.SetTopic(topic));
     }
     boolean unique = Boolean.TRUE.equals(body.equalRights()) || Boolean.TRUE.equals(body.unique());
     List<UserId> others = List.copyOf(members);
@@ -114,7 +114,7 @@ public record RoomRoutes(
               "A channel with this name exists. Join it or choose another name.");
       case CreateResult.Existing(Room room) -> {
         if (topic != null && !topic.equals(room.topic())) {
-          access.require(room.roomId(), caller, new RoomAction.Describe(topic));
+          access.require(room.roomId(), caller, new RoomAction.SetTopic(topic));
           roomAdmin.setTopic(room.roomId(), topic);
         }
         yield ApiResponse.ok(open(request, room, topic));

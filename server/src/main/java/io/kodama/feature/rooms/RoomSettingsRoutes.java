@@ -81,7 +81,7 @@ public record RoomSettingsRoutes(
       @Nullable String eventsFrom,
       @Nullable Long slowModeS,
       @Nullable String topic,
-      @Nullable String postsFrom,
+      @Nullable String postsFrom, @Nullable Boolean membersManage,
       @Nullable Boolean makePrivate) {}
 
   private ApiResponse update(ApiRequest request) {
@@ -94,6 +94,7 @@ public record RoomSettingsRoutes(
     Integer slowMode = body.slowModeS() == null ? null : parseSlowMode(body.slowModeS());
     String topic = body.topic() == null ? null : RequestFields.topic(body.topic());
     PostsFrom postsFrom = body.postsFrom() == null ? null : parsePostsFrom(body.postsFrom());
+    Boolean membersManage = body.membersManage();
     retention.requireUnchanged(
         request,
         () -> views.find(request.viewer(), id, null).map(RoomViews.RoomView::retentionDays));
@@ -101,23 +102,28 @@ public record RoomSettingsRoutes(
     boolean configures =
         (slowMode != null && slowMode != room.slowModeSeconds())
             || (postsFrom != null && postsFrom != room.postsFrom())
+            || (membersManage != null && membersManage != room.membersManage())
             || (publishers != null && publishers != rooms.findPublishers(room));
     authorize(request.caller(), membership, body.archived(), configures, name, topic);
+    boolean makesPrivate = Boolean.TRUE.equals(body.makePrivate());
     // First, so that a new name or topic is never public.
-    if (Boolean.TRUE.equals(body.makePrivate())) {
+    if (makesPrivate) {
       access.guard().require(request.caller(), membership, new RoomAction.MakePrivate());
       roomAdmin.makePrivate(id);
     }
     if (configures && slowMode != null) {
       roomAdmin.setSlowMode(id, slowMode);
     }
-    if (topic != null) {
+    if (topic != null && !topic.equals(room.topic())) {
       roomAdmin.setTopic(id, topic);
     }
     if (configures && postsFrom != null) {
       roomAdmin.setPostsFrom(id, postsFrom);
     }
-    if (name != null) {
+    if ((configures || makesPrivate) && membersManage != null) {
+ roomAdmin.setMembersManage(id, membersManage);
+}
+    if (name != null && !name.equals(room.name())) {
       roomAdmin.rename(id, name, request.userId());
     }
     if (body.archived() != null) {
@@ -156,7 +162,7 @@ public record RoomSettingsRoutes(
       check.accept(new RoomAction.Describe(name));
     }
     if (topic != null && !topic.equals(member.room().topic())) {
-      check.accept(new RoomAction.Describe(topic));
+      check.accept(new RoomAction.SetTopic(topic));
     }
   }
 

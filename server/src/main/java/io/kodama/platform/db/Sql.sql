@@ -5,7 +5,7 @@
 SELECT r.*, m.user_id, m.role, m.read_seq, m.mention_floor, m.notify, m.muted_until
 FROM room_members m CROSS JOIN LATERAL (
   SELECT room_id, room_type, name, members_count, last_seq, last_rev, created_at, archived_at IS NOT NULL AS archived, slow_mode_s, topic,
-    admins_only, managed, data, equal_rights, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
+    admins_only, members_manage, managed, data, equal_rights, events_from, has_details, expired_seq, state_rev, own_unread_until, coalesce(last_message_at, created_at) AS activity,
     direct_low + direct_high - m.user_id AS peer_id, coalesce(search_key, name_key) AS search_key
   FROM rooms WHERE room_id = m.room_id OFFSET 0) r
 WHERE m.user_id = :user_id AND m.left_at IS NULL
@@ -22,7 +22,7 @@ CASE WHEN r.has_details AND EXISTS (
   SELECT FROM mentions WHERE room_id = r.room_id AND user_id IN (0, r.user_id) AND is_on
     AND coalesce(position, seq) > coalesce(r.mention_floor, r.read_seq))
 THEN unread_mentions(r.room_id, r.user_id, :max_mentions) END AS unread_mentions,
-(SELECT days FROM room_retention WHERE room_id = r.room_id) AS retention_days, peer.*, r.slow_mode_s, r.topic, r.admins_only,
+(SELECT days FROM room_retention WHERE room_id = r.room_id) AS retention_days, peer.*, r.slow_mode_s, r.topic, r.admins_only, r.members_manage,
 r.managed, r.data, CASE WHEN r.managed THEN {room_external_id} END AS external_id,
 {equal_rights} AS equal_rights, r.expired_seq, r.state_rev, (SELECT database_instance()) AS database_instance
 

@@ -171,6 +171,7 @@ class ReadOnlyFieldsIT {
     assertAcceptsOnly(admin, path, "owner_id", admin.id(), ann.id());
     assertAcceptsOnly(admin, "/admin" + path, "topic", "Vases", "Cups");
     assertAcceptsOnly(admin, "/admin" + path, "posts_from", "members", "admins");
+    assertAcceptsOnly(admin, "/admin" + path, "members_manage", false, true);
     assertAcceptsOnly(admin, "/admin/users/" + user, "external_id", name, "other");
     assertAcceptsOnly(ann, "/users/me", "email", name + "@example.org", "other@example.org");
   }

@@ -73,6 +73,7 @@ class AuditLogIT {
       ann.delete(path + "/messages/2");
       ann.put(path + "/members/" + ben.id(), Map.of("role", "admin"));
       ann.patch(path, Map.of("posts_from", "admins"));
+      ann.patch(path, Map.of("members_manage", true));
       ann.patch(path, Map.of("topic", "secret"));
       ann.patch(path, Map.of("name", "Payroll"));
     }
@@ -84,6 +85,7 @@ class AuditLogIT {
             "message_deleted author_id:>" + ben.id() + " seq:>1",
             "member_role_changed role:member>admin",
             "room_changed posts_from:members>admins",
+            "room_changed members_manage:false>true",
             "room_changed topic:>",
             "room_changed name:group>Payroll",
             "member_removed role:owner>",

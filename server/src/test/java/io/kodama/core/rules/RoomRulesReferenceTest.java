@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Generates the table in docs/reference/room-rules.md from the decisions of the policy. */
 class RoomRulesReferenceTest {
@@ -70,8 +72,9 @@ class RoomRulesReferenceTest {
               "Remove the direct source of a member whom you can remove",
               new RoomAction.SetDirectSource(false)),
           new Row("Change a role; transfer ownership", new RoomAction.ChangeRole()),
-          new Row("Set the name, topic or purpose", new RoomAction.Describe(WORD)),
-          new Row("Set slow mode, `posts_from` or `events_from`", new RoomAction.Configure()),
+          new Row("Set the topic", new RoomAction.SetTopic(WORD)),
+new Row("Set the name or purpose", new RoomAction.Describe(WORD)),
+          new Row("Set slow mode, `posts_from`, `members_manage` or `events_from`", new RoomAction.Configure()),
           new Row("Add or confirm a webhook", new RoomAction.AddWebhook(WORD)),
           new Row("List or remove incoming webhooks", new RoomAction.RemoveWebhook()),
           new Row(
@@ -103,6 +106,9 @@ class RoomRulesReferenceTest {
           .filter(rule -> restricts(rule, row.action()))
           .map(RoomRulesReferenceTest::cellOf)
           .forEach(cell -> cells.put(cell.column(), cell.text() + " "));
+      if (isOpenedByMembersManage(row.action())) {
+ cells.merge("Role", "or `members_manage` ", String::concat);
+}
       table.append("| ").append(row.title()).append(' ');
       columns.forEach(column -> table.append("| ").append(cells.getOrDefault(column, "")));
       table.append("|\n");
@@ -125,7 +131,7 @@ class RoomRulesReferenceTest {
             new RoomAction.Leave(),
             new RoomAction.AddMember(USER),
             new RoomAction.SetDirectSource(false), // It needs a linked user group.
-            new RoomAction.Describe(WORD),
+new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
             new RoomAction.RemoveWebhook(),
             new RoomAction.Unarchive());
   }
@@ -151,6 +157,34 @@ class RoomRulesReferenceTest {
         .allMatch(row -> RoomPolicy.decide(row.action(), bot) == Rule.MANAGED_ROOM);
   }
 
+  @Test
+  void shouldOpenOnlyPinsTheTopicAndAddingMembersWithMembersManage() {
+    assertThat(ROWS)
+        .extracting(Row::action)
+        .filteredOn(RoomRulesReferenceTest::isOpenedByMembersManage)
+        .containsExactly(new RoomAction.Pin(true), new RoomAction.Pin(false), new RoomAction.Unpin(), new RoomAction.AddMember(USER), new RoomAction.SetTopic(WORD));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"GUEST", "MANAGED_ROOM", "ANNOUNCEMENT", "ARCHIVED"})
+  void shouldIgnoreMembersManage(Rule condition) {
+    RoomFacts facts = factsFor(condition, ActingAs.USER);
+
+    assertThat(ROWS).noneMatch(row -> isOpenedByMembersManage(row.action(), facts));
+  }
+
+  private static boolean isOpenedByMembersManage(RoomAction action) {
+    return isOpenedByMembersManage(action, factsFor(Rule.ADMINS_ONLY, ActingAs.USER));
+  }
+
+  private static boolean isOpenedByMembersManage(RoomAction action, RoomFacts facts) {
+    return !RoomPolicy.allows(action, inChannel(facts, false)) && RoomPolicy.allows(action, inChannel(facts, true));
+  }
+
+  private static RoomFacts inChannel(RoomFacts facts, boolean membersManage) {
+    return new RoomFacts(RoomType.CHANNEL, facts.archived(), facts.managed(), membersManage, facts.rules(), facts.actor(), facts.users(), facts.words(), facts.permissions());
+  }
+
   private record Cell(String column, String text) {}
 
   private static Cell cellOf(Rule rule) {
@@ -165,6 +199,7 @@ class RoomRulesReferenceTest {
       case EVENT_PUBLISHERS -> new Cell("Role", "`events_from`");
       case CHANNEL_PINS -> new Cell("Role", "admin in a channel");
       case GUEST -> new Cell("Guest", "no");
+      case COLLEAGUES_ONLY -> new Cell("Added guest or bot", "admin");
       case TEAM_PERMISSION -> new Cell("[Permission](../admin/permissions.md)", "required");
       case ARCHIVED -> new Cell("Archived", "no");
       case BLOCKED_ROOM, BLOCKED_USER -> new Cell("Block", "no");
@@ -192,6 +227,7 @@ class RoomRulesReferenceTest {
             : rule == Rule.CHANNEL_PINS ? RoomType.CHANNEL : RoomType.GROUP,
         rule == Rule.ARCHIVED,
         rule == Rule.MANAGED_ROOM,
+ rule == Rule.COLLEAGUES_ONLY,
         new RoomRules(
             rule == Rule.BLOCKED_ROOM,
             Duration.ofSeconds(rule == Rule.SLOW_MODE ? 1 : 0),
@@ -205,7 +241,7 @@ class RoomRulesReferenceTest {
             rule == Rule.BANNED,
             false,
             rule == Rule.EQUAL_RIGHTS,
-            rule == Rule.MANAGED_USER),
+            rule == Rule.MANAGED_USER, rule == Rule.COLLEAGUES_ONLY),
         rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE,
         rule == Rule.TEAM_PERMISSION ? Set.of() : Set.of(TeamPermission.values()));
   }

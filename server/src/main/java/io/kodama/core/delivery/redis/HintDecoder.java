@@ -129,21 +129,16 @@ final class HintDecoder {
     return new RoomChange.MembersAdded(withTrailingFields(room, in), users);
   }
 
-  /** Reads the fields at the end of the item, which has the last one only for a managed room. */
+  /** Reads the fields at the end of the item, which omits trailing flags that are false. */
   private static Room withTrailingFields(Room room, WireReader in) {
-    return new Room(
-        room.roomId(),
-        room.type(),
-        room.name(),
-        room.membersCount(),
-        room.lastSeq(),
-        in.varint(),
-        room.createdAt(),
-        in.octet() == 1,
-        (int) in.varint(),
-        in.text(),
-        PostsFrom.of(in.octet() == 1),
-        in.hasMore() && in.octet() == 1);
+    long lastRev = in.varint();
+    boolean archived = in.octet() == 1;
+    int slowModeSeconds = (int) in.varint();
+    String topic = in.text();
+    PostsFrom postsFrom = PostsFrom.of(in.octet() == 1);
+    boolean managed = in.hasMore() && in.octet() == 1;
+    boolean membersManage = in.hasMore() && in.octet() == 1;
+    return new Room(room.roomId(), room.type(), room.name(), room.membersCount(), room.lastSeq(), lastRev, room.createdAt(), archived, slowModeSeconds, topic, postsFrom, membersManage, managed);
   }
 
   private static RoomId room(WireReader in) {

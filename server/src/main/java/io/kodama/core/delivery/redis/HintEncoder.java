@@ -196,6 +196,9 @@ final class HintEncoder {
         .varint(room.slowModeSeconds())
         .text(room.topic())
         .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
+    if (room.membersManage()) {
+ return out.octet(room.managed() ? 1 : 0).octet(1);
+}
     return room.managed() ? out.octet(1) : out;
   }
 

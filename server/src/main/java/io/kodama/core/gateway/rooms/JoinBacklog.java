@@ -42,7 +42,7 @@ record JoinBacklog(MessageStore messages, MessageChangeStore changes) {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom(),
+        room.postsFrom(), room.membersManage(),
         room.managed());
   }
 

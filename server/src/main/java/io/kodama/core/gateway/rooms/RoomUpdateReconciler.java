@@ -116,6 +116,6 @@ public final class RoomUpdateReconciler {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom());
+        room.postsFrom(), room.membersManage());
   }
 }

@@ -11,7 +11,7 @@ ORDER BY r.room_id DESC LIMIT :limit
 
 -- name: find_conversations
 SELECT r.room_id, r.room_type, r.name, r.members_count, r.last_seq, r.last_rev, r.created_at, r.archived_at IS NOT NULL AS archived,
-  r.slow_mode_s, r.topic, r.admins_only, r.managed, s.creator_id, coalesce(s.purpose, '') AS purpose,
+  r.slow_mode_s, r.topic, r.admins_only, r.members_manage, r.managed, s.creator_id, coalesce(s.purpose, '') AS purpose,
   CASE WHEN r.direct_low = :viewer THEN r.direct_high ELSE r.direct_low END AS peer_id,
   EXISTS (SELECT FROM room_members WHERE room_id = r.room_id AND user_id = :viewer AND left_at IS NULL) AS joined
 FROM rooms r LEFT JOIN slack_channels s ON s.room_id = r.room_id

@@ -45,7 +45,8 @@ record SettingsMethods(
   }
 
   private ObjectNode setTopic(SlackRequest request) {
-    RoomId room = requireDescribable(request, "topic").roomId();
+    String topic = Objects.requireNonNullElse(request.text("topic"), "");
+    RoomId room = channels.requireManaged(request, new RoomAction.SetTopic(topic)).roomId();
     admin.setTopic(room, description(request, "topic"));
     return store.require(request.userId(), room).toResponse(request);
   }
