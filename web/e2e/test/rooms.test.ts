@@ -2,6 +2,9 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { account, PASSWORD } from "../src/accounts.js";
 import {
+  button,
+  chooseForMessage,
+  chooseFromMenu,
   composer,
   delivery,
   details,
@@ -128,6 +131,50 @@ test("any user can find, preview, join and leave a channel", async () => {
   await dialog.getByRole("button", { name: "Leave" }).click();
   await page.getByRole("heading", { name: "Inbox" }).waitFor();
   await sidebar(page).getByRole("link", { name }).waitFor({ state: "detached" });
+});
+
+test("members manage a new channel until its owner turns that off", async () => {
+  const [ken, mei] = await Promise.all([account(url, "Ken"), account(url, "Mei")]);
+  const name = `tea-${randomUUID().slice(0, 8)}`;
+  const here = await Visitor.open(url);
+  const there = await Visitor.open(url);
+  const [owner, member] = [here.page, there.page];
+  await here.openSignedIn(await account(url, "Ann"));
+  await there.openSignedIn(ken);
+  await chooseFromMenu(owner, "New conversation", "New channel");
+  const creation = owner.getByRole("dialog");
+  await creation.getByLabel("Name", { exact: true }).fill(name);
+  await creation.getByRole("searchbox").fill(ken.username);
+  await creation.getByRole("button", { name: `@${ken.username}` }).click();
+  await button(creation, "Create").click();
+  await owner.getByRole("heading", { name }).waitFor();
+  await sendMessage(owner, "The runbook");
+
+  await sidebar(member).getByRole("link", { name }).click();
+  await chooseForMessage(member, "The runbook", "Pin");
+  await owner.getByRole("button", { name: "The runbook 1/1" }).waitFor();
+  const dialog = member.getByRole("dialog");
+  await openDetails(member, "About");
+  await button(details(member), "Edit topic").click();
+  await dialog.getByRole("textbox").fill("Outage since noon");
+  await button(dialog, "Save").click();
+  await owner.getByText("Outage since noon").first().waitFor();
+  await expect(button(details(member), "Rename")).toHaveCount(0);
+  await selectDetailsTab(member, "Members");
+  await button(details(member), "Invite").click();
+  await dialog.getByRole("searchbox").fill(mei.username);
+  await dialog.getByRole("button", { name: `@${mei.username}` }).click();
+  await button(dialog, "Invite 1 person").click();
+  await details(member).getByText(`@${mei.username}`).waitFor();
+
+  await openDetails(owner, "Settings");
+  await details(owner).getByRole("switch", { name: "Members can manage this channel" }).waitFor();
+  await owner.screenshot({ path: "/tmp/channel-setting.png" });
+  await details(owner).getByRole("switch", { name: "Members can manage this channel" }).click();
+  await button(details(member), "Invite").waitFor({ state: "detached" });
+  await selectDetailsTab(member, "About");
+  await button(details(member), "Leave").waitFor();
+  await expect(button(details(member), "Edit topic")).toHaveCount(0);
 });
 
 test("a room link still opens the room after registering", async () => {

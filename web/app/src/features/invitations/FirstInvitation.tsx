@@ -26,7 +26,7 @@ export default function FirstInvitation({
       signal.throwIfAborted();
       const { roomId, roomType } =
         rooms.find((room) => room.name === name) ??
-        (await api.createRoom({ roomType: "channel", name }));
+        (await api.createRoom({ roomType: "channel", name, membersManage: true }));
       if (roomType === "channel" && (await api.admin.rooms.defaultChannels()).length === 0) {
         await api.admin.rooms.setDefaultChannels([roomId]);
       }

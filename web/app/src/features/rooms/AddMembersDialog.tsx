@@ -1,4 +1,5 @@
-import { useChat, useChatState, useRoomTitle } from "@kodama/chat";
+import { useChat, useChatState, useIsGuest, useRoomTitle } from "@kodama/chat";
+import { managesAsMember } from "@kodama/chat/messages";
 import { isGroupMessage, type Room, type User } from "@kodama/client";
 import {
   Button,
@@ -29,6 +30,7 @@ export function AddMembersDialog({
 }) {
   const t = useT();
   const chat = useChat();
+  const colleaguesOnly = managesAsMember(room, useIsGuest());
   const [users, setUsers] = useState(initial);
   const members = useChatState((state) => state.members.get(room.roomId));
   const inviting = useAction();
@@ -72,7 +74,7 @@ export function AddMembersDialog({
             <Switch label={t("invite.history")} isOn={sharesHistory} onChange={setSharesHistory} />
           </Setting>
         )}
-        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} />
+        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} hidesBots={colleaguesOnly} hidesGuests={colleaguesOnly} />
         {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
       </DialogBody>
       <DialogActions>

@@ -49,6 +49,7 @@ function roomCommand({
 
 const isGuest = ({ chat }: CommandContext) => !!chat.store.getState().self.guest;
 const mayEdit = (context: RoomContext) => roomRights(context.room, isGuest(context)).edits;
+const mayMaintain = (context: RoomContext) => roomRights(context.room, isGuest(context)).maintains;
 const isFavorite = ({ chat, room }: RoomContext) =>
   layoutOf(chat).getState().favorites.includes(room.roomId);
 
@@ -139,7 +140,7 @@ const SET_TOPIC = roomCommand({
   title: (t) => t("topic.edit"),
   Icon: PenLine,
   slash: { names: ["topic"], usage: (t) => t("slash.usage.text") },
-  isAvailable: mayEdit,
+  isAvailable: mayMaintain,
   run: (context, topic) => {
     const { chat, t, room } = context;
     if ([...topic].length > MAX_TOPIC_LENGTH) {
@@ -157,7 +158,7 @@ const ADD_MEMBERS = roomCommand({
   isAvailable: (context) =>
     !isGuest(context) &&
     !context.room.managed &&
-    (mayEdit(context) || isGroupMessage(context.room)),
+    (mayMaintain(context) || isGroupMessage(context.room)),
   run: async ({ chat, room, showDialog }, argument) => {
     const names = [...new Set(argument.toLowerCase().match(/[^\s,、@＠]+/g))];
     const found = await Promise.all(

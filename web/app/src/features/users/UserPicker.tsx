@@ -16,6 +16,7 @@ export function UserPicker({
   single = false,
   includesSelf = false,
   hidesBots = single,
+  hidesGuests = false,
   excluded,
 }: {
   readonly chosen: readonly User[];
@@ -24,6 +25,7 @@ export function UserPicker({
   readonly includesSelf?: boolean;
   /** For direct messages, which most bots do not support. */
   readonly hidesBots?: boolean;
+  readonly hidesGuests?: boolean;
   /** Users who cannot be selected because they are already members. */
   readonly excluded?: ReadonlySet<string>;
 }) {
@@ -40,7 +42,7 @@ export function UserPicker({
   const found = useSearch<User>(query.trim(), find);
   const shown = found.items.filter(
     (user) =>
-      (includesSelf || user.userId !== selfId) && !user.deactivated && !(hidesBots && user.bot),
+      (includesSelf || user.userId !== selfId) && !user.deactivated && !(hidesBots && user.bot) && !(hidesGuests && user.guest),
   );
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
   const labelOf = ({ userId, displayName, username }: User) =>

@@ -26,6 +26,7 @@ const FIELDS = [
   "linked_room_ids",
   "unlinked_room_ids",
   "posts_from",
+  "members_manage",
   "events_from",
   "slow_mode_s",
   "guest",
@@ -147,6 +148,7 @@ function formatValue(field: string, value: string, { t, language }: Formatters):
   switch (field) {
     case "guest":
     case "direct":
+    case "members_manage":
       return t(value === "true" ? "audit.yes" : "audit.no");
     case "slow_mode_s":
     case "guest_expires_in":

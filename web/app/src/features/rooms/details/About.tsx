@@ -20,7 +20,7 @@ export function About({
 }) {
   const t = useT();
   const dates = useDates();
-  const { edits } = useRoomRights(room);
+  const { edits, maintains } = useRoomRights(room);
   const { peer, topic, createdAt } = room;
   return (
     <div className="pt-3 pb-5">
@@ -39,14 +39,12 @@ export function About({
       {!peer && <OutgoingWebhooksNotice room={room} />}
       <div className="flex flex-wrap gap-1 px-2.5 pt-1">
         {edits && (
-          <>
             <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "rename" })}>
               {t("admin.rename")}
-            </Button>
-            <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "topic" })}>
+            </Button>)}
+{maintains && (<Button kind="quiet" size="small" onClick={() => onChoose({ kind: "topic" })}>
               {t("topic.edit")}
             </Button>
-          </>
         )}
         {peer && !peer.former && !isNotes(room) && <BlockButton userId={peer.userId} />}
         {room.roomType !== "direct" && !room.managed && (

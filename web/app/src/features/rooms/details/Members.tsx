@@ -24,7 +24,7 @@ export function Members({
 }) {
   const t = useT();
   const isGuest = useIsGuest();
-  const { edits } = useRoomRights(room);
+  const { maintains } = useRoomRights(room);
   const chat = useChat();
 
   const language = useLanguage((state) => state.language);
@@ -99,7 +99,7 @@ export function Members({
         <h3 className="flex-1 text-sm font-bold">
           {t("room.members", { count: room.membersCount })}
         </h3>
-        {(edits || isGroupMessage(room)) && !isGuest && !room.managed && (
+        {(maintains || isGroupMessage(room)) && !isGuest && !room.managed && (
           <Button size="small" onClick={() => onChoose({ kind: "invite" })}>
             {t("members.invite")}
           </Button>

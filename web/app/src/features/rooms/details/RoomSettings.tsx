@@ -12,6 +12,7 @@ import { SlowModeSetting } from "../../moderation/SlowModeSetting";
 import RoomNotifications from "../../notifications/RoomNotifications";
 import type { RoomAction } from "../RoomActionDialog";
 import { AnnouncementSetting } from "./AnnouncementSetting";
+import { MembersManageSetting } from "./MembersManageSetting";
 import { useRoomRights } from "./permissions";
 
 /** The settings that the user's role allows, with irreversible actions last. */
@@ -37,6 +38,7 @@ export function RoomSettings({
     <div className="pt-1 pb-5 [&>[data-loading]~*]:hidden">
       <RoomNotifications room={room} />
       {manages && edits && <AnnouncementSetting room={room} />}
+      {manages && edits && <MembersManageSetting room={room} />}
       {manages && edits && <SlowModeSetting room={room} />}
       {owns && <MakePrivate room={room} />}
       <RoomRetention room={room} />

@@ -278,7 +278,7 @@ export class RoomList {
   }
 
   /** Reuses a group message of the same users, and rejects a channel whose name is taken. */
-  create(room: NewRoom): Promise<Room> {
+  create(room: NewRoom & { readonly membersManage?: boolean }): Promise<Room> {
     const equalRights = isGroupMessage({ ...room, name: room.name ?? null }) || undefined;
     return this.#put(this.#api.createRoom({ ...room, unique: true, equalRights }));
   }
@@ -312,7 +312,7 @@ export class RoomList {
 
   async update(
     roomId: string,
-    change: Pick<Room, "slowModeS" | "topic" | "postsFrom"> & { readonly makePrivate?: true },
+    change: Pick<Room, "slowModeS" | "topic" | "postsFrom"> & { readonly membersManage?: boolean; readonly makePrivate?: true },
   ): Promise<void> {
     await this.#put(this.#api.updateRoom(roomId, change));
   }

@@ -1,10 +1,11 @@
-import { isDirectMessage, type Room } from "@kodama/client";
+import { isDirectMessage, type Room, type User } from "@kodama/client";
 import { Button } from "@kodama/ui";
 import { isolateName, useT } from "@kodama/ui/i18n";
 import { useAction } from "@kodama/ui/requests";
 import { useState } from "react";
 import { useChat, useChatState, useIsGuest } from "../../chat/context";
 import { useName } from "../../chat/store/names";
+import { managesAsMember } from "../messages/permissions";
 import { Warning } from "./Warning";
 
 /** Explains why a mention notified no one, and offers to add the user if that is possible. */
@@ -32,7 +33,7 @@ export default function MissedMention({
   if (!user || user.former) {
     return null;
   }
-  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room, isGuest);
+  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room, user, isGuest);
   return (
     <Warning
       text={t(`warning.mention.${state}`, { name })}
@@ -54,10 +55,11 @@ export default function MissedMention({
   );
 }
 
-/** Only the owner and the admins of a group or channel can add members, unless they are guests. */
-function absenceIn(room: Room, isGuest: boolean): "guest" | "direct" | "askAdmin" | "absent" {
+/** Guests add no one. Members without a role add only colleagues, if the room allows it. */
+function absenceIn(room: Room, user: User, isGuest: boolean): "guest" | "direct" | "askAdmin" | "absent" {
   if (isGuest) {
     return "guest";
   }
-  return isDirectMessage(room) ? "direct" : room.role === "member" ? "askAdmin" : "absent";
+  const mayAdd = room.role !== "member" || (managesAsMember(room, false) && !user.guest && !user.bot);
+  return isDirectMessage(room) ? "direct" : mayAdd ? "absent" : "askAdmin";
 }

@@ -2,6 +2,6 @@ export { MessageDialogs } from "./dialogs/MessageDialogs";
 export { showMessageDialog } from "./dialogs/openDialog";
 export { Excerpt } from "./Excerpt";
 export { routeOf } from "./navigation";
-export { canPost } from "./permissions";
+export { canPost, managesAsMember } from "./permissions";
 export { restoreReminder, setReminder } from "./reminders";
 export { useDestinations } from "./useDestinations";

@@ -34,7 +34,7 @@ import { draftsOf } from "../drafts/plugin";
 import { showReportDialog, toggleBlock } from "../moderation/actions";
 import { type MessageDialog, showMessageDialog } from "./dialogs/openDialog";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
-import { canPost, isWritable } from "./permissions";
+import { canPost, isWritable, managesAsMember } from "./permissions";
 
 /** Renders the full emoji picker and calls back with the chosen emoji. */
 export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
@@ -195,7 +195,7 @@ export function messageActions(
       icon: <Link size={17} aria-hidden="true" />,
       run: () => showToast(chat, location.origin + path, "message.linkCopied"),
     },
-    ((room.roomType !== "channel" && room.postsFrom !== "admins") || leads) && {
+    ((room.roomType !== "channel" && room.postsFrom !== "admins") || leads || managesAsMember(room, !!self.guest)) && {
       name: "pin",
       label: isPinned ? "message.unpin" : "message.pin",
       icon: isPinned ? (
