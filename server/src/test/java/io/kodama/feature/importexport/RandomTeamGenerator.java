@@ -117,6 +117,7 @@ final class RandomTeamGenerator {
     history(direct, new ArrayList<>(users.subList(0, 2)), false);
     RoomId empty = team.room(RoomType.CHANNEL, "empty", List.of(any(users)));
     new RoomAdminStore(stores.database()).setSlowMode(empty, 1 + random.nextInt(21_600));
+    new RoomAdminStore(stores.database()).setMembersManage(empty, true);
     new SendingRuleStore(stores.database())
         .setBlockedWords(List.of("hello", "予定"), Actor.OPERATOR, team.now());
     ByteArrayOutputStream png = new ByteArrayOutputStream();

@@ -376,6 +376,7 @@ final class TestTeam implements AutoCloseable {
         room.slowModeSeconds(),
         room.topic(),
         room.postsFrom(),
+        room.membersManage(),
         room.membersCount(),
         new PostgresRetentionStore(stores.database()).findRetentionDays(room.roomId()),
         stores.rooms().findPublishers(room),

@@ -94,6 +94,9 @@ final class KodamaExportWriter implements ExportWriter {
     line.put("slow_mode_s", room.slowModeSeconds());
     line.put("topic", room.topic());
     line.put("posts_from", wireName(room.postsFrom()));
+    if (room.membersManage()) {
+      line.put("members_manage", true);
+    }
     line.put("created", epochMillis(room.createdAt()));
     ports
         .retention()

@@ -54,6 +54,7 @@ public record ImportStore(ChatDatabase database) {
   private static final Sql INSERT_IMPORTED_FILE = Sql.of("insert_imported_file");
   private static final Sql UPDATE_IMPORTED_ACCOUNTS = Sql.of("update_imported_accounts");
   private static final Sql INSERT_EMPTY_ROOM = Sql.of("insert_empty_room");
+  private static final Sql LET_MEMBERS_MANAGE = Sql.of("let_members_manage");
   private static final Sql SET_SENDING_RULES = Sql.of("set_imported_sending_rules");
   private static final Sql SET_TOPIC = Sql.of("set_imported_topic");
   private static final Sql FIND_DIRECT_ROOM = Sql.of("find_direct_room");
@@ -240,6 +241,10 @@ public record ImportStore(ChatDatabase database) {
 
   void setTopic(RoomId room, String topic) {
     database.write(SET_TOPIC).set("room_id", room).set("topic", topic).update();
+  }
+
+  void letMembersManage(RoomId room) {
+    database.write(LET_MEMBERS_MANAGE).set("room_id", room).update();
   }
 
   void setSendingRules(RoomId room, int slowModeSeconds, PostsFrom postsFrom) {

@@ -42,6 +42,9 @@ ON CONFLICT (direct_low, direct_high) WHERE room_type = 'direct' DO NOTHING
 -- name: set_imported_topic
 UPDATE rooms SET topic = :topic WHERE room_id = :room_id AND topic <> :topic
 
+-- name: let_members_manage
+UPDATE rooms r SET members_manage = true WHERE room_id = :room_id AND {administered}
+
 -- name: set_imported_sending_rules
 UPDATE rooms r SET slow_mode_s = :seconds, admins_only = :admins_only WHERE room_id = :room_id AND {administered}
 

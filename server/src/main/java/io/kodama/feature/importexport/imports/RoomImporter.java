@@ -74,6 +74,9 @@ record RoomImporter(ImportDependencies ports, ImportAccountMatcher accounts, Imp
     if (isNew) {
       ports.imports().setTopic(id, topic(room));
     }
+    if (isNew && room.membersManage()) {
+      ports.imports().letMembersManage(id);
+    }
     if (!isNew) {
       ports.imports().addNewMembers(id, members(room));
     } else if (room.own() != null) {

@@ -25,6 +25,7 @@ public record SourceRoom(
     boolean archived,
     List<String> description,
     Set<String> admins,
+    boolean membersManage,
     @Nullable KodamaFields own) {
 
   /**
@@ -47,8 +48,13 @@ public record SourceRoom(
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {
-    return new SourceRoom(id, kind, name, members, creator, archived, description, ids, own);
+    return new SourceRoom(id, kind, name, members, creator, archived, description, ids, membersManage, own);
   }
+
+  /** Returns this room with the setting {@code members_manage}. */
+  public SourceRoom withMembersManage(boolean on) {
+ return new SourceRoom(id, kind, name, members, creator, archived, description, admins, on, own);
+}
 
   /** Creates a room without a description. */
   public SourceRoom(
@@ -58,14 +64,14 @@ public record SourceRoom(
       List<String> members,
       @Nullable String creator,
       boolean archived) {
-    this(id, kind, name, members, creator, archived, List.of(), Set.of(), null);
+    this(id, kind, name, members, creator, archived, List.of(), Set.of(), false, null);
   }
 
   /** Returns this room with a description: its distinct, non-blank parts. */
   public SourceRoom withDescription(String... parts) {
     List<String> text =
         Arrays.stream(parts).map(String::strip).filter(part -> !part.isEmpty()).distinct().toList();
-    return new SourceRoom(id, kind, name, members, creator, archived, text, admins, own);
+    return new SourceRoom(id, kind, name, members, creator, archived, text, admins, membersManage, own);
   }
 
   /** The room type, which determines who may join. */

@@ -136,6 +136,7 @@ public record KodamaSource(ImportBundle bundle) implements ImportSource {
             room.path("archived").asBoolean(),
             List.of(),
             admins,
+            room.path("members_manage").asBoolean(),
             new SourceRoom.KodamaFields(
                 room.path("created").asLong(),
                 joined,

@@ -97,7 +97,7 @@ final class SlackRooms {
     sink.room(
         hasOwnName(name)
             ? found.withDescription(
-                plain(room.path("topic"), names), plain(room.path("purpose"), names))
+                plain(room.path("topic"), names), plain(room.path("purpose"), names)).withMembersManage(found.kind() == Kind.CHANNEL)
             : found);
     for (String folder : List.of(workspace + ImportArchive.normalize(name), workspace + id)) {
       if (layout.hasMessages(folder)) {
