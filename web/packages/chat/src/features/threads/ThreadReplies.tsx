@@ -115,7 +115,7 @@ export function ThreadReplies({
         onKeyDown={handleArrowKeys}
         className="quiet-scroll min-h-0 flex-1 overflow-x-hidden overflow-y-auto overscroll-contain [overflow-anchor:none] focus-visible:outline-offset-[-3px]"
       >
-        <div className="px-2 pb-3 md:px-3">
+        <div className="mx-auto max-w-column px-2 pb-3 md:px-3">
           <GoToMessageContext value={go}>
             <BubbleSizerContext value={layout === "column" ? null : sizer}>
               <CoveredContext value={!isReadable}>{root.map(show)}</CoveredContext>
