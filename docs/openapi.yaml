@@ -2721,7 +2721,7 @@ paths:
       summary: Update a room
       description: |
         Renames, archives or configures a group or channel. Requires the room owner or a room admin. Only the owner can archive a room.
-        In a room with `equal_rights`, members can set the name and the topic, and unarchive it.
+        In a room with `equal_rights`, members can set the name and the topic, and unarchive it. With `members_manage`, they can set the topic.
         Omitted fields are unchanged.
 
         An archived room can still be read and searched, but sending or changing a message returns 403. Set `archived: false` to
@@ -3025,6 +3025,8 @@ paths:
         The owner and room admins can add members. Only the owner can promote or demote room admins. Setting the role `owner` transfers
         ownership to an existing member, and the previous owner becomes a room admin. Setting a member's current role has no effect and
         returns 204. A role change never changes the member's `sources`.
+
+        With the room setting `members_manage`, other members can also add users, except guests and bots.
       requestBody:
         required: true
         content:
@@ -3470,6 +3472,8 @@ paths:
       description: |
         Any member can pin a message, except in channels, where only the owner and room admins can. A room can have at most 100 pinned
         messages. Returns 409 `deleted` if the message has been deleted.
+
+        With the room setting `members_manage`, members other than guests and bots can also pin and unpin in a channel.
 
         In an announcement room, only the owner and room admins can pin a thread reply or their own message, or unpin a message.
       parameters:
@@ -11482,6 +11486,9 @@ components:
           minimum: 0
           maximum: 21600
           description: The minimum time between a member's messages, in seconds. Only for a channel or a named group.
+        members_manage:
+          type: [boolean, "null"]
+          description: Lets members pin messages, set the topic and add colleagues. Only for a channel or a named group. The default is false.
         events_from:
           description: Who can publish live events. Only for a channel or a named group.
           oneOf: [{$ref: "#/components/schemas/EventsFrom"}, {type: "null"}]
@@ -11578,6 +11585,7 @@ components:
           description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
         posts_from: {type: string, const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
+        members_manage: {type: boolean, const: true, description: "Present if members can pin messages, set the topic and add colleagues. An announcement room or a managed room ignores it."}
     RoomPage:
       type: object
       description: Newest activity first.
@@ -11607,11 +11615,16 @@ components:
           description: |
             `admins` makes this an announcement room: a member's message returns 403, except a thread reply without `in_room`. Members
             can still react, vote and confirm. Room admins and incoming webhooks are exempt. The default is `members`.
+        members_manage:
+          type: [boolean, "null"]
+          description: |
+            Lets members other than guests and bots pin and unpin messages, set the topic, and add users other than guests and bots.
+            An announcement room or a managed room ignores it. The default is false.
         make_private:
           type: [boolean, "null"]
           description: |
             `true` turns a channel into a group, which cannot be undone. Requires the owner. The room keeps its ID, members, messages and
-            settings, and stops being a default channel.
+            settings, and stops being a default channel. `members_manage` becomes false, unless the request sets it.
     EventsFrom:
       enum: [members, admins, backend]
       description: Who can publish live events to a room. `backend` allows only `POST /admin/events`.

@@ -169,7 +169,6 @@ test("members manage a new channel until its owner turns that off", async () => 
 
   await openDetails(owner, "Settings");
   await details(owner).getByRole("switch", { name: "Members can manage this channel" }).waitFor();
-  await owner.screenshot({ path: "/tmp/channel-setting.png" });
   await details(owner).getByRole("switch", { name: "Members can manage this channel" }).click();
   await button(details(member), "Invite").waitFor({ state: "detached" });
   await selectDetailsTab(member, "About");

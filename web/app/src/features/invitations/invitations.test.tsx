@@ -262,7 +262,11 @@ describe("the initial setup", () => {
       name: "Morino",
       registration: "invite",
     });
-    expect(api.createRoom).toHaveBeenCalledWith({ roomType: "channel", name: "Everyone", membersManage: true });
+    expect(api.createRoom).toHaveBeenCalledWith({
+      roomType: "channel",
+      name: "Everyone",
+      membersManage: true,
+    });
     expect(api.invite).toHaveBeenCalledWith({ roomIds: ["new"] });
   });
 

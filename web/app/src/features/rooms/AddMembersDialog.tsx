@@ -74,7 +74,13 @@ export function AddMembersDialog({
             <Switch label={t("invite.history")} isOn={sharesHistory} onChange={setSharesHistory} />
           </Setting>
         )}
-        <UserPicker chosen={users} onChange={setUsers} excluded={excluded} hidesBots={colleaguesOnly} hidesGuests={colleaguesOnly} />
+        <UserPicker
+          chosen={users}
+          onChange={setUsers}
+          excluded={excluded}
+          hidesBots={colleaguesOnly}
+          hidesGuests={colleaguesOnly}
+        />
         {inviting.error !== null && <ErrorNotice>{inviting.error}</ErrorNotice>}
       </DialogBody>
       <DialogActions>

@@ -61,7 +61,9 @@ function ChannelDialog({ onClose }: { readonly onClose: () => void }) {
       memberIds: users.map((user) => user.userId),
     };
     const done = await creating.run(async () => {
-      const { roomId } = await chat.rooms.create(kind === "channel" ? { ...room, membersManage: true } : room);
+      const { roomId } = await chat.rooms.create(
+        kind === "channel" ? { ...room, membersManage: true } : room,
+      );
       navigate({ page: "room", roomId });
     });
     if (done) {

@@ -42,7 +42,10 @@ export function UserPicker({
   const found = useSearch<User>(query.trim(), find);
   const shown = found.items.filter(
     (user) =>
-      (includesSelf || user.userId !== selfId) && !user.deactivated && !(hidesBots && user.bot) && !(hidesGuests && user.guest),
+      (includesSelf || user.userId !== selfId) &&
+      !user.deactivated &&
+      !(hidesBots && user.bot) &&
+      !(hidesGuests && user.guest),
   );
   const isChosen = (user: User) => chosen.some((other) => other.userId === user.userId);
   const labelOf = ({ userId, displayName, username }: User) =>

@@ -2791,6 +2791,11 @@ export interface Room {
   readonly topic?: string;
   /** Present in an announcement room, where members can only react and reply in threads. */
   readonly postsFrom?: PostsFrom;
+  /**
+   * Present if members can pin messages, set the topic and add colleagues. An announcement room
+   * or a managed room ignores it.
+   */
+  readonly membersManage?: true;
 }
 
 /** A command that is available in a room. */

@@ -39,12 +39,14 @@ export function About({
       {!peer && <OutgoingWebhooksNotice room={room} />}
       <div className="flex flex-wrap gap-1 px-2.5 pt-1">
         {edits && (
-            <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "rename" })}>
-              {t("admin.rename")}
-            </Button>)}
-{maintains && (<Button kind="quiet" size="small" onClick={() => onChoose({ kind: "topic" })}>
-              {t("topic.edit")}
-            </Button>
+          <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "rename" })}>
+            {t("admin.rename")}
+          </Button>
+        )}
+        {maintains && (
+          <Button kind="quiet" size="small" onClick={() => onChoose({ kind: "topic" })}>
+            {t("topic.edit")}
+          </Button>
         )}
         {peer && !peer.former && !isNotes(room) && <BlockButton userId={peer.userId} />}
         {room.roomType !== "direct" && !room.managed && (

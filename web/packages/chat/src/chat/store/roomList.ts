@@ -312,7 +312,10 @@ export class RoomList {
 
   async update(
     roomId: string,
-    change: Pick<Room, "slowModeS" | "topic" | "postsFrom"> & { readonly membersManage?: boolean; readonly makePrivate?: true },
+    change: Pick<Room, "slowModeS" | "topic" | "postsFrom"> & {
+      readonly membersManage?: boolean;
+      readonly makePrivate?: true;
+    },
   ): Promise<void> {
     await this.#put(this.#api.updateRoom(roomId, change));
   }

@@ -33,7 +33,11 @@ export default function MissedMention({
   if (!user || user.former) {
     return null;
   }
-  const state = user.deactivated ? "deactivated" : isMember ? "added" : absenceIn(room, user, isGuest);
+  const state = user.deactivated
+    ? "deactivated"
+    : isMember
+      ? "added"
+      : absenceIn(room, user, isGuest);
   return (
     <Warning
       text={t(`warning.mention.${state}`, { name })}
@@ -56,10 +60,15 @@ export default function MissedMention({
 }
 
 /** Guests add no one. Members without a role add only colleagues, if the room allows it. */
-function absenceIn(room: Room, user: User, isGuest: boolean): "guest" | "direct" | "askAdmin" | "absent" {
+function absenceIn(
+  room: Room,
+  user: User,
+  isGuest: boolean,
+): "guest" | "direct" | "askAdmin" | "absent" {
   if (isGuest) {
     return "guest";
   }
-  const mayAdd = room.role !== "member" || (managesAsMember(room, false) && !user.guest && !user.bot);
+  const mayAdd =
+    room.role !== "member" || (managesAsMember(room, false) && !user.guest && !user.bot);
   return isDirectMessage(room) ? "direct" : mayAdd ? "absent" : "askAdmin";
 }

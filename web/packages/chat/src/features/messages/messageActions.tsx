@@ -195,7 +195,9 @@ export function messageActions(
       icon: <Link size={17} aria-hidden="true" />,
       run: () => showToast(chat, location.origin + path, "message.linkCopied"),
     },
-    ((room.roomType !== "channel" && room.postsFrom !== "admins") || leads || managesAsMember(room, !!self.guest)) && {
+    ((room.roomType !== "channel" && room.postsFrom !== "admins") ||
+      leads ||
+      managesAsMember(room, !!self.guest)) && {
       name: "pin",
       label: isPinned ? "message.unpin" : "message.pin",
       icon: isPinned ? (

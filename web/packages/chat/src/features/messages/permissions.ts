@@ -13,7 +13,13 @@ export function mayPost({ postsFrom, role }: Room): boolean {
 
 /** Whether the room lets the user pin, set the topic and add colleagues without a role. */
 export function managesAsMember(room: Room, isGuest: boolean): boolean {
-  return !!room.membersManage && room.role === "member" && !isGuest && !room.managed && room.postsFrom !== "admins";
+  return (
+    !!room.membersManage &&
+    room.role === "member" &&
+    !isGuest &&
+    !room.managed &&
+    room.postsFrom !== "admins"
+  );
 }
 
 /** Whether the user can send a message to a room outside a thread. */

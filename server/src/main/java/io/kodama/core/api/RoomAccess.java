@@ -84,7 +84,8 @@ public record RoomAccess(
   }
 
   /**
-   * Returns the membership of a room admin, or of any member of a room that has equal rights or {@code members_manage}. The caller must still check each change.
+   * Returns the membership of a room admin, or of any member of a room that has equal rights or
+   * {@code members_manage}. The caller must still check each change.
    */
   public Membership requireEditor(ApiRequest request) {
     Membership member = requireMember(request.roomInPath(), request.userId());

@@ -387,8 +387,8 @@ public final class ServerFrames {
       json.writeStringField("posts_from", "admins");
     }
     if (room.membersManage()) {
- json.writeBooleanField("members_manage", true);
-}
+      json.writeBooleanField("members_manage", true);
+    }
   }
 
   static byte[] frame(String type, Body body) {

@@ -120,7 +120,8 @@ record RoomCreationBatch(Connection connection) {
               false,
               0,
               "",
-              PostsFrom.MEMBERS, false,
+              PostsFrom.MEMBERS,
+              false,
               requested.managed()),
           members);
     }

@@ -26,7 +26,8 @@ public record RoomSettingsChange(Database database, RoomId room) {
   private record Settings(
       @Nullable String name,
       String topic,
-      PostsFrom postsFrom, boolean membersManage,
+      PostsFrom postsFrom,
+      boolean membersManage,
       String eventsFrom,
       int slowMode,
       Instant readAt,
@@ -98,7 +99,8 @@ public record RoomSettingsChange(Database database, RoomId room) {
                 new Settings(
                     row.getString("name"),
                     row.getString("topic"),
-                    PostsFrom.of(row.getBoolean("admins_only")), row.getBoolean("members_manage"),
+                    PostsFrom.of(row.getBoolean("admins_only")),
+                    row.getBoolean("members_manage"),
                     row.getString("events_from"),
                     row.getInt("slow_mode_s"),
                     SqlValues.instant(row, "read_at"),

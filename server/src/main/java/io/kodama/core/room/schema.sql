@@ -135,6 +135,8 @@ CREATE TABLE rooms (
   data text,
   -- Non-members may have previewed the room until this time. Null if it never was a channel.
   made_private_at timestamptz,
+  -- True if members may pin messages, set the topic and add users.
+  members_manage boolean NOT NULL DEFAULT false,
   CONSTRAINT rooms_pkey PRIMARY KEY (room_id)
 ) WITH (fillfactor=70, autovacuum_vacuum_scale_factor=0.02);
 CREATE INDEX rooms_archived ON rooms (room_id) WHERE archived_at IS NOT NULL;
@@ -410,15 +412,15 @@ BEGIN
   END IF;
   IF TG_OP = 'DELETE' THEN
     INSERT INTO change_log (topic, ids) VALUES ('rooms', ARRAY[OLD.room_id]);
-  ELSIF (NEW.room_type, NEW.name, NEW.archived_at, NEW.slow_mode_s, NEW.topic, NEW.admins_only)
-    IS DISTINCT FROM (OLD.room_type, OLD.name, OLD.archived_at, OLD.slow_mode_s, OLD.topic, OLD.admins_only) THEN
+  ELSIF (NEW.room_type, NEW.name, NEW.archived_at, NEW.slow_mode_s, NEW.topic, NEW.admins_only, NEW.members_manage)
+    IS DISTINCT FROM (OLD.room_type, OLD.name, OLD.archived_at, OLD.slow_mode_s, OLD.topic, OLD.admins_only, OLD.members_manage) THEN
     PERFORM log_topic_entry('room_updates', 0, NEW.room_id);
   END IF;
   RETURN NULL;
 END $function$;
 
 -- Logs the topics room_access and room_updates, and rooms for a deletion. Purpose: change signal.
-CREATE TRIGGER log_room_settings AFTER DELETE OR UPDATE OF room_type, name, archived_at, slow_mode_s, topic, admins_only ON rooms
+CREATE TRIGGER log_room_settings AFTER DELETE OR UPDATE OF room_type, name, archived_at, slow_mode_s, topic, admins_only, members_manage ON rooms
   FOR EACH ROW
   EXECUTE FUNCTION log_room_settings();
 

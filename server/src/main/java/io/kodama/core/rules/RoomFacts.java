@@ -54,8 +54,10 @@ public record RoomFacts(
       boolean banned,
       boolean bot,
       boolean equalRights,
-      boolean managedUser, boolean addsOutsider) {
-    static final UserFacts NONE = new UserFacts(false, false, false, false, false, false, false, false);
+      boolean managedUser,
+      boolean addsOutsider) {
+    static final UserFacts NONE =
+        new UserFacts(false, false, false, false, false, false, false, false);
   }
 
   /** Returns the facts for publishing or watching live events. */
@@ -66,12 +68,14 @@ public record RoomFacts(
         access.archived(),
         new RoomRules(isMember && access.denied(), Duration.ZERO, PostsFrom.MEMBERS, Set.of()),
         ActingAs.of(access.role()),
-        new UserFacts(false, false, false, !isMember && access.denied(), false, false, false, false),
+        new UserFacts(
+            false, false, false, !isMember && access.denied(), false, false, false, false),
         BlockedWords.NONE);
   }
 
   public RoomFacts withPermissions(Set<TeamPermission> granted) {
-    return new RoomFacts(type, archived, managed, membersManage, rules, actor, users, words, granted);
+    return new RoomFacts(
+        type, archived, managed, membersManage, rules, actor, users, words, granted);
   }
 
   boolean isAdmin() {

@@ -105,7 +105,15 @@ public final class RoomPolicy {
           asBot ? List.of(DIRECT_ROOM, ARCHIVED, BANNED) : List.of(BANNED);
       case RoomAction.Leave() -> List.of(DIRECT_ROOM, MANAGED_ROOM);
       case RoomAction.AddMember _ ->
-          List.of(DIRECT_ROOM, MANAGED_ROOM, ADMINS_ONLY, GUEST, COLLEAGUES_ONLY, ARCHIVED, BLOCKED_USER, BANNED);
+          List.of(
+              DIRECT_ROOM,
+              MANAGED_ROOM,
+              ADMINS_ONLY,
+              GUEST,
+              COLLEAGUES_ONLY,
+              ARCHIVED,
+              BLOCKED_USER,
+              BANNED);
       case RoomAction.RemoveMember(Role role) ->
           switch (role) {
             case MEMBER -> MANAGING;
@@ -154,7 +162,9 @@ public final class RoomPolicy {
       case ADMINS_ONLY ->
           facts.users().equalRights()
               ? facts.users().bot() || facts.users().guest()
-              : !facts.isAdmin() && !botManages(facts) && !(isOpenToMembers(action) && memberManages(facts));
+              : !facts.isAdmin()
+                  && !botManages(facts)
+                  && !(isOpenToMembers(action) && memberManages(facts));
       case OWNER_ONLY ->
           facts.users().equalRights()
               ? facts.users().bot()

@@ -121,7 +121,15 @@ public final class SendingRules implements AutoCloseable {
   /** Returns facts with which only the texts of an action can break a rule. */
   public RoomFacts factsForTexts() {
     return new RoomFacts(
-        null, false, false, false, RoomRules.NONE, ActingAs.OWNER, UserFacts.NONE, words, ALL_PERMISSIONS);
+        null,
+        false,
+        false,
+        false,
+        RoomRules.NONE,
+        ActingAs.OWNER,
+        UserFacts.NONE,
+        words,
+        ALL_PERMISSIONS);
   }
 
   /**
@@ -144,7 +152,15 @@ public final class SendingRules implements AutoCloseable {
             room.postsFrom(),
             Set.of());
     return new RoomFacts(
-        room.type(), room.archived(), room.managed(), room.membersManage(), rules, actor, users, words, Set.of());
+        room.type(),
+        room.archived(),
+        room.managed(),
+        room.membersManage(),
+        rules,
+        actor,
+        users,
+        words,
+        Set.of());
   }
 
   /** Reads a membership, and counts the member's last stored message for slow mode. */

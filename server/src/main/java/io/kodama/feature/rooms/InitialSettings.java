@@ -9,11 +9,14 @@ import io.kodama.model.RoomType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings in a request that creates a room. Each is null or false if it is omitted or has its default
- * value.
+ * The settings in a request that creates a room. Each is null or false if it is omitted or has its
+ * default value.
  */
 record InitialSettings(
-    @Nullable String topic, @Nullable Integer slowModeS, @Nullable EventPublishers eventsFrom, boolean membersManage) {
+    @Nullable String topic,
+    @Nullable Integer slowModeS,
+    @Nullable EventPublishers eventsFrom,
+    boolean membersManage) {
 
   /** Throws 422 for an invalid value, and for a setting that this kind of room cannot have. */
   static InitialSettings parse(CreateRoomRequest body, RoomType type, @Nullable String name) {
@@ -35,12 +38,13 @@ record InitialSettings(
     }
     boolean membersManage = Boolean.TRUE.equals(body.membersManage());
     if (name == null && membersManage) {
- throw needsName("members_manage");
-}
+      throw needsName("members_manage");
+    }
     return new InitialSettings(
         topic.isEmpty() ? null : topic,
         slowMode == 0 ? null : slowMode,
-        publishers == byDefault ? null : publishers, membersManage);
+        publishers == byDefault ? null : publishers,
+        membersManage);
   }
 
   static ApiException needsName(String field) {
@@ -56,8 +60,8 @@ record InitialSettings(
       roomAdmin.setSlowMode(room, slowModeS);
     }
     if (membersManage) {
- roomAdmin.setMembersManage(room, true);
-}
+      roomAdmin.setMembersManage(room, true);
+    }
     if (topic != null) {
       roomAdmin.setTopic(room, topic);
     }

@@ -38,9 +38,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages room members. The owner and room admins add and remove members. With {@code members_manage}, other members can also add colleagues. Only the owner appoints,
- * demotes or removes room admins. The owner cannot be demoted or removed, and can only leave or
- * transfer ownership. In a managed room, only the backend adds and removes members.
+ * Manages room members. The owner and room admins add and remove members. With {@code
+ * members_manage}, other members can also add colleagues. Only the owner appoints, demotes or
+ * removes room admins. The owner cannot be demoted or removed, and can only leave or transfer
+ * ownership. In a managed room, only the backend adds and removes members.
  */
 public record MemberRoutes(
     RoomStore rooms,

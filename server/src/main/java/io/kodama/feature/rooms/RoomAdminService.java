@@ -74,10 +74,10 @@ public record RoomAdminService(
   }
 
   void setMembersManage(RoomId room, boolean on) {
- if (store.setMembersManage(room, on)) {
- publishUpdate(room);
-}
-}
+    if (store.setMembersManage(room, on)) {
+      publishUpdate(room);
+    }
+  }
 
   void setEventPublishers(RoomId room, EventPublishers from) {
     if (rooms.setPublishers(room, from)) {

@@ -300,7 +300,14 @@ public record RoomAdminStore(ChatDatabase database) {
 
   /** Returns whether the setting changed. */
   public boolean setMembersManage(RoomId room, boolean on) {
-    return new RoomSettingsChange(database, room).apply(connection -> SET_MEMBERS_MANAGE.on(connection).set("room_id", room).set("members_manage", on).updateAny());
+    return new RoomSettingsChange(database, room)
+        .apply(
+            connection ->
+                SET_MEMBERS_MANAGE
+                    .on(connection)
+                    .set("room_id", room)
+                    .set("members_manage", on)
+                    .updateAny());
   }
 
   /** Filters rooms by state. */

@@ -67,7 +67,8 @@ public record RoomRoutes(
       @Nullable Boolean equalRights,
       @Nullable String topic,
       @Nullable Long slowModeS,
-      @Nullable String eventsFrom, @Nullable Boolean membersManage) {}
+      @Nullable String eventsFrom,
+      @Nullable Boolean membersManage) {}
 
   record Page(
       List<RoomView> rooms,

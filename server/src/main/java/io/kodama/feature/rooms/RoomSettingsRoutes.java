@@ -81,7 +81,8 @@ public record RoomSettingsRoutes(
       @Nullable String eventsFrom,
       @Nullable Long slowModeS,
       @Nullable String topic,
-      @Nullable String postsFrom, @Nullable Boolean membersManage,
+      @Nullable String postsFrom,
+      @Nullable Boolean membersManage,
       @Nullable Boolean makePrivate) {}
 
   private ApiResponse update(ApiRequest request) {
@@ -121,8 +122,8 @@ public record RoomSettingsRoutes(
       roomAdmin.setPostsFrom(id, postsFrom);
     }
     if ((configures || makesPrivate) && membersManage != null) {
- roomAdmin.setMembersManage(id, membersManage);
-}
+      roomAdmin.setMembersManage(id, membersManage);
+    }
     if (name != null && !name.equals(room.name())) {
       roomAdmin.rename(id, name, request.userId());
     }

@@ -49,7 +49,19 @@ public final class TestHints {
   public static Room room(RoomId id, @Nullable String name) {
     Instant created = Instant.ofEpochMilli(1_780_000_000_001L);
     return new Room(
-        id, RoomType.GROUP, name, 3, 17, 4, created, true, 300, "お茶", PostsFrom.ADMINS, false, false);
+        id,
+        RoomType.GROUP,
+        name,
+        3,
+        17,
+        4,
+        created,
+        true,
+        300,
+        "お茶",
+        PostsFrom.ADMINS,
+        false,
+        false);
   }
 
   /** Returns the room IDs from {@code from}, inclusive, to {@code to}, exclusive. */

@@ -73,8 +73,10 @@ class RoomRulesReferenceTest {
               new RoomAction.SetDirectSource(false)),
           new Row("Change a role; transfer ownership", new RoomAction.ChangeRole()),
           new Row("Set the topic", new RoomAction.SetTopic(WORD)),
-new Row("Set the name or purpose", new RoomAction.Describe(WORD)),
-          new Row("Set slow mode, `posts_from`, `members_manage` or `events_from`", new RoomAction.Configure()),
+          new Row("Set the name or purpose", new RoomAction.Describe(WORD)),
+          new Row(
+              "Set slow mode, `posts_from`, `members_manage` or `events_from`",
+              new RoomAction.Configure()),
           new Row("Add or confirm a webhook", new RoomAction.AddWebhook(WORD)),
           new Row("List or remove incoming webhooks", new RoomAction.RemoveWebhook()),
           new Row(
@@ -107,8 +109,8 @@ new Row("Set the name or purpose", new RoomAction.Describe(WORD)),
           .map(RoomRulesReferenceTest::cellOf)
           .forEach(cell -> cells.put(cell.column(), cell.text() + " "));
       if (isOpenedByMembersManage(row.action())) {
- cells.merge("Role", "or `members_manage` ", String::concat);
-}
+        cells.merge("Role", "or `members_manage` ", String::concat);
+      }
       table.append("| ").append(row.title()).append(' ');
       columns.forEach(column -> table.append("| ").append(cells.getOrDefault(column, "")));
       table.append("|\n");
@@ -131,7 +133,8 @@ new Row("Set the name or purpose", new RoomAction.Describe(WORD)),
             new RoomAction.Leave(),
             new RoomAction.AddMember(USER),
             new RoomAction.SetDirectSource(false), // It needs a linked user group.
-new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
+            new RoomAction.SetTopic(WORD),
+            new RoomAction.Describe(WORD),
             new RoomAction.RemoveWebhook(),
             new RoomAction.Unarchive());
   }
@@ -162,7 +165,12 @@ new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
     assertThat(ROWS)
         .extracting(Row::action)
         .filteredOn(RoomRulesReferenceTest::isOpenedByMembersManage)
-        .containsExactly(new RoomAction.Pin(true), new RoomAction.Pin(false), new RoomAction.Unpin(), new RoomAction.AddMember(USER), new RoomAction.SetTopic(WORD));
+        .containsExactly(
+            new RoomAction.Pin(true),
+            new RoomAction.Pin(false),
+            new RoomAction.Unpin(),
+            new RoomAction.AddMember(USER),
+            new RoomAction.SetTopic(WORD));
   }
 
   @ParameterizedTest
@@ -178,11 +186,21 @@ new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
   }
 
   private static boolean isOpenedByMembersManage(RoomAction action, RoomFacts facts) {
-    return !RoomPolicy.allows(action, inChannel(facts, false)) && RoomPolicy.allows(action, inChannel(facts, true));
+    return !RoomPolicy.allows(action, inChannel(facts, false))
+        && RoomPolicy.allows(action, inChannel(facts, true));
   }
 
   private static RoomFacts inChannel(RoomFacts facts, boolean membersManage) {
-    return new RoomFacts(RoomType.CHANNEL, facts.archived(), facts.managed(), membersManage, facts.rules(), facts.actor(), facts.users(), facts.words(), facts.permissions());
+    return new RoomFacts(
+        RoomType.CHANNEL,
+        facts.archived(),
+        facts.managed(),
+        membersManage,
+        facts.rules(),
+        facts.actor(),
+        facts.users(),
+        facts.words(),
+        facts.permissions());
   }
 
   private record Cell(String column, String text) {}
@@ -227,7 +245,7 @@ new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
             : rule == Rule.CHANNEL_PINS ? RoomType.CHANNEL : RoomType.GROUP,
         rule == Rule.ARCHIVED,
         rule == Rule.MANAGED_ROOM,
- rule == Rule.COLLEAGUES_ONLY,
+        rule == Rule.COLLEAGUES_ONLY,
         new RoomRules(
             rule == Rule.BLOCKED_ROOM,
             Duration.ofSeconds(rule == Rule.SLOW_MODE ? 1 : 0),
@@ -241,7 +259,8 @@ new RoomAction.SetTopic(WORD), new RoomAction.Describe(WORD),
             rule == Rule.BANNED,
             false,
             rule == Rule.EQUAL_RIGHTS,
-            rule == Rule.MANAGED_USER, rule == Rule.COLLEAGUES_ONLY),
+            rule == Rule.MANAGED_USER,
+            rule == Rule.COLLEAGUES_ONLY),
         rule == Rule.BLOCKED_WORD ? new BlockedWords(List.of(WORD)) : BlockedWords.NONE,
         rule == Rule.TEAM_PERMISSION ? Set.of() : Set.of(TeamPermission.values()));
   }

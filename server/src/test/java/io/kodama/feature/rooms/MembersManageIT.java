@@ -78,7 +78,10 @@ class MembersManageIT {
         .extracting(TestResponse::status)
         .containsOnly(403);
     assertThat(ann.get(room).body()).doesNotContain("Other");
-    assertThat(ann.patch(room, Map.of("name", name, "topic", "Tea", "members_manage", true)).text("topic")).isEqualTo("Tea");
+    assertThat(
+            ann.patch(room, Map.of("name", name, "topic", "Tea", "members_manage", true))
+                .text("topic"))
+        .isEqualTo("Tea");
   }
 
   @Test
@@ -107,7 +110,8 @@ class MembersManageIT {
   void shouldTurnTheSettingOffWhenTheChannelBecomesPrivate() {
     owner.patch(room, ON);
 
-    assertThat(owner.patch(room, Map.of("make_private", true)).body()).doesNotContain("members_manage");
+    assertThat(owner.patch(room, Map.of("make_private", true)).body())
+        .doesNotContain("members_manage");
     assertThat(add(ann, api.createUser()).status()).isEqualTo(403);
     owner.patch(room, ON);
     assertThat(manage(ann)).isEqualTo(ALLOWED);
@@ -115,8 +119,16 @@ class MembersManageIT {
 
   @Test
   void shouldApplyTheSettingOnlyToANewRoomWithAName() {
-    assertThat(owner.post("/rooms", Map.of("room_type", "channel", "name", api.newUsername(), "members_manage", true)).text("members_manage")).isEqualTo("true");
-    TestResponse unnamed = owner.post("/rooms", Map.of("room_type", "group", "members_manage", true));
+    assertThat(
+            owner
+                .post(
+                    "/rooms",
+                    Map.of(
+                        "room_type", "channel", "name", api.newUsername(), "members_manage", true))
+                .text("members_manage"))
+        .isEqualTo("true");
+    TestResponse unnamed =
+        owner.post("/rooms", Map.of("room_type", "group", "members_manage", true));
     assertThat(unnamed.status()).isEqualTo(422);
     assertThat(unnamed.body()).contains("members_manage");
   }

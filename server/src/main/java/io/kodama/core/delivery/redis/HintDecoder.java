@@ -138,7 +138,20 @@ final class HintDecoder {
     PostsFrom postsFrom = PostsFrom.of(in.octet() == 1);
     boolean managed = in.hasMore() && in.octet() == 1;
     boolean membersManage = in.hasMore() && in.octet() == 1;
-    return new Room(room.roomId(), room.type(), room.name(), room.membersCount(), room.lastSeq(), lastRev, room.createdAt(), archived, slowModeSeconds, topic, postsFrom, membersManage, managed);
+    return new Room(
+        room.roomId(),
+        room.type(),
+        room.name(),
+        room.membersCount(),
+        room.lastSeq(),
+        lastRev,
+        room.createdAt(),
+        archived,
+        slowModeSeconds,
+        topic,
+        postsFrom,
+        membersManage,
+        managed);
   }
 
   private static RoomId room(WireReader in) {

@@ -197,8 +197,8 @@ final class HintEncoder {
         .text(room.topic())
         .octet(room.postsFrom() == PostsFrom.ADMINS ? 1 : 0);
     if (room.membersManage()) {
- return out.octet(room.managed() ? 1 : 0).octet(1);
-}
+      return out.octet(room.managed() ? 1 : 0).octet(1);
+    }
     return room.managed() ? out.octet(1) : out;
   }
 

@@ -42,7 +42,8 @@ record JoinBacklog(MessageStore messages, MessageChangeStore changes) {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom(), room.membersManage(),
+        room.postsFrom(),
+        room.membersManage(),
         room.managed());
   }
 

@@ -116,6 +116,7 @@ public final class RoomUpdateReconciler {
         room.archived(),
         room.slowModeSeconds(),
         room.topic(),
-        room.postsFrom(), room.membersManage());
+        room.postsFrom(),
+        room.membersManage());
   }
 }

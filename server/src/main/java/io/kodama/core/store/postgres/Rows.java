@@ -103,7 +103,8 @@ public final class Rows {
         row.getBoolean("archived"),
         row.getInt("slow_mode_s"),
         row.getString("topic"),
-        PostsFrom.of(row.getBoolean("admins_only")), row.getBoolean("members_manage"),
+        PostsFrom.of(row.getBoolean("admins_only")),
+        row.getBoolean("members_manage"),
         row.getBoolean("managed"));
   }
 

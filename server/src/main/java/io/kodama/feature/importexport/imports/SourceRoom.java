@@ -48,13 +48,14 @@ public record SourceRoom(
 
   /** Returns this room with room admins, who must also be members. */
   public SourceRoom withAdmins(Set<String> ids) {
-    return new SourceRoom(id, kind, name, members, creator, archived, description, ids, membersManage, own);
+    return new SourceRoom(
+        id, kind, name, members, creator, archived, description, ids, membersManage, own);
   }
 
   /** Returns this room with the setting {@code members_manage}. */
   public SourceRoom withMembersManage(boolean on) {
- return new SourceRoom(id, kind, name, members, creator, archived, description, admins, on, own);
-}
+    return new SourceRoom(id, kind, name, members, creator, archived, description, admins, on, own);
+  }
 
   /** Creates a room without a description. */
   public SourceRoom(
@@ -71,7 +72,8 @@ public record SourceRoom(
   public SourceRoom withDescription(String... parts) {
     List<String> text =
         Arrays.stream(parts).map(String::strip).filter(part -> !part.isEmpty()).distinct().toList();
-    return new SourceRoom(id, kind, name, members, creator, archived, text, admins, membersManage, own);
+    return new SourceRoom(
+        id, kind, name, members, creator, archived, text, admins, membersManage, own);
   }
 
   /** The room type, which determines who may join. */

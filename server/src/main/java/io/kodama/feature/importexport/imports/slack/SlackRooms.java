@@ -96,8 +96,10 @@ final class SlackRooms {
     // Slack generates the topic and purpose of a group message.
     sink.room(
         hasOwnName(name)
-            ? found.withDescription(
-                plain(room.path("topic"), names), plain(room.path("purpose"), names)).withMembersManage(found.kind() == Kind.CHANNEL)
+            ? found
+                .withDescription(
+                    plain(room.path("topic"), names), plain(room.path("purpose"), names))
+                .withMembersManage(found.kind() == Kind.CHANNEL)
             : found);
     for (String folder : List.of(workspace + ImportArchive.normalize(name), workspace + id)) {
       if (layout.hasMessages(folder)) {

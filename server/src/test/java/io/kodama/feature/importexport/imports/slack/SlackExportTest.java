@@ -125,10 +125,16 @@ class SlackExportTest {
 
   @Test
   void shouldLetMembersManageOnlyPublicChannels() throws IOException {
-    put("channels.json", "[{'id':'C1','name':'general'},{'id':'C2','name':'hr','is_private':true}]");
+    put(
+        "channels.json",
+        "[{'id':'C1','name':'general'},{'id':'C2','name':'hr','is_private':true}]");
     put("groups.json", "[{'id':'G1','name':'board'}]");
 
-    assertThat(read().rooms.values()).hasSize(3).filteredOn(SourceRoom::membersManage).extracting(SourceRoom::name).containsExactly("general");
+    assertThat(read().rooms.values())
+        .hasSize(3)
+        .filteredOn(SourceRoom::membersManage)
+        .extracting(SourceRoom::name)
+        .containsExactly("general");
   }
 
   @Test
