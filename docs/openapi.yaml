@@ -2597,6 +2597,8 @@ paths:
                 value: {room_type: group, name: Hanami, member_ids: ["18236051738625", "18236051738626"]}
               channel:
                 value: {room_type: channel, name: announcements}
+              membersManage:
+                value: {room_type: channel, name: incidents, members_manage: true}
               unique:
                 value: {room_type: group, member_ids: ["18236051738625", "18236051738626"], unique: true}
       responses:
@@ -2740,6 +2742,8 @@ paths:
                 value: {archived: true}
               events:
                 value: {events_from: backend}
+              membersManage:
+                value: {members_manage: true}
               private:
                 value: {make_private: true}
       responses:

@@ -37,7 +37,8 @@ class WireExamplesTest {
           "archived",
           "slow_mode_s",
           "topic",
-          "posts_from");
+          "posts_from",
+          "members_manage");
 
   /** Fields that release 1 frames do not expose. */
   private static final Set<String> POST_FIELDS =

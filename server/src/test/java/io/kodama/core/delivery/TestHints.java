@@ -60,7 +60,7 @@ public final class TestHints {
         300,
         "お茶",
         PostsFrom.ADMINS,
-        false,
+        true,
         false);
   }
 
