@@ -106,6 +106,7 @@ export class KodamaClient {
       maxEntries: options.maxOutbox ?? 1_000,
       limits: () => this.#router.limits,
       onMessage: (message) => this.#router.onMessageUpdate(message),
+      onNoteConflict: (note) => this.#events.emit("noteConflict", note),
       onUnread: (mark) => this.#router.onUnread(mark),
       onRejected: (change) => {
         this.#events.emit("changeRefused", change);

@@ -89,6 +89,8 @@ export interface KodamaEvents {
   changeRefused: AnyPendingChange;
   /** Like `changeRefused`, but only for the changes of `LocalChanges.pending`. */
   refused: PendingChange;
+  /** Another user changed a line of this note that a local edit also changed. The note has both versions. */
+  noteConflict: Message;
   /**
    * A background failure that no call reports. The client keeps running. If the server rejected a
    * frame, `cause` is a `RefusedError`, for example `not_member` after the user lost access to a

@@ -10,6 +10,7 @@ import { Timer, type Timing } from "../runtime/timing.js";
 import type { Readable } from "../runtime/types.js";
 import { randomUuid } from "../runtime/uuid.js";
 import type { LocalChanges, SavedMessageRef, SeenMessage } from "./local-changes.js";
+import { isNoteEdit, mergeInto, sendNoteEdit } from "./note-edit.js";
 import {
   hasMessageAction,
   isApplied,
@@ -37,6 +38,7 @@ export interface ChangeOutboxOptions {
   readonly onMessage: (message: Message) => void;
   readonly onUnread: (mark: MarkedUnread) => void;
   readonly onRejected: (change: AnyPendingChange) => void;
+  readonly onNoteConflict: (note: Message) => void;
   readonly onError: (error: Error) => void;
 }
 
@@ -44,6 +46,8 @@ interface Item {
   change: AnyPendingChange;
   /** Whether the server has published the message with this change applied. */
   isConfirmed: boolean;
+  /** Whether a request without a response may have reached the server. */
+  mayBeStored?: boolean;
   readonly timer: Timer;
 }
 
@@ -93,7 +97,8 @@ export class ChangeOutbox implements LocalChanges {
       checkContent(content, message.messageType, this.#options.limits(), !!message.note);
     }
     const { rev = 0, editedAt } = message;
-    return this.#add(message, { kind: "edit", content, rev, ...(editedAt && { editedAt }) });
+    const origin = message.note ? { base: message.content } : editedAt ? { editedAt } : {};
+    return this.#add(message, { kind: "edit", content, rev, ...origin });
   }
 
   delete(message: MessageRef, undoMs = 0): PendingChange {
@@ -258,7 +263,7 @@ export class ChangeOutbox implements LocalChanges {
     if (this.#isClosed) {
       throw new ClosedError("client closed");
     }
-    const before = [...this.#items.values()].filter(
+    const earlier = [...this.#items.values()].filter(
       ({ change }) =>
         change.roomId === roomId &&
         change.seq === seq &&
@@ -266,6 +271,10 @@ export class ChangeOutbox implements LocalChanges {
         change.state !== "sent" &&
         supersedes(deed, change.deed),
     );
+    // An edit of a note is a difference, so it replaces only an unsent one that it continues.
+    const before = isNoteEdit(deed)
+      ? earlier.slice(-1).filter((item) => unsentText(item) === deed.base)
+      : earlier;
     if (this.#items.size - before.length >= this.#options.maxEntries) {
       throw new OutboxFullError(`${this.#options.maxEntries} changes pending`);
     }
@@ -302,6 +311,7 @@ export class ChangeOutbox implements LocalChanges {
         const item = {
           change: { ...change, state } as const,
           isConfirmed: false,
+          mayBeStored: true,
           timer: new Timer(),
         };
         this.#items.set(change.clientId, item);
@@ -372,10 +382,17 @@ export class ChangeOutbox implements LocalChanges {
       return;
     }
     this.#update(item, { state: "sent" });
+    const { api, onNoteConflict } = this.#options;
+    const { change, mayBeStored = false } = item;
     try {
-      const message = await sendChange(this.#options.api, item.change, signal);
+      const { message, hasConflict } = isNoteEdit(change.deed)
+        ? await sendNoteEdit(api, change, change.deed, mayBeStored, signal)
+        : { message: await sendChange(api, change, signal), hasConflict: false };
       this.#backoff.reset();
       this.#onStored(item, message);
+      if (message && hasConflict) {
+        onNoteConflict(message);
+      }
     } catch (error) {
       this.#onFailure(item, error, signal);
     }
@@ -389,6 +406,10 @@ export class ChangeOutbox implements LocalChanges {
       for (const other of this.#items.values()) {
         const { change } = other;
         if (change.roomId === roomId && change.seq === seq && change.state === "queued") {
+          if (isNoteEdit(change.deed)) {
+            other.change = { ...change, deed: mergeInto(message, change.deed) };
+            break; // Later edits may build on this one, which the message lacks.
+          }
           other.change = { ...change, deed: rebase(change.deed, { deed, now: message }) };
         }
       }
@@ -404,6 +425,7 @@ export class ChangeOutbox implements LocalChanges {
   }
 
   #onFailure(item: Item, error: unknown, signal: AbortSignal): void {
+    item.mayBeStored ||= !(error instanceof ProblemError) || error.status >= 500;
     if (signal.aborted) {
       this.#update(item, { state: "queued" });
       return;
@@ -431,6 +453,10 @@ function isUndoable({ state, dueAtMs }: AnyPendingChange): boolean {
   return state === "queued" && dueAtMs !== undefined && dueAtMs > Date.now();
 }
 
+function unsentText({ change: { state, deed }, mayBeStored }: Item): string | undefined {
+  return state === "queued" && !mayBeStored && isNoteEdit(deed) ? deed.content : undefined;
+}
+
 /**
  * Rebases an edit on an earlier edit of the same message: on its result if known, else on its base.
  */
@@ -442,7 +468,8 @@ function rebase<Action extends AnyMessageAction>(
     return deed;
   }
   const { rev = 0, editedAt } = before.now ?? before.deed;
-  return { ...deed, rev, editedAt };
+  const { base, hasConflict } = before.deed;
+  return { ...deed, rev, editedAt, ...(isNoteEdit(deed) && { base, hasConflict }) };
 }
 
 /**

@@ -14,7 +14,8 @@ export interface LocalChanges {
   readonly pending: Readable<readonly PendingChange[]>;
   /**
    * Edits one of the user's messages or a shared note, based on the given state. Empty content
-   * keeps only the attachments.
+   * keeps only the attachments. If others have changed a note since that state, the client merges
+   * the changes by line, and emits `noteConflict` if both changed one line.
    */
   edit(message: Message, content: string): PendingChange;
   /** Deletes a message for all users. `discard` can undo this for `undoMs`. */

@@ -1,5 +1,6 @@
 import { placementOf } from "../api/messages/placement.js";
 import type { Message, Reaction } from "../api/schemas.js";
+import { isNoteEdit, mergeInto } from "./note-edit.js";
 import { withRequestAction } from "./pending-request.js";
 import type {
   AnyMessageAction,
@@ -55,7 +56,8 @@ function withChange(message: Message, change: AnyPendingChange, selfId: string):
       // The mention ranges and the blocks refer to the old text.
       const { mentions: _, groupMentions: __, blocks: ___, ...rest } = message;
       const note = message.note && { note: { editorId: selfId } };
-      return { ...rest, ...editedContent(message, deed.content), ...note, editedAt: now };
+      const { content } = isNoteEdit(deed) ? mergeInto(message, deed) : deed;
+      return { ...rest, ...editedContent(message, content), ...note, editedAt: now };
     }
     case "delete":
       return toTombstone(message);

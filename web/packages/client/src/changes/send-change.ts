@@ -17,6 +17,7 @@ export type ChangeApi = Pick<
   | "removeRequest"
   | "respondToRequest"
   | "shareAsNote"
+  | "listNoteVersions"
 >;
 
 /** Sends a change to the server. Returns the updated message if the response contains it. */

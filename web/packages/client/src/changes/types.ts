@@ -11,9 +11,13 @@ export type MessageAction =
   | {
       readonly kind: "edit";
       readonly content: string;
-      /** The revision that was edited. The edit is rejected if the text has changed since. */
+      /** The revision that was edited. Unless there is a `base`, the edit is rejected if the text has changed since. */
       readonly rev: number;
       readonly editedAt?: string | undefined;
+      /** For a shared note: the text that was edited. The client merges the difference into a newer text. */
+      readonly base?: string | undefined;
+      /** Whether a merge has found that another user changed one of the same lines. */
+      readonly hasConflict?: boolean | undefined;
     }
   | { readonly kind: "react" | "unreact"; readonly reaction: string }
   | { readonly kind: "delete" | "pin" | "unpin" }
