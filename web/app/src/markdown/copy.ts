@@ -48,7 +48,7 @@ function selectedIn(element: Element, range: globalThis.Range): string | null {
   if (typed === undefined) {
     return null;
   }
-  const reading = parseWithSource(typed.shown);
+  const reading = parseWithSource(typed.shown, typed.isNote);
   const { from, to, length } = shownIn(element, range);
   if (length !== lengthOf(reading.shown)) {
     return null;

@@ -1,15 +1,17 @@
-import { CHECKBOX } from "./blocks";
+import { CHECKBOX, HEADING } from "./blocks";
 import type { InlineReader, Leaf } from "./InlineReader";
 import { ITEM } from "./markers";
 import { type Node, PREFIXES } from "./syntaxNodes";
 import type { Block, Inline, Item, Range } from "./tree";
 
-/** Converts the nodes of micromark to paragraphs, code blocks, quotes, lists and tables. */
+/** Converts the nodes of micromark to paragraphs, headings, code blocks, quotes, lists and tables. */
 export class BlockReader {
   readonly #text: InlineReader;
+  readonly #hasHeadings: boolean;
 
-  constructor(text: InlineReader) {
+  constructor(text: InlineReader, hasHeadings: boolean) {
     this.#text = text;
+    this.#hasHeadings = hasHeadings;
   }
 
   /** Leaves out the text before `start`. */
@@ -17,11 +19,8 @@ export class BlockReader {
     const found: Block[] = [];
     let run: Leaf[] = [];
     const endRun = () => {
-      const leaves = withoutBlankLines(run, this.#text.source);
+      found.push(...(this.#hasHeadings ? this.#sections(run) : this.#paragraph(run)));
       run = [];
-      if (leaves.length > 0) {
-        found.push({ kind: "paragraph", children: this.#text.inline(leaves) });
-      }
     };
     for (const node of nodes) {
       switch (node.type) {
@@ -55,6 +54,39 @@ export class BlockReader {
     }
     endRun();
     return found;
+  }
+
+  #paragraph(run: readonly Leaf[]): Block[] {
+    const leaves = withoutBlankLines(run, this.#text.source);
+    return leaves.length > 0 ? [{ kind: "paragraph", children: this.#text.inline(leaves) }] : [];
+  }
+
+  /** Splits a text at its headings. They are not indented, so no quote or list item has one. */
+  #sections(run: readonly Leaf[]): Block[] {
+    const { source } = this.#text;
+    const found: Block[] = [];
+    let done = 0;
+    for (let first = 0, end = 0; first < run.length; first = ++end) {
+      while (end < run.length && run[end]?.kind !== "break") {
+        end++;
+      }
+      const line = run.slice(first, end);
+      const { from = 0 } = line[0] ?? {};
+      const range = { from, to: line.at(-1)?.to ?? from };
+      const marker = (source[from - 1] ?? "\n") === "\n" && HEADING.exec(this.#text.cut(range));
+      if (marker) {
+        const start = from + marker[0].length;
+        const leaves = line
+          .filter(({ to }) => to > start)
+          .map((leaf) => ({ ...leaf, from: Math.max(leaf.from, start) }));
+        found.push(...this.#paragraph(run.slice(done, first)));
+        this.#text.addPart("heading", range);
+        const level = marker[1]?.length ?? 1;
+        found.push({ kind: "heading", level, children: this.#text.inline(leaves) });
+        done = end;
+      }
+    }
+    return [...found, ...this.#paragraph(run.slice(done))];
   }
 
   #code({ children }: Node): Block {

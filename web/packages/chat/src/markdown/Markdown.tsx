@@ -28,6 +28,7 @@ export const Markdown = memo(function Markdown({
   mentions = NO_MENTIONS,
   onCheck,
   collapsible = true,
+  isNote = false,
 }: {
   readonly source: string;
   /** The positions of the mentions in the text. */
@@ -35,12 +36,15 @@ export const Markdown = memo(function Markdown({
   /** Receives the new text when the user toggles a checklist item. Without it, checklists are read-only. */
   readonly onCheck?: OnCheck;
   readonly collapsible?: boolean | undefined;
+  /** Whether the text is a shared note, which can have headings. */
+  readonly isNote?: boolean | undefined;
 }) {
   const t = useT();
   const excerpt = useMemo(() => excerptOf(source), [source]);
   const [whole, setWhole] = useState(expanded.has(source));
+  const text = { whole: source, mentions, onCheck, isNote };
   if (excerpt === undefined || !collapsible) {
-    return <Text whole={source} shown={source} mentions={mentions} onCheck={onCheck} />;
+    return <Text {...text} shown={source} />;
   }
   const fold = () => {
     expanded[whole ? "delete" : "add"](source);
@@ -49,12 +53,7 @@ export const Markdown = memo(function Markdown({
   return (
     <figure>
       <div className={whole ? undefined : "mask-b-from-60%"}>
-        <Text
-          whole={source}
-          shown={whole ? source : excerpt}
-          mentions={mentions}
-          onCheck={onCheck}
-        />
+        <Text {...text} shown={whole ? source : excerpt} />
       </div>
       <button
         type="button"
@@ -78,25 +77,27 @@ function Text({
   shown,
   mentions,
   onCheck,
+  isNote,
 }: {
   readonly whole: string;
   readonly shown: string;
   readonly mentions: readonly Mention[];
   readonly onCheck: OnCheck;
+  readonly isNote: boolean;
 }) {
   const keywords = use(KeywordContext);
   const reader = useParser();
   // biome-ignore lint/correctness/useExhaustiveDependencies: with the parser there, it is read anew
   const blocks = useMemo(() => {
-    const parsed = parse(shown);
+    const parsed = parse(shown, isNote);
     return mentions.length === 0 ? parsed : withMentions(parsed, whole, mentions);
-  }, [shown, whole, mentions, reader]);
+  }, [shown, whole, mentions, isNote, reader]);
   return (
     <div
-      key={`${keywords}${needsParser(shown) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
+      key={`${keywords}${needsParser(shown, isNote) ? "?" : ""}${shown.replace(/\[x]/gi, "[ ]")}`}
       ref={(element) => {
         if (element) {
-          sources.set(element, { whole, shown });
+          sources.set(element, { whole, shown, isNote });
         }
       }}
       dir={textDirection(shown)}

@@ -14,9 +14,24 @@ export function renderBlock(block: Block, index: number): ReactNode {
   );
 }
 
-/** Renders a code block, quote, list or table. */
+/** The page and the panel have the first two levels. */
+const HEADINGS = [
+  ["h3", "text-xl"],
+  ["h4", "text-lg"],
+  ["h5", undefined],
+] as const;
+
+/** Renders a heading, code block, quote, list or table. */
 function RichBlock({ block }: { readonly block: Exclude<Block, { kind: "paragraph" }> }) {
   switch (block.kind) {
+    case "heading": {
+      const [Tag, size] = HEADINGS[block.level - 1] ?? HEADINGS[0];
+      return (
+        <Tag className={cx("typed font-bold not-first:mt-3", size)}>
+          {block.children.map(renderInline)}
+        </Tag>
+      );
+    }
     case "code":
       return <CodeBlock language={block.language} text={block.text} />;
     case "quote":

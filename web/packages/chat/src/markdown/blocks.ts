@@ -14,6 +14,8 @@ export interface Lines {
   readonly rows: number;
 }
 
+/** Matches the marker of a heading in a note. */
+export const HEADING = /^(#{1,3})[ \t]+(?=\S)/;
 export const CHECKBOX = /^\[([ xX])][^\S\n]+(?=\S)/;
 const LIST_ITEM = /^([ \t]*)([-*]|\d{1,9}([.)]))[ \t]+(?=\S)/;
 /** Matches what Markdown would treat as the start of a list or quote. */

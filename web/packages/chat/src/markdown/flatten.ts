@@ -10,6 +10,7 @@ export function flatten(blocks: readonly Block[]): readonly Inline[] {
 function linesOf(block: Block): (readonly Inline[])[] {
   switch (block.kind) {
     case "paragraph":
+    case "heading":
       return [block.children];
     case "code":
       return [[block]];

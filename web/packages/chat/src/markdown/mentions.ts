@@ -42,6 +42,7 @@ export function withMentions(
   const block = (other: Block): Block => {
     switch (other.kind) {
       case "paragraph":
+      case "heading":
         return { ...other, children: inline(other.children) };
       case "code":
         split(other.text, named, seen);

@@ -7,6 +7,11 @@ type Parser = typeof import("./richText");
 
 /** Matches any possible Markdown syntax. Most messages have none and need no parser. */
 const MARKUP = /[*_~`[>|\\\u2063]|:\/\/|\b(?:mailto|tel):|^[ \t]*(?:-|\d{1,9}[.)])[ \t]/im;
+const HAS_HEADING = /^#/m;
+
+function hasMarkup(source: string, isNote: boolean): boolean {
+  return MARKUP.test(source) || (isNote && HAS_HEADING.test(source));
+}
 
 let parser: Parser | undefined;
 let loading: Promise<void> | undefined;
@@ -39,8 +44,8 @@ function subscribe(changed: () => void): () => void {
 }
 
 /** Whether a text is shown unformatted only because the parser has not loaded yet. */
-export function needsParser(source: string): boolean {
-  return parser === undefined && MARKUP.test(source);
+export function needsParser(source: string, isNote = false): boolean {
+  return parser === undefined && hasMarkup(source, isNote);
 }
 
 /**
@@ -60,18 +65,18 @@ export function plainTextTest(text: string, isTyping = false): (at: number) => b
 }
 
 /** Parses a text. Until the parser has loaded, the text is returned unformatted. */
-export function parseWithSource(typed: string): ParsedText {
-  if (MARKUP.test(typed)) {
+export function parseWithSource(typed: string, isNote = false): ParsedText {
+  if (hasMarkup(typed, isNote)) {
     if (parser) {
-      return parser.parseMarkdown(typed);
+      return parser.parseMarkdown(typed, isNote);
     }
     void loadParser();
   }
   return asTyped(typed.replace(/\r\n?/g, "\n"));
 }
 
-export function parse(source: string): readonly Block[] {
-  return parseWithSource(source).blocks;
+export function parse(source: string, isNote = false): readonly Block[] {
+  return parseWithSource(source, isNote).blocks;
 }
 
 /**

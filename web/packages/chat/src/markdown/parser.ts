@@ -9,11 +9,11 @@ import type { ParsedText } from "./tree";
  * Parses the subset of GitHub Flavored Markdown used in chat: emphasis, code, links, quotes, lists
  * and tables. A character is hidden only if it cannot be meant literally. Where the Markdown parser
  * would disagree, it receives a copy with that character masked. The output is always sliced from
- * the original text.
+ * the original text. A note can also have headings, and more blocks.
  */
-export function parseMarkdown(typed: string): ParsedText {
+export function parseMarkdown(typed: string, isNote = false): ParsedText {
   const source = typed.replace(/\r\n?/g, "\n");
-  return read(source, escapesIn(source));
+  return read(source, escapesIn(source, isNote), isNote);
 }
 
 const ESCAPES = /(?<![\\\u2063])(\\+)(?=[*_~`[\]()>+\-.])/g;
@@ -24,7 +24,7 @@ const LINK_LABEL = /(?<!\\)\[(?:[^[\]\n]|(?<=\\)[[\]])*(?<!\\)\]\([a-z]+:/gi;
  * Finds the backslashes that escape a bracket in a link label, or syntax which would otherwise have
  * applied.
  */
-function escapesIn(source: string): Set<number> {
+function escapesIn(source: string, isNote: boolean): Set<number> {
   const found = new Set<number>();
   const candidates = [...source.matchAll(ESCAPES)];
   if (candidates.length === 0) {
@@ -35,7 +35,7 @@ function escapesIn(source: string): Set<number> {
       found.add(label.index + index);
     }
   }
-  const { shown } = read(source.replace(ESCAPES, ""), new Set());
+  const { shown } = read(source.replace(ESCAPES, ""), new Set(), isNote);
   let removed = 0;
   let next = 0;
   for (const { index, 0: run } of candidates) {
@@ -57,13 +57,16 @@ function escapesIn(source: string): Set<number> {
   return found;
 }
 
-function read(source: string, escapes: Set<number>): ParsedText {
+function read(source: string, escapes: Set<number>, isNote: boolean): ParsedText {
   const text = new InlineReader(source, escapes);
-  const blocks = new BlockReader(text).read(nodesOf(text));
+  const blocks = new BlockReader(text, isNote).read(nodesOf(text, isNote));
   return { blocks, shown: text.shown, marks: text.marks, parts: text.parts };
 }
 
-function nodesOf({ source, codeSpans, escapes, addresses }: InlineReader): readonly Node[] {
+function nodesOf(
+  { source, codeSpans, escapes, addresses }: InlineReader,
+  isNote: boolean,
+): readonly Node[] {
   const code = [...codeSpans.values()];
   const masked = withMasks(maskCode(source, code), [
     ...Array.from(escapes, (at) => ({ from: at, to: at + 2 })),
@@ -75,10 +78,16 @@ function nodesOf({ source, codeSpans, escapes, addresses }: InlineReader): reado
     literal.map((at) => ({ from: at, to: at + 1 })),
   ).replace(/^\uFEFF/, "x"); // The parser would drop the byte order mark and shift all offsets.
   const costly = rows + (text.match(COSTLY)?.length ?? 0);
-  if (!HAS_MARKUP.test(text) || costly > MAX_COSTLY) {
+  if (!HAS_MARKUP.test(text) || costly > (isNote ? MAX_COSTLY_IN_NOTE : MAX_COSTLY)) {
     return plainLines(source);
   }
-  return syntaxNodes(text, code);
+  return syntaxNodes(text, code, isNote ? cheapSection : undefined);
+}
+
+/** The parser's time grows faster than the size of a section, so the limit of a message applies to each. */
+function cheapSection(text: string): readonly Node[] | undefined {
+  const costly = (text.match(COSTLY)?.length ?? 0) + (text.match(/\|.*/g)?.length ?? 0);
+  return HAS_MARKUP.test(text) && costly <= MAX_COSTLY ? undefined : plainLines(text);
 }
 
 /** Matches code, labelled links, lists, quotes and tables. Most messages have none. */
@@ -90,6 +99,8 @@ const HAS_MARKUP =
  */
 const COSTLY = /^[ \t]*(?:[-*>]|\d{1,9}[.)])(?=\s)|`+|\]\(/gm;
 const MAX_COSTLY = 240;
+/** Enough for 32 KiB of list items with 16 bytes each. */
+const MAX_COSTLY_IN_NOTE = 2048;
 const LABELLED_LINK = /\]\([ \t\n]*(?:https?|mailto|tel):/i;
 
 /** A fast path that returns what the parser would for a text without such syntax. */

@@ -2,6 +2,7 @@ interface SourceText {
   readonly whole: string;
   /** The visible part of a collapsed text. */
   readonly shown: string;
+  readonly isNote: boolean;
 }
 
 /** The Markdown source of each rendered text, for copying. */

@@ -23,10 +23,18 @@ const MIN_LIST_SECTION = 300;
 /** Only the number 1 starts a list below a paragraph. */
 const ENDS_IN_NUMBERED_LIST = /(?:^|\n(?=1[.)] ))(?:\d{1,9}[.)] \S.*\n)+$/;
 
-const cachedSection = memoized(400, parseSection);
+const cachedSection = memoized(1000, parseSection);
 
-/** Runs micromark on a masked text, section by section, because a key press changes only one. */
-export function syntaxNodes(text: string, code: readonly Range[]): readonly Node[] {
+/**
+ * Runs micromark on a masked text, section by section, because a key press changes only one.
+ *
+ * @param bypass returns the nodes of a section that micromark must not parse
+ */
+export function syntaxNodes(
+  text: string,
+  code: readonly Range[],
+  bypass?: (section: string) => readonly Node[] | undefined,
+): readonly Node[] {
   const nodes: Node[] = [];
   let start = 0;
   const markerOf = ({ from, to }: Node) => /[-*.)]/.exec(text.slice(from, to))?.[0];
@@ -37,12 +45,12 @@ export function syntaxNodes(text: string, code: readonly Range[]): readonly Node
       (section.length < MIN_LIST_SECTION ||
         (/\d/.test(text.charAt(index + 1)) && !ENDS_IN_NUMBERED_LIST.test(section)));
     if (!staysWhole && !code.some(({ from, to }) => from < index && index < to)) {
-      const parsed = movedBy(start, cachedSection(section));
+      const parsed = movedBy(start, bypass?.(section) ?? cachedSection(section));
       const [list, ending, next] = [nodes.at(-2), nodes.at(-1), parsed[0]];
       if (
         ending?.type === "lineEnding" &&
         list?.type.startsWith("list") &&
-        next &&
+        next?.type === list.type &&
         markerOf(list) === markerOf(next)
       ) {
         const children = [...list.children, ending, ...next.children];

@@ -16,6 +16,8 @@ export type Inline =
 
 export type Block =
   | { readonly kind: "paragraph"; readonly children: readonly Inline[] }
+  /** Only a note has headings. */
+  | { readonly kind: "heading"; readonly level: number; readonly children: readonly Inline[] }
   | { readonly kind: "code"; readonly language: string; readonly text: string }
   | { readonly kind: "quote"; readonly children: readonly Block[] }
   | { readonly kind: "list"; readonly ordered: boolean; readonly items: readonly Item[] }
@@ -57,7 +59,15 @@ export interface Marks {
 
 /** The source of a structure that has no pair of delimiters. A cell includes its pipes. */
 export interface Part extends Range {
-  readonly kind: "quote" | "item" | "marker" | "checkbox" | "table" | "cell" | "address";
+  readonly kind:
+    | "quote"
+    | "item"
+    | "marker"
+    | "checkbox"
+    | "table"
+    | "cell"
+    | "address"
+    | "heading";
   /** For a cell. */
   readonly align?: Align | undefined;
 }

@@ -29,6 +29,10 @@ import { usePasteCheck } from "./usePasteCheck";
 
 const SuggestionList = lazyComponent(() => import("./suggestions/SuggestionList"));
 
+/** A note is taller, and has its buttons below the text. */
+const NOTE_LAYOUT =
+  "flex-wrap *:data-message-input:max-h-[55dvh] *:data-message-input:min-h-40 *:data-message-input:basis-full *:data-message-input:pe-2";
+
 interface MessageInputProps extends FieldAttributes {
   /** The room whose members are suggested first. */
   readonly room: Room | undefined;
@@ -39,6 +43,8 @@ interface MessageInputProps extends FieldAttributes {
   readonly commands?: SuggestedCommands | undefined;
   /** Whether only Ctrl+Enter submits, as in a dialog. */
   readonly isInForm?: boolean;
+  /** Whether the text is a shared note, which is longer and can have headings. */
+  readonly isNote?: boolean;
   readonly onChange: (text: string) => void;
   /** Receives whether Enter continues the block at the caret. */
   readonly onBlockChange?: (isInBlock: boolean) => void;
@@ -63,6 +69,7 @@ export function MessageInput({
   text,
   commands,
   isInForm = false,
+  isNote = false,
   onChange,
   onBlockChange,
   onSubmit,
@@ -86,7 +93,7 @@ export function MessageInput({
   const [activeId, setActiveId] = useState<string>();
   const toolsContainer = useRef<HTMLDivElement>(null);
   const keys = useInputKeys({ enterSends, suggestions, onSubmit, onKeyDown, onTyping });
-  const paste = usePasteCheck(text, attributes.readOnly ? () => undefined : onAttach);
+  const paste = usePasteCheck(text, attributes.readOnly ? () => undefined : onAttach, isNote);
 
   /** The handlers below are on the frame, because they must run before those of the editor. */
   const inField =
@@ -147,11 +154,12 @@ export function MessageInput({
         )}
       </Suspense>
       {aboveSlot}
-      <div className="flex items-end gap-1 p-1">
+      <div className={cx("flex items-end gap-1 p-1", isNote && NOTE_LAYOUT)}>
         {beforeSlot}
         {Editor ? (
           <Editor
             {...fieldProps}
+            isNote={isNote}
             hasToolbar={hasToolbar}
             toolsContainer={toolsContainer}
             initialSelection={takeSelection}

@@ -1,3 +1,6 @@
+/** The size limit of a shared note, in UTF-8. */
+export const MAX_NOTE_BYTES = 32_768;
+
 /** A closed code block. The groups are its quote markers, its fence and its code. */
 const CODE_BLOCK = /^((?:> ?)*) {0,3}(`{3,})[\w+#. \t-]*\n([\s\S]*?)^\1 {0,3}\2`*[ \t]*$/gm;
 

@@ -1,6 +1,7 @@
 import { useT } from "@kodama/ui/i18n";
 import { type SyntheticEvent, useState } from "react";
 import { useChatState } from "../../chat/context";
+import { MAX_NOTE_BYTES } from "./content";
 import { isFilePaste, readTransfer } from "./paste";
 
 /** A paste is refused if it is this many times as long as a message can be. */
@@ -13,6 +14,7 @@ const MAX_PASTE_FACTOR = 8;
 export function usePasteCheck(
   text: string,
   onAttach: ((files: readonly File[]) => void) | undefined,
+  isNote: boolean,
 ) {
   const t = useT();
   const maxContent = useChatState((state) => state.maxContent);
@@ -28,7 +30,9 @@ export function usePasteCheck(
       if (event.type === "paste" && isFilePaste(content)) {
         event.preventDefault();
         onAttach ? onAttach(content.files) : setRefused({ at: text });
-      } else if (content.text.length > MAX_PASTE_FACTOR * maxContent) {
+      } else if (
+        content.text.length > (isNote ? 2 * MAX_NOTE_BYTES : MAX_PASTE_FACTOR * maxContent)
+      ) {
         event.preventDefault();
         setRefused({ longText: content.text, at: text });
       }

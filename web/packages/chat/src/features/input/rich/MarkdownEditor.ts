@@ -19,6 +19,7 @@ export interface PasteNotice {
 }
 
 export interface EditorOwner {
+  readonly isNote?: boolean | undefined;
   names(): Names;
   onChange(markdown: string): void;
   onUpdate(state: EditorState, isTyped: boolean): void;
@@ -183,11 +184,12 @@ export class MarkdownEditor implements Field {
   }
 
   #stateOf(text: string): EditorState {
-    return createState(text, {
+    const drawing = {
       names: () => this.#owner.names(),
       // The first state is drawn before the view exists.
       isComposing: () => this.view?.composing === true,
-    });
+    };
+    return createState(text, drawing, this.#owner.isNote);
   }
 
   #open(text: string): void {

@@ -29,6 +29,7 @@ import { LinkBar } from "./LinkBar";
 import { MarkdownEditor, type PasteNotice } from "./MarkdownEditor";
 
 export interface RichFieldProps extends FieldProps {
+  readonly isNote: boolean;
   readonly hasToolbar: boolean;
   /** Where the toolbar and notices go. */
   readonly toolsContainer: RefObject<HTMLElement | null>;
@@ -60,6 +61,7 @@ export default function RichField(props: RichFieldProps) {
       element.current as HTMLElement,
       latest.current.text,
       {
+        isNote: latest.current.isNote,
         names: () => latest.current.names,
         onChange: (markdown) => latest.current.onChange(markdown),
         onUpdate(next, isTyped) {

@@ -20,7 +20,7 @@ const unstyled = (name: string): MarkSpec => ({
 /** The document of the editor: the lines of the Markdown text, with its syntax. */
 export const schema = new Schema({
   nodes: {
-    doc: { content: "line+" },
+    doc: { content: "line+", attrs: { isNote: { default: false } } },
     line: {
       content: "inline*",
       /** Whether the line's block syntax comes from a command, and not from the user's keys. */

@@ -107,12 +107,14 @@ function Options({
 }
 
 /**
- * The message list and dialogs clip the suggestions, so they open on the side with more space. A message's
+ * The message list, panels and dialogs clip the suggestions, so they open on the side with more space. A message's
  * row is raised above the following rows until the returned function is called.
  */
 function fitIntoView(list: HTMLElement | null): (() => void) | undefined {
   const log = list
-    ?.closest("[role=log], [role=dialog] .overflow-y-auto:not([role=listbox])")
+    ?.closest(
+      "[role=log], :is([role=dialog], [data-part=panel]) .overflow-y-auto:not([role=listbox])",
+    )
     ?.getBoundingClientRect();
   const input = log && list?.parentElement?.getBoundingClientRect();
   if (!list || !log || !input) {

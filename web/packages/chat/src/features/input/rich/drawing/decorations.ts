@@ -83,6 +83,7 @@ function lineDecorations(source: Source, isShown: readonly boolean[]): Decoratio
     };
     const attributes = {
       "data-line": kindOfLine(),
+      "data-heading": all("heading")[0] && String(line.search(/[^#]/)),
       "data-quote": all("quote")[0] && "",
       "data-level": items[1] ? "nested" : items[0] && "top",
       spellcheck: code && "false",

@@ -97,8 +97,12 @@ const KEYS = keymap({
 });
 
 /** Creates the state for a text, with the caret at its end and nothing to undo. */
-export function createState(markdown: string, options: DrawingOptions): EditorState {
-  const doc = open(markdown);
+export function createState(
+  markdown: string,
+  options: DrawingOptions,
+  isNote = false,
+): EditorState {
+  const doc = open(markdown, isNote);
   const state = EditorState.create({
     doc,
     selection: Selection.atEnd(doc),

@@ -10,9 +10,9 @@ import { inDocument, rangesOf, type Source, write } from "./write";
  * Returns the document for a stored text. Its formatting becomes marks, so that it stays on its words
  * during an edit. A line keeps its delimiters as text unless writing them again gives the same characters.
  */
-export function open(markdown: string): Node {
+export function open(markdown: string, isNote = false): Node {
   const text = markdown.replace(/\r\n?/g, "\n");
-  const typed = nodes.doc.create(null, linesOf(text));
+  const typed = nodes.doc.create({ isNote }, linesOf(text));
   const source = write(typed);
   const tr = new Transform(typed);
   for (const { from, to } of [...rangesOf(typed, "marker"), ...rangesOf(typed, "quote")]) {
@@ -31,7 +31,7 @@ export function open(markdown: string): Node {
   const lines = write(tr.doc)
     .text.split("\n")
     .map((line, index) => (line === expected[index] ? tr.doc : typed).child(index));
-  const doc = nodes.doc.create(null, lines);
+  const doc = nodes.doc.create({ isNote }, lines);
   return write(doc).text === text ? doc : typed;
 }
 

@@ -35,7 +35,7 @@ function sourceOf(doc: Node): Source {
   const pinned = new Set<Format>();
   for (;;) {
     const { text, positions, ranges } = spell(characters, formats, pinned);
-    const parsed = parseMarkdown(text);
+    const parsed = parseMarkdown(text, doc.attrs["isNote"]);
     const pairs = new Map(parsed.marks.map((pair) => [pair.open.from, pair]));
     const items = new Set(parsed.parts.map(({ kind, from }) => kind === "item" && from));
     const rejected = formats.filter((format) => {
