@@ -66,6 +66,7 @@ const FEATURES: Dependencies = {
 
   messages: ["drafts", "emoji", "input", "integrations", "moderation", "users"],
   moderation: ["users"],
+  notes: ["attachments", "composer", "drafts", "input", "messages"],
   notifications: ["users"],
   offline: ["attachments", "drafts"],
   rooms: [

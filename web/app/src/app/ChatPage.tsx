@@ -73,7 +73,7 @@ function ChatLayout({ route }: { readonly route: Route }) {
     roomId === undefined ? undefined : state.rooms.get(roomId),
   );
   const panelRoute =
-    room && route.page === "room" && (room.role === null ? route.panel === "thread" : route.panel)
+    room && route.page === "room" && (room.role === null ? (route.root ?? route.note) : route.panel)
       ? route
       : undefined;
   // On phones the room list is a separate page. On wider screens it is a sidebar.

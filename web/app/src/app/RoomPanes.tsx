@@ -3,9 +3,9 @@ import { MESSAGE_SLOTS, Tools } from "@kodama/chat/conversation";
 import { cx } from "@kodama/ui";
 import { HiddenContext, whenIdle } from "@kodama/ui/browser";
 import { memo, Suspense, useEffect, useState } from "react";
-import { Pins } from "../features/messages/Pins";
 import { dismissNotifications } from "../features/notifications/push";
 import { type KeptPanes, keepPane, NO_PANES } from "./keptPanes";
+import { Pins } from "./Pins";
 import { RoomPage } from "./RoomPage";
 
 export interface RoomPosition {

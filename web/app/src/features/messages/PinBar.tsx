@@ -9,7 +9,7 @@ import { Pin } from "lucide-react";
 import { useState } from "react";
 
 /**
- * Shows a room's pinned messages one at a time. A click jumps to the current pin and advances to
+ * Shows a room's pinned messages, except notes, one at a time. A click jumps to the current pin and advances to
  * the next older one.
  */
 export default function PinBar({
@@ -19,7 +19,8 @@ export default function PinBar({
   readonly room: Room;
   readonly onGo: (seq: number) => void;
 }) {
-  const pins = useChatState((state) => state.pins.get(room.roomId)) ?? [];
+  const pins =
+    useChatState((state) => state.pins.get(room.roomId))?.filter(({ note }) => !note) ?? [];
   const { navigate } = useNavigation();
   const [step, setStep] = useState(0);
   const at = pins.length === 0 ? 0 : step % pins.length;

@@ -8,6 +8,7 @@ import { QuickReplies } from "../features/messages/QuickReplies";
 import { Reactions } from "../features/messages/Reactions";
 import type { MessageSlots, RoomSlotProps } from "../features/timeline/slots";
 
+const NoteCard = lazyComponent(() => import("../features/notes/NoteCard"));
 const QuoteLine = lazyComponent(() => import("../features/messages/Quote"));
 const ThreadLabel = lazyComponent(() => import("../features/threads/ThreadLabel"));
 const ThreadSummary = lazyComponent(() => import("../features/threads/ThreadSummary"));
@@ -77,7 +78,11 @@ function Thread(props: { readonly roomId: string; readonly rootSeq: number }) {
 }
 
 function Text(props: ComponentProps<MessageSlots["Text"]>) {
-  return (
+  return props.message.note ? (
+    <Suspense fallback={<div className="px-3 pt-10 pb-2.5">{props.children}</div>}>
+      <NoteCard {...props} />
+    </Suspense>
+  ) : (
     <Editable message={props.message}>
       <MessageText {...props} />
     </Editable>

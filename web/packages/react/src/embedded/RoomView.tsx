@@ -1,5 +1,5 @@
 import { useChatState, useRoomName } from "@kodama/chat";
-import { MESSAGE_SLOTS, ThreadPane, Tools } from "@kodama/chat/conversation";
+import { MESSAGE_SLOTS, NotePane, ThreadPane, Tools } from "@kodama/chat/conversation";
 import { RoomPage } from "@kodama/chat/timeline";
 import type { Room } from "@kodama/client";
 import { IconButton, Loading } from "@kodama/ui";
@@ -15,7 +15,7 @@ export interface RoomViewProps {
   readonly onBack?: (() => void) | undefined;
 }
 
-/** One room. An open thread covers it. */
+/** One room. An open thread or note covers it. */
 export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
   const t = useT();
   const paneId = `kodama${useId()}`;
@@ -23,12 +23,12 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
   const openRoom = useRef(onOpenRoom);
   openRoom.current = onOpenRoom;
   const [navigation] = useState(() => roomNavigation(roomId, (id) => openRoom.current?.(id)));
-  const { root, seq } = useSyncExternalStore(
+  const { panel, root, note, seq } = useSyncExternalStore(
     navigation.onChange,
     navigation.currentRoute,
   ) as RoomRoute;
-  const hasThread = room !== undefined && root !== undefined;
-  const closeThread = () => {
+  const hasPanel = room !== undefined && panel !== undefined;
+  const closePanel = () => {
     navigation.navigate({ page: "room", roomId });
     // The room is inert until the next render.
     requestAnimationFrame(() => document.getElementById(paneId)?.focus({ preventScroll: true }));
@@ -37,11 +37,11 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
     <NavigationContext value={navigation}>
       {onBack && <Header room={room} onBack={onBack} />}
       <div className="relative flex min-h-0 flex-1">
-        <div inert={hasThread} className="flex min-w-0 flex-1">
-          <CoveredContext value={use(CoveredContext) || hasThread}>
+        <div inert={hasPanel} className="flex min-w-0 flex-1">
+          <CoveredContext value={use(CoveredContext) || hasPanel}>
             <RoomPage
               roomId={roomId}
-              seq={hasThread ? undefined : seq}
+              seq={hasPanel ? undefined : seq}
               threadSeq={root}
               paneId={paneId}
               messageSlots={MESSAGE_SLOTS}
@@ -49,14 +49,18 @@ export function RoomView({ roomId, onOpenRoom, onBack }: RoomViewProps) {
             />
           </CoveredContext>
         </div>
-        {hasThread && (
+        {hasPanel && (
           <section
             data-part="panel"
-            aria-label={t("thread.title")}
+            aria-label={t(root === undefined ? "note.label" : "thread.title")}
             className="absolute inset-0 z-30 flex flex-col bg-paper px-[max(0px,50%-24rem)] [--around:var(--paper)]"
           >
-            <Suspense fallback={<Loading onClose={closeThread} />}>
-              <ThreadPane key={root} room={room} rootSeq={root} seq={seq} onClose={closeThread} />
+            <Suspense fallback={<Loading onClose={closePanel} />}>
+              {root === undefined ? (
+                <NotePane room={room} seq={note} onClose={closePanel} />
+              ) : (
+                <ThreadPane key={root} room={room} rootSeq={root} seq={seq} onClose={closePanel} />
+              )}
             </Suspense>
           </section>
         )}

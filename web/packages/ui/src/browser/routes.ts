@@ -1,7 +1,7 @@
 import { host } from "./host";
 
 /** The side panel of a conversation. On phones it replaces the conversation. */
-export type Panel = "about" | "thread";
+export type Panel = "about" | "thread" | "note";
 
 /** The pages at `/PAGE/CODE`. */
 type LinkPage = "invite" | "reset" | "authorize";
@@ -42,6 +42,8 @@ export type Route =
       readonly panel?: Panel;
       /** The thread's root message, if the panel is a thread. */
       readonly root?: number;
+      /** The note in the panel. Absent for a new one. */
+      readonly note?: number;
       /** The message to scroll to, within the thread if one is open. */
       readonly seq?: number;
     }
@@ -53,7 +55,9 @@ export type Route =
 const PAGES = ["people", "start", "settings", "share", "register", "forgotten", "qr"] as const;
 
 const SEQ = "([1-9]\\d{0,14})";
-const ROOM = new RegExp(`^/r/([^/]+)(?:/(?:(about)|thread/${SEQ}(?:/${SEQ})?|${SEQ}))?/?$`);
+const ROOM = new RegExp(
+  `^/r/([^/]+)(?:/(?:(about)|(note)(?:/${SEQ})?|thread/${SEQ}(?:/${SEQ})?|${SEQ}))?/?$`,
+);
 
 const LIST = /^\/(inbox|foryou|later|search)(?:\/(mentions|threads|drafts))?(\/.*)?$/;
 
@@ -76,7 +80,7 @@ export function parseRoute(address: string): Route {
       context,
     };
   }
-  const [, id, about, root, reply, seq] = ROOM.exec(path) ?? [];
+  const [, id, about, notePanel, note, root, reply, seq] = ROOM.exec(path) ?? [];
   if (id) {
     try {
       const room = { page: "room", roomId: decodeURIComponent(id) } as const;
@@ -84,6 +88,8 @@ export function parseRoute(address: string): Route {
       return {
         ...room,
         ...(about && { panel: "about" }),
+        ...(notePanel && { panel: "note" }),
+        ...(note && { note: Number(note) }),
         ...(root && { panel: "thread", root: Number(root) }),
         ...(requested && { seq: Number(requested) }),
       };
@@ -133,8 +139,8 @@ function locationOf(route: Route): string {
       return `/search${route.context ? locationOf(route.context) : ""}${route.params ? `#${route.params}` : ""}`;
     case "room": {
       const path = `/r/${encodeURIComponent(route.roomId)}`;
-      const { panel, root, seq } = route;
-      return [path, panel, root, seq].filter((part) => part !== undefined).join("/");
+      const { panel, root, note, seq } = route;
+      return [path, panel, root, note, seq].filter((part) => part !== undefined).join("/");
     }
     case "direct":
       return `/dm/${route.userId}`;

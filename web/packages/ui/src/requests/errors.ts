@@ -168,7 +168,7 @@ export function describeRejection({ deed, refusal }: AnyPendingChange, t: Transl
     case "edit changed":
       return t("message.change.edited");
     case "edit not_allowed":
-      return t("message.change.late");
+      return t("base" in deed ? "note.notAllowed" : "message.change.late");
     case "react invalid":
       return t("message.change.reactions");
     case "pin invalid":

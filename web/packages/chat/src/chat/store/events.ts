@@ -128,6 +128,7 @@ export function applyEvents(chat: EventContext): (() => void)[] {
     client.on("changeRefused", (change) =>
       chat.notify(describeRejection(change, currentTranslator())),
     ),
+    client.on("noteConflict", () => chat.notify(currentTranslator()("note.conflict"))),
     client.on("read", (mark) => {
       if (mark.userId !== selfId) {
         chat.members.ensureMember(mark.roomId, mark.userId);

@@ -29,7 +29,7 @@ export function endEdit(): void {
   open.setState(null, true);
 }
 
-/** The key of a message's unsaved edit in `Drafts`. */
-export function editDraftKey({ roomId, seq }: Message): string {
+/** The key of a message's unsaved edit in `Drafts`. A new note has the `seq` 0. */
+export function editDraftKey({ roomId, seq }: Pick<Message, "roomId" | "seq">): string {
   return `${roomId}/${seq}/edit`;
 }

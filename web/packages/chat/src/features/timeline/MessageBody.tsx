@@ -12,6 +12,7 @@ export function MessageBody({
   mentions,
   onCheck,
   collapsible,
+  isNote,
   className,
 }: {
   readonly id: string;
@@ -20,17 +21,25 @@ export function MessageBody({
   /** Called with the new text when the user ticks a checklist item. */
   readonly onCheck?: ((content: string) => void) | undefined;
   readonly collapsible?: boolean;
+  readonly isNote?: boolean | undefined;
   readonly className: string;
 }) {
   useMentionedUsers(mentions);
+  const bubble = useBubbleSizer(content, useParser());
   return (
     <div
-      ref={useBubbleSizer(content, useParser())}
+      ref={isNote ? undefined : bubble}
       id={id}
       data-prose
       className={cx("min-w-0 text-body text-pretty wrap-anywhere text-ink", className)}
     >
-      <Markdown source={content} mentions={mentions} onCheck={onCheck} collapsible={collapsible} />
+      <Markdown
+        source={content}
+        mentions={mentions}
+        onCheck={onCheck}
+        collapsible={collapsible}
+        isNote={isNote}
+      />
     </div>
   );
 }

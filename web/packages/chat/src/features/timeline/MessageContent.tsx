@@ -5,6 +5,7 @@ import { useChat, useChatState } from "../../chat/context";
 import { ExtensionsContext } from "../../chat/extensions";
 import { KeywordContext } from "../../markdown/TextRun";
 import { attachmentsHeight } from "../attachments/imageSize";
+import { useCanEditNote } from "../messages/permissions";
 import { CustomMessage } from "./CustomMessage";
 import { MessageBody } from "./MessageBody";
 import type { BubbleRow } from "./rows";
@@ -48,6 +49,7 @@ export function MessageContent({
     const room = rooms.get(message?.roomId ?? "");
     return row.mine && !room?.archived && room?.role !== null;
   });
+  const canEditNote = useCanEditNote(message);
   const keywords = useChatState(({ notificationSettings: settings }) =>
     !row.mine && settings?.keywords?.length ? settings.keywords : undefined,
   );
@@ -84,8 +86,11 @@ export function MessageContent({
   const textSlot = hasText && (
     <MessageBody
       {...body}
+      isNote={Boolean((message ?? pending)?.note)}
+      // A stored note has a frame instead of a bubble.
+      className={message?.note ? "leading-6" : body.className}
       onCheck={
-        message && canCheck
+        message && (canCheck || canEditNote)
           ? (text) => void chat.attempt(() => chat.client.changes.edit(message, text))
           : undefined
       }

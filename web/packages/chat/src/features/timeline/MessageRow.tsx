@@ -281,7 +281,8 @@ function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awa
 
 function Edited({ row }: { readonly row: BubbleRow }) {
   const t = useT();
-  return row.bubble.message?.editedAt === undefined ? null : (
+  const { editedAt, note } = row.bubble.message ?? {};
+  return editedAt === undefined || note ? null : (
     <span className="shrink-0 text-xs whitespace-nowrap text-ink-faint">{t("message.edited")}</span>
   );
 }

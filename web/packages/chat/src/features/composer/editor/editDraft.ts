@@ -21,7 +21,7 @@ export function parseEditDraft(stored: string): EditDraft | undefined {
 }
 
 /** The unsaved edit of a message. */
-export function useEditDraft(message: Message) {
+export function useEditDraft(message: Pick<Message, "roomId" | "seq"> & EditDraft["base"]) {
   const drafts = draftsOf(useChat());
   const draftKey = editDraftKey(message);
   const stored = useSyncExternalStore(drafts.subscribe, () => drafts.get(draftKey));

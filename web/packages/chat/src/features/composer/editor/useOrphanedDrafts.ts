@@ -75,7 +75,7 @@ async function reasonOf(chat: Chat, draftKey: string): Promise<Reason | undefine
   if (room.archived) {
     return "room.archived.hint";
   }
-  if (seq === undefined) {
+  if (!seq) {
     return undefined;
   }
   const fetched = fetchedOf(chat);

@@ -1,0 +1,2 @@
+export { noteRoute } from "./openNote";
+export { useNoteTitle } from "./useNote";

@@ -1,0 +1,28 @@
+import { type Message, withChanges } from "@kodama/client";
+import { useMemo, useSyncExternalStore } from "react";
+import { useChat, useChatState } from "../../chat/context";
+import { useCachedMessage } from "../../chat/store/useCachedMessage";
+import { plainText, useParser } from "../../markdown/parse";
+
+/** Returns a note with the user's unsent changes: undefined while loading, null if there is none. */
+export function useNote(roomId: string, seq: number): Message | null | undefined {
+  const { client } = useChat();
+  const cached = useCachedMessage(roomId, seq);
+  // A pinned note also opens offline.
+  const pinned = useChatState(({ pins }) => pins.get(roomId)?.find((pin) => pin.seq === seq));
+  const pending = useSyncExternalStore(client.changes.all.subscribe, client.changes.all.get);
+  const stored = cached === undefined ? pinned : cached;
+  return useMemo(() => {
+    const changes = pending.filter((change) => change.roomId === roomId && change.seq === seq);
+    const message = stored && withChanges(stored, changes, client.userId);
+    return message && (message.note ? message : null);
+  }, [stored, pending, roomId, seq, client]);
+}
+
+/** Returns the first line of a note without its formatting. */
+export function useNoteTitle(note: Message | null | undefined): string {
+  useParser();
+  const users = useChatState((state) => state.users);
+  const [line = ""] = /\S.{0,199}/u.exec(note?.content ?? "") ?? [];
+  return plainText(line.replace(/^#{1,3}[ \t]+/, ""), undefined, users);
+}
