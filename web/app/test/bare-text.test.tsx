@@ -54,7 +54,7 @@ interface Syntax {
  * Identifiers with these names hold elements rather than text, as do slots filled by other
  * features.
  */
-const ELEMENTS = /^(children|icon|aside|trailing|trigger|\w+Slot)$/;
+const ELEMENTS = /^(children|icon|aside|trailing|trigger|createPortal|\w+Slot)$/;
 
 /** Whether a node may render text. Cases that would need type information count as text. */
 function isText(part: Syntax): boolean {
