@@ -24,7 +24,7 @@ public final class MessageFields {
   static ReadOnlyFields inEdit() {
     return ReadOnlyFields.inUpdate("seq message_id user_id timestamp " + SEND_OPTIONS)
         .changing(
-            "poll mentions group_mentions files confirmations forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies",
+            "poll mentions group_mentions files confirmations request note forwarded links call blocks streaming interrupted edited_at pinned_at reactions replies",
             MessageFields::mayBeStale)
         .equivalentIf(MessageFields::isSameOption);
   }
@@ -34,6 +34,14 @@ public final class MessageFields {
     JsonNode sent = body.path(field);
     return switch (field) {
       case "confirm" -> sent.booleanValue() && message.has("confirmations");
+      case "note" -> sent.booleanValue() && message.has("note");
+      case "request" ->
+          message.path(field) instanceof ObjectNode request
+              && isSame(
+                  sent,
+                  request
+                      .deepCopy()
+                      .set("assignee_ids", Json.JSON.valueToTree(request.findValues("user_id"))));
       case "file_ids" ->
           message.has("files")
               && isSame(sent, Json.JSON.valueToTree(message.path("files").findValues("file_id")));

@@ -6,6 +6,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -77,6 +78,7 @@ class RoomActionTest {
       case "int", "Integer" -> 1;
       case "long", "Long" -> 1L;
       case "Instant" -> Instant.EPOCH;
+      case "LocalDate" -> LocalDate.EPOCH;
       default ->
           type.isEnum() ? type.getEnumConstants()[0] : fill(type.getPermittedSubclasses()[0], name);
     };
