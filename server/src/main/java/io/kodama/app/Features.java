@@ -31,6 +31,7 @@ import io.kodama.feature.pins.PinsFeature;
 import io.kodama.feature.polls.PollsFeature;
 import io.kodama.feature.reactions.ReactionsFeature;
 import io.kodama.feature.readreceipts.ReadReceiptsFeature;
+import io.kodama.feature.requests.RequestsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.saved.SavedMessagesFeature;
 import io.kodama.feature.scheduled.ScheduledMessagesFeature;
@@ -95,8 +96,9 @@ public final class Features {
     add(new LdapFeature(core, signIn, groups));
     add(new ScimFeature(core, groups));
     add(new SearchFeature(core));
-    add(new NotificationsFeature(core));
+    var notifications = add(new NotificationsFeature(core));
     add(new SavedMessagesFeature(core));
+    add(new RequestsFeature(core, notifications));
     add(new CallsFeature(core));
     add(new SidebarFeature(core));
     add(new DraftsFeature(core));

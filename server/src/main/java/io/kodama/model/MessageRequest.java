@@ -41,6 +41,10 @@ public record MessageRequest(
     public boolean isResponse() {
       return this != OPEN && this != RETURNED;
     }
+
+    public boolean isDecision() {
+      return this == APPROVED || this == DECLINED;
+    }
   }
 
   /**
@@ -76,6 +80,10 @@ public record MessageRequest(
 
   public UserId requesterOf(Message message) {
     return requester == null ? message.userId() : requester;
+  }
+
+  public List<UserId> assigneeIds() {
+    return assignees.stream().map(Assignee::userId).toList();
   }
 
   public Optional<Assignee> assignee(UserId user) {

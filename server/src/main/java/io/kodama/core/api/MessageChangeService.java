@@ -22,18 +22,22 @@ import io.kodama.core.store.MessageStore;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.MessageText;
 import io.kodama.model.Role;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.http.ErrorReason;
+import io.kodama.platform.runtime.Hashes;
 import io.kodama.platform.runtime.RequestBatcher;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -184,7 +188,7 @@ public final class MessageChangeService {
   /** Deletes a message for a server administrator, who need not be a member of the room. */
   public void deleteAsAdministrator(Message message, AuditEvent event) {
     Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    deleteAudited(
+    applyAudited(
         _ -> Optional.of(event),
         new ChangeRequest(
             message.roomId(),
@@ -205,9 +209,9 @@ public final class MessageChangeService {
 
   /**
    * Bypasses the batches, so that the audit log entry is written for this caller and with the
-   * deletion.
+   * change.
    */
-  private Message deleteAudited(
+  private Message applyAudited(
       Function<Message, Optional<AuditEvent>> event, ChangeRequest requested) {
     Outcome outcome =
         store.apply(
@@ -226,12 +230,16 @@ public final class MessageChangeService {
 
   private Message submit(ChangeRequest requested) {
     if (requested.isModerator() && requested.change() instanceof Change.Delete) {
-      return deleteAudited(
+      return applyAudited(
           message ->
               message.userId().equals(requested.userId())
                   ? Optional.empty()
                   : Optional.of(Action.MESSAGE_DELETED.on(message.messageId())),
           requested);
+    }
+    if (requested.change() instanceof Change.RespondToRequest(var status, _)
+        && status.isDecision()) {
+      return applyAudited(message -> Optional.of(decision(message, status)), requested);
     }
     Outcome outcome;
     try {
@@ -241,6 +249,16 @@ public final class MessageChangeService {
       throw ApiException.busy("The server is shutting down. Try again later.", RETRY_AFTER);
     }
     return toMessage(outcome);
+  }
+
+  /** The hash proves which text was decided on, and the log keeps no text of a message. */
+  private static AuditEvent decision(Message message, MessageRequest.Status status) {
+    byte[] hash = Hashes.sha256().digest(message.content().getBytes(StandardCharsets.UTF_8));
+    return (status == MessageRequest.Status.APPROVED
+            ? Action.REQUEST_APPROVED
+            : Action.REQUEST_DECLINED)
+        .on(message.messageId())
+        .with("content_sha256", HexFormat.of().formatHex(hash));
   }
 
   private static Message toMessage(Outcome outcome) {

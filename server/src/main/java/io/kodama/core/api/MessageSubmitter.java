@@ -153,6 +153,7 @@ public final class MessageSubmitter {
           BAD_POLL,
           TEXT_TYPE_REQUIRED,
           NOT_FORWARDABLE,
+          NOT_ASSIGNABLE,
           UNSTORABLE ->
           ApiException.invalid(reason.text());
     };

@@ -28,6 +28,8 @@ public record StateChange(UserId userId, Topic topic, @Nullable RoomId roomId, l
     THREADS,
     SAVED,
     SCHEDULED,
+    /** Only in the change log: no server publishes it as a hint. */
+    REQUESTS,
     DRAFTS,
     /** The modals of bots. */
     VIEWS,

@@ -1,5 +1,6 @@
 package io.kodama.core.intake;
 
+import io.kodama.core.protocol.RequestInput;
 import io.kodama.core.rules.Rule;
 import io.kodama.model.Attachment;
 import io.kodama.model.DraftRejection;
@@ -88,6 +89,7 @@ public sealed interface SubmissionOutcome {
     TEXT_TYPE_REQUIRED("message_type must be text for a poll or a forward"),
     BAD_NOTE("note requires the message_type text, and cannot be combined with forward or buttons"),
     NOT_FORWARDABLE("forward must refer to a text or file message that you can read"),
+    NOT_ASSIGNABLE("request." + RequestInput.ASSIGNEE_REQUIREMENT),
     TOO_MANY_FILES("A message can have at most " + Attachment.MAX_PER_MESSAGE + " files."),
     NAMES_TOO_MANY("Only room admins can mention this many users with @all, @here or a group."),
     UNSTORABLE("The message cannot be stored.");

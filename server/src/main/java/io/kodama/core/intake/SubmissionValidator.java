@@ -15,6 +15,7 @@ import io.kodama.core.store.RoomHead;
 import io.kodama.model.Attachment;
 import io.kodama.model.MessageExtras;
 import io.kodama.model.MessageKey;
+import io.kodama.model.MessageRequest;
 import io.kodama.model.Placement;
 import io.kodama.model.SendOptions;
 import io.kodama.model.UserId;
@@ -222,6 +223,7 @@ final class SubmissionValidator {
   boolean needsCheck(MessageSubmission submission, long newestSeq) {
     return !submission.placement().isWithin(newestSeq)
         || !submission.fileIds().isEmpty()
+        || submission.options().preset().request() != null
         || rules.mayMentionTooMany(submission.content());
   }
 
@@ -244,6 +246,10 @@ final class SubmissionValidator {
               submission.fileIds(),
               clock.instant().minus(Attachment.MAX_UNATTACHED_AGE))) {
         return Reason.NO_SUCH_FILE;
+      }
+      MessageRequest request = submission.options().preset().request();
+      if (request != null && !messages.areAssignable(message.roomId(), request.assigneeIds())) {
+        return Reason.NOT_ASSIGNABLE;
       }
       return rules.mayMentionTooMany(submission.content())
               && messages.exceedsMentionLimit(

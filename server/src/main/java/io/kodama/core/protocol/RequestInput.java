@@ -22,6 +22,9 @@ public record RequestInput(
     @Nullable String dueDate,
     @Nullable String dueAt) {
 
+  public static final String ASSIGNEE_REQUIREMENT =
+      "assignee_ids must be active members of the room, and no bots";
+
   /**
    * @param prefix precedes the name of a field in an error
    */

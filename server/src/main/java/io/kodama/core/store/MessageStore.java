@@ -90,6 +90,9 @@ public interface MessageStore {
    */
   boolean areFilesAttachable(RoomId room, UserId sender, List<FileId> files, Instant since);
 
+  /** Returns whether all of these distinct users are active members of the room, and no bots. */
+  boolean areAssignable(RoomId room, List<UserId> users);
+
   /**
    * Reads up to {@code limit} messages of the inclusive range {@code fromSeq..toSeq}, in ascending
    * order and with all fields. Only an empty result means that the range has no more messages.

@@ -11,8 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param before null if the message is new
  * @param actor the user who sent or changed the message, or on whose behalf the server changed it
+ * @param isImported whether an import stores the message, which must notify no user
  */
-public record MessageTransition(@Nullable Message before, Message after, UserId actor, Instant at) {
+public record MessageTransition(
+    @Nullable Message before, Message after, UserId actor, Instant at, boolean isImported) {
+
+  public MessageTransition(@Nullable Message before, Message after, UserId actor, Instant at) {
+    this(before, after, actor, at, false);
+  }
 
   /** Returns whether the changes of this message are published. */
   public static boolean isTracked(Message message) {

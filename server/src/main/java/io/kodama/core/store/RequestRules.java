@@ -53,10 +53,11 @@ final class RequestRules {
     return change(message, next);
   }
 
-  /** Dropping an approver must never complete an approval. */
+  /** Adds no further approver. Dropping one must never complete an approval. */
   private static boolean replacesOnlyReturned(MessageRequest current, MessageRequest next) {
     return !current.isFinished()
         && !next.isFinished()
+        && next.assignees().size() <= current.assignees().size()
         && current.assignees().stream()
             .allMatch(one -> one.status() == Status.RETURNED || next.assignees().contains(one));
   }
@@ -87,7 +88,7 @@ final class RequestRules {
           message.isDeleted() ? RejectionReason.DELETED : RejectionReason.NOT_ASSIGNEE);
     }
     boolean isApproval = current.kind() == Kind.APPROVAL;
-    if (isApproval != (status == Status.APPROVED || status == Status.DECLINED)) {
+    if (status == Status.RETURNED || isApproval != status.isDecision()) {
       return new Verdict.Rejected(RejectionReason.BAD_RESPONSE);
     }
     if (assignee.status() == status) {

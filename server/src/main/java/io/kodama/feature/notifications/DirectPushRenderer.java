@@ -23,7 +23,7 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
   /** Outlasts the ring, because a device that shows the call may be offline for a while. */
   private static final Duration STOP_LIFETIME = Duration.ofMinutes(15);
 
-  /** Returns empty if the notification has expired or its message is gone. */
+  /** Returns empty if the notification has expired, is obsolete or its message is gone. */
   Optional<PushNotification> render(DirectPush push, Instant now) {
     RoomId room = push.roomId();
     Duration lifetime =
@@ -56,7 +56,16 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
     return messages.readRange(room, push.seq(), push.seq(), 1).stream()
         .filter(message -> !message.isDeleted())
         .findFirst()
-        .map(message -> reminder(push, message, texts, lifetime));
+        .flatMap(
+            message ->
+                title(push, message, texts)
+                    .map(title -> reminder(push, message, title, texts, lifetime)));
+  }
+
+  private static Optional<String> title(DirectPush push, Message message, NotificationTexts texts) {
+    return push.notice() == null
+        ? Optional.of(texts.reminderTitle())
+        : push.notice().title(message, push.userId()).map(texts.language()::text);
   }
 
   Instant expiresAt(DirectPush push) {
@@ -90,7 +99,7 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
   }
 
   private PushNotification reminder(
-      DirectPush push, Message message, NotificationTexts texts, Duration lifetime) {
+      DirectPush push, Message message, String title, NotificationTexts texts, Duration lifetime) {
     MessageSummaries summaries =
         MessageSummaries.load(List.of(message), List.of(push.userId()), users);
     String summary =
@@ -103,7 +112,7 @@ record DirectPushRenderer(MessageStore messages, UserStore users, PushConfig con
         message.roomId(),
         message.seq(),
         1,
-        texts.reminderTitle(),
+        title,
         texts.body(1, summaries.author(message), message, summary),
         true,
         lifetime,

@@ -30,6 +30,7 @@ import io.kodama.feature.notifications.store.DirectPushStore;
 import io.kodama.feature.notifications.store.MessageConsumer;
 import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.RequestNotifier;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.Composition;
 import io.kodama.platform.config.Config;
@@ -100,6 +101,11 @@ public record NotificationsFeature(CoreServices core) implements Feature {
       roster.get().join();
       core.lifecycle().onStop("the share of push planning", roster.get()::close);
     }
+  }
+
+  public RequestNotifier requestNotifier() {
+    return new RequestNotifier(
+        () -> missedMessageMail().map(MailConfig::missedDelay), core.clock());
   }
 
   /** Returns empty if the server sends no email for missed messages. */

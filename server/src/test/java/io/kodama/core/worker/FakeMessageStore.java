@@ -67,6 +67,11 @@ final class FakeMessageStore implements MessageStore {
   }
 
   @Override
+  public boolean areAssignable(RoomId room, List<UserId> users) {
+    return true;
+  }
+
+  @Override
   public List<AppendOutcome> appendUnlessLocked(List<Draft> drafts) {
     return append(drafts);
   }

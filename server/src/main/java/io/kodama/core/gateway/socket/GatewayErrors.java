@@ -39,6 +39,7 @@ public final class GatewayErrors {
           BAD_POLL,
           TEXT_TYPE_REQUIRED,
           NOT_FORWARDABLE,
+          NOT_ASSIGNABLE,
           NAMES_TOO_MANY,
           UNSTORABLE ->
           ErrorCode.BAD_REQUEST;

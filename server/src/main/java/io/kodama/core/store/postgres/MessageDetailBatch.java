@@ -91,6 +91,7 @@ final class MessageDetailBatch {
   private final Map<MessageRowKey, Set<UserId>> followersByThread = new HashMap<>();
 
   private final List<Row> rows = new ArrayList<>();
+  private final List<MessageTransition> tracked = new ArrayList<>(0);
   private final Map<MessageRowKey, Long> threadRevs = new LinkedHashMap<>();
   private final Map<ThreadFollower, Long> followers = new LinkedHashMap<>();
 
@@ -214,6 +215,11 @@ final class MessageDetailBatch {
     if (completed.isPlain()) {
       return new Stored(completed);
     }
+    if (MessageTransition.isTracked(completed)) {
+      tracked.add(
+          new MessageTransition(
+              null, completed, message.userId(), message.timestamp(), draft.imported()));
+    }
     rows.add(
         new Row(
             completed,
@@ -310,12 +316,6 @@ final class MessageDetailBatch {
 
   /** Writes all details and commits the transaction. */
   void write(Connection connection) throws SQLException {
-    List<MessageTransition> tracked =
-        rows.stream()
-            .map(Row::message)
-            .filter(MessageTransition::isTracked)
-            .map(sent -> new MessageTransition(null, sent, sent.userId(), sent.timestamp()))
-            .toList();
     if (!tracked.isEmpty()) {
       new StoreEvent.MessagesChanged(tracked).publish(connection);
     }

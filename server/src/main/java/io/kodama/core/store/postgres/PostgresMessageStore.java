@@ -43,6 +43,7 @@ public record PostgresMessageStore(ChatDatabase database, LongSupplier ids)
     implements MessageStore {
 
   private static final Sql COUNT_UNATTACHED_FILES = Sql.of("count_unattached_files");
+  private static final Sql COUNT_ASSIGNABLE = Sql.of("count_assignable_members");
   private static final Sql FIND_FORWARD_ROOM = Sql.of("find_forward_room");
   private static final Sql INSERT_QUEUED_FORWARD = Sql.of("insert_queued_forward");
   private static final Sql IS_QUEUED_FORWARD = Sql.of("is_queued_forward");
@@ -236,6 +237,16 @@ public record PostgresMessageStore(ChatDatabase database, LongSupplier ids)
             .one(row -> row.getLong(1))
             .orElse(0L)
         == files.size();
+  }
+
+  @Override
+  public boolean areAssignable(RoomId room, List<UserId> users) {
+    return database
+            .query(COUNT_ASSIGNABLE)
+            .set("room_id", room)
+            .setLongs("user_ids", users, UserId::value)
+            .single(row -> row.getLong(1))
+        == users.size();
   }
 
   @Override

@@ -3,6 +3,10 @@
 SELECT count(*) FROM files WHERE file_id = ANY (:file_ids) AND room_id = :room_id AND user_id = :user_id AND seq IS NULL
   AND created_at > :since
 
+-- name: count_assignable_members
+SELECT count(*) FROM room_members m JOIN users u ON u.user_id = m.user_id
+WHERE m.room_id = :room_id AND m.user_id = ANY (:user_ids) AND m.left_at IS NULL AND NOT u.deactivated AND NOT u.is_bot
+
 -- name: find_stored
 -- The messages with the given keys. LIMIT: see append_messages.
 SELECT m.room_id, m.seq, m.message_id, m.user_id, m.client_id, m.message_type, m.content, m.accepted_at, {details}

@@ -58,7 +58,12 @@ public record MissedMessageComposer(
       Message message = next.message();
       boolean isQuoted = includesText && !message.extras().isMissedCall();
       String summary = isQuoted ? summaries.of(message, recipient.user(), language) : "";
-      paragraphs.add(paragraph(next, plain(summaries.author(message)), summary, texts));
+      String author = plain(summaries.author(message));
+      String heading =
+          noticeTitle(next, recipient, texts)
+              .map(title -> texts.text(TextKey.MISSED_REQUEST, title, author))
+              .orElseGet(() -> heading(next, author, texts));
+      paragraphs.add(paragraph(next, heading, summary));
     }
     if (missed.size() > listed.size()) {
       paragraphs.add(
@@ -71,24 +76,37 @@ public record MissedMessageComposer(
             + recipient.unsubscribeToken();
     paragraphs.add("-- \n" + texts.text(TextKey.MISSED_FOOTER) + "\n" + unsubscribeUrl + "\n");
     String team = plain(teamName.get());
+    MissedMessage first = listed.getFirst();
     String subject =
         missed.size() == 1
-            ? texts.text(
-                TextKey.MISSED_SUBJECT_FROM,
-                team,
-                plain(summaries.author(listed.getFirst().message())))
+            ? noticeTitle(first, recipient, texts)
+                .map(title -> texts.text(TextKey.MISSED_SUBJECT_REQUEST, team, title))
+                .orElseGet(
+                    () ->
+                        texts.text(
+                            TextKey.MISSED_SUBJECT_FROM,
+                            team,
+                            plain(summaries.author(first.message()))))
             : texts.text(TextKey.MISSED_SUBJECT_COUNT, team, missed.size());
     return new Email(address, team, subject, String.join("\n\n", paragraphs), unsubscribeUrl);
   }
 
-  private String paragraph(MissedMessage missed, String author, String summary, Translator texts) {
-    Message message = missed.message();
+  private static Optional<String> noticeTitle(
+      MissedMessage missed, RecipientLease recipient, Translator texts) {
+    return Optional.ofNullable(missed.entry().notice())
+        .flatMap(notice -> notice.title(missed.message(), recipient.user()))
+        .map(texts::text);
+  }
 
+  private static String heading(MissedMessage missed, String author, Translator texts) {
     String room = missed.entry().roomName();
-    String heading =
-        room == null
-            ? texts.text(directHeading(message), author)
-            : texts.text(TextKey.MISSED_MENTION, author, plain(room));
+    return room == null
+        ? texts.text(directHeading(missed.message()), author)
+        : texts.text(TextKey.MISSED_MENTION, author, plain(room));
+  }
+
+  private String paragraph(MissedMessage missed, String heading, String summary) {
+    Message message = missed.message();
     String quote = summary.isEmpty() ? "" : "> " + plain(summary) + "\n";
     String thread = missed.threadSeq() == null ? "" : "/thread/" + missed.threadSeq();
     return "%s\n%s%s/r/%s%s/%s"

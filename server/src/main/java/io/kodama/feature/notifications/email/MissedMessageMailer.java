@@ -1,5 +1,7 @@
 package io.kodama.feature.notifications.email;
 
+import io.kodama.core.store.MessageFields;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.Range;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.feature.notifications.email.MissedMessageQueue.Entry;
@@ -8,6 +10,7 @@ import io.kodama.feature.notifications.email.MissedMessageQueue.RecipientLease;
 import io.kodama.feature.notifications.store.DeviceStore.QuietHours;
 import io.kodama.feature.notifications.store.NotificationOptionStore;
 import io.kodama.feature.notifications.store.PendingNotificationStore;
+import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
@@ -28,12 +31,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,7 +194,15 @@ public record MissedMessageMailer(
       queue.finish(lease, entries, now);
       return null;
     }
-    List<MissedMessage> missed = queue.filter(user, load(entries), now);
+    List<MissedMessage> missed =
+        queue.filter(
+            user,
+            Stream.concat(
+                    load(entries.stream().filter(entry -> entry.notice() == null).toList())
+                        .stream(),
+                    loadNotices(user, entries).stream())
+                .toList(),
+            now);
     if (missed.stream().allMatch(message -> message.entry().dueAt().isAfter(now))) {
       queue.finish(
           lease, entries.stream().filter(entry -> !entry.dueAt().isAfter(now)).toList(), now);
@@ -221,9 +234,28 @@ public record MissedMessageMailer(
   }
 
   private Optional<Message> readWhole(Message message) {
-    Range range = new Range(message.roomId(), message.seq() - 1, message.seq());
-    return new PendingNotificationStore(database)
-        .findNewestMessages(List.of(range), 1).getOrDefault(range, List.of()).stream().findFirst();
+    return read(MessagePosition.of(message));
+  }
+
+  private Optional<Message> read(MessagePosition position) {
+    return Optional.ofNullable(
+            database.messages().readAt(List.of(position), MessageFields.CLIENT).get(position))
+        .filter(message -> !message.isDeleted());
+  }
+
+  /** Returns the metadata of each request's message, with its last notice that still applies. */
+  private Collection<MissedMessage> loadNotices(UserId user, List<Entry> entries) {
+    Map<Range, MissedMessage> missed = new HashMap<>();
+    for (Entry entry : entries) {
+      RequestNotice notice = entry.notice();
+      Range range = entry.range();
+      if (notice != null) {
+        read(new MessagePosition(range.roomId(), range.upTo()))
+            .filter(message -> notice.title(message, user).isPresent())
+            .ifPresent(message -> missed.put(range, new MissedMessage(entry, message.metadata())));
+      }
+    }
+    return missed.values();
   }
 
   /** Returns the metadata of the entries' messages, without deleted and silent ones. */

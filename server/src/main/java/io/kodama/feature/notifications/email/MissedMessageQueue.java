@@ -1,6 +1,7 @@
 package io.kodama.feature.notifications.email;
 
 import io.kodama.core.store.Range;
+import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
@@ -35,7 +36,16 @@ record MissedMessageQueue(Database database) {
 
   record RecipientLease(UserId user, String unsubscribeToken, Instant until) {}
 
-  record Entry(long id, Range range, Instant notBefore, Instant dueAt, @Nullable String roomName) {}
+  /**
+   * @param notice null unless the entry is about the request of one message
+   */
+  record Entry(
+      long id,
+      Range range,
+      Instant notBefore,
+      Instant dueAt,
+      @Nullable String roomName,
+      @Nullable RequestNotice notice) {}
 
   record MissedMessage(Entry entry, Message message) {
     Instant writtenAt() {
@@ -102,6 +112,7 @@ record MissedMessageQueue(Database database) {
         .setLongs("author_ids", messages, m -> m.message().userId().value())
         .setUuids("client_ids", messages, m -> m.message().clientId())
         .setTimes("times", messages, MissedMessage::writtenAt)
+        .setLongs("entry_ids", messages, m -> m.entry().id())
         .all(row -> messages.get(row.getInt(1) - 1));
   }
 

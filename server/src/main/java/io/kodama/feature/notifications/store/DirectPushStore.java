@@ -38,6 +38,7 @@ public record DirectPushStore(Database database) {
    * @param roomId null for a test notification
    * @param attempts the number of earlier attempts
    * @param call null unless it starts or stops ringing
+   * @param notice null unless it is about a request
    */
   public record DirectPush(
       long id,
@@ -48,7 +49,8 @@ public record DirectPushStore(Database database) {
       long seq,
       Instant createdAt,
       int attempts,
-      @Nullable IncomingCall call) {
+      @Nullable IncomingCall call,
+      @Nullable RequestNotice notice) {
 
     public boolean isRing() {
       return call != null && call.stopReason() == null;
@@ -129,7 +131,13 @@ public record DirectPushStore(Database database) {
                     row.getLong("seq"),
                     SqlValues.instant(row, "created_at"),
                     row.getInt("attempts"),
-                    row.getObject("call_id") == null ? null : readCall(row)));
+                    row.getObject("call_id") == null ? null : readCall(row),
+                    readNotice(row)));
+  }
+
+  private static @Nullable RequestNotice readNotice(ResultSet row) throws SQLException {
+    String notice = row.getString("notice");
+    return notice == null ? null : RequestNotice.valueOf(notice.toUpperCase(Locale.ROOT));
   }
 
   private static IncomingCall readCall(ResultSet row) throws SQLException {

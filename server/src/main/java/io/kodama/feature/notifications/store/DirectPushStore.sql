@@ -25,9 +25,9 @@ WITH due AS (
   UPDATE direct_pushes p
   SET due_at = CASE WHEN due.is_wanted THEN :until::timestamptz END, is_leased = due.is_wanted, stop_reason = due.stop_reason
   FROM due WHERE p.push_id = due.push_id
-  RETURNING due.*, p.user_id, p.device_id, p.room_id, p.seq, p.created_at, p.attempts, p.call_id, p.caller_id
+  RETURNING due.*, p.user_id, p.device_id, p.room_id, p.seq, p.created_at, p.attempts, p.call_id, p.caller_id, p.notice
 )
-SELECT push_id, user_id, device_id, kind, address, public_key, secret, language, payload, room_id, seq, created_at, attempts,
+SELECT push_id, user_id, device_id, kind, address, public_key, secret, language, payload, room_id, seq, created_at, attempts, notice,
   call_id, (SELECT display_name FROM users u WHERE u.user_id = l.caller_id),
   (SELECT name FROM rooms r WHERE r.room_id = l.room_id AND r.room_type <> 'direct'), stop_reason
 FROM leased l WHERE is_wanted

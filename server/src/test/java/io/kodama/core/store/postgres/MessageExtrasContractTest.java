@@ -23,6 +23,8 @@ import io.kodama.model.MessageExtras.Confirmations;
 import io.kodama.model.MessageExtras.Forwarded;
 import io.kodama.model.MessageExtras.Link;
 import io.kodama.model.MessageKey;
+import io.kodama.model.MessageRequest;
+import io.kodama.model.MessageRequest.Assignee;
 import io.kodama.model.Poll;
 import io.kodama.model.Revision;
 import io.kodama.model.RoomId;
@@ -31,6 +33,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Sql;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -115,6 +118,39 @@ public abstract class MessageExtrasContractTest {
     assertThat(List.of(read(1), read(2)))
         .extracting(Message::extras)
         .containsOnly(MessageExtras.NONE);
+  }
+
+  @Test
+  void shouldIndexARequestInTheTransactionsThatChangeIt() {
+    UserId cy = users.get(2);
+    MessageRequest approval =
+        new MessageRequest(
+            MessageRequest.Kind.APPROVAL,
+            null,
+            List.of(new Assignee(bob), new Assignee(cy)),
+            true,
+            LocalDate.of(2027, 1, 31),
+            null);
+    append(
+        draft("A laptop", MessageExtras.NONE.withRequest(approval)),
+        draft("A desk", MessageExtras.NONE));
+    apply(2, ann, new Change.SetRequest(approval));
+    assertThat(List.of(read(1), read(2))).allMatch(one -> approval.equals(one.extras().request()));
+    assertThat(rows("request_entries")).isEqualTo(6);
+
+    Change approve = new Change.RespondToRequest(MessageRequest.Status.APPROVED, "A laptop");
+    stores()
+        .changes()
+        .apply(
+            List.of(
+                request(1, bob, approve),
+                request(1, ann, new Change.Edit("Two laptops", null)),
+                request(1, cy, approve),
+                request(2, ann, new Change.Delete())));
+
+    assertThat(read(1).content()).isEqualTo("A laptop");
+    assertThat(read(1).extras().request()).matches(MessageRequest::isFinished);
+    assertThat(rows("request_entries")).isEqualTo(1);
   }
 
   @Test

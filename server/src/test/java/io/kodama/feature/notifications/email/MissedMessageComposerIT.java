@@ -42,7 +42,7 @@ class MissedMessageComposerIT {
     RoomId room = new RoomId(1);
     MissedMessage missed =
         new MissedMessage(
-            new MissedMessageQueue.Entry(1, new Range(room, 0, 1), EPOCH, EPOCH, null),
+            new MissedMessageQueue.Entry(1, new Range(room, 0, 1), EPOCH, EPOCH, null, null),
             new Message(room, 1, new MessageId(1), ann, new UUID(0, 0), "text", text, EPOCH));
     return new MissedMessageComposer(api.users, () -> "Hanami", "https://chat.example", true)
         .compose(

@@ -7,7 +7,10 @@ import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
+import io.kodama.core.store.MessagePosition;
 import io.kodama.feature.notifications.keywords.KeywordScanner;
+import io.kodama.feature.notifications.store.RequestNotice;
+import io.kodama.feature.notifications.store.RequestNotifier;
 import io.kodama.feature.rooms.DirectMessageKind;
 import io.kodama.model.Draft;
 import io.kodama.model.DraftBuilder;
@@ -165,6 +168,38 @@ class MissedMessageEmailIT {
     assertThat(onlyEmail().getContent().toString())
         .containsOnlyOnce("the door")
         .containsOnlyOnce("please");
+  }
+
+  private void enqueue(RequestNotice notice, long seq) {
+    api.database.transact(
+        "notify",
+        connection -> {
+          new RequestNotifier(() -> Optional.of(DELAY), () -> now)
+              .enqueue(
+                  connection, notice, new MessagePosition(room, seq), List.of(bob.userId()), null);
+          return true;
+        });
+  }
+
+  @Test
+  void shouldEmailARequestThatIsStillOpenEvenIfItWasRead() throws Exception {
+    bob.patch(SETTINGS, Map.of("language", "ja"));
+    var task = Map.of("request", Map.of("kind", "task", "assignee_ids", List.of(bob.id())));
+    send(room, "still open", task);
+    send(room, "only read", task);
+    bob.put(send(room, "finished", task) + "/request/response", Map.of("status", "done"));
+    bob.put(send(room, "confirmed", Map.of("confirm", true)) + "/confirmation", Map.of());
+    bob.post("/inbox/read", Map.of("rooms", List.of(Map.of("room_id", room.toString(), "seq", 4))));
+    enqueue(RequestNotice.ASSIGNED, 1);
+    enqueue(RequestNotice.DUE, 1);
+    enqueue(RequestNotice.SENT, 2);
+    enqueue(RequestNotice.DUE, 3);
+    enqueue(RequestNotice.REMINDER, 4);
+
+    MimeMessage email = onlyEmail();
+
+    assertThat(email.getSubject()).isEqualTo("[Hanami] タスクの期限です");
+    assertThat(email.getContent().toString()).contains("still open", "/r/" + room + "/1");
   }
 
   @Test
