@@ -3823,7 +3823,7 @@ paths:
       summary: Remind the users who have not responded
       description: |
         Notifies the open assignees of a task or an approval, or the members who have not confirmed a confirmation request. Requires the
-        requester, the author or a room admin. Returns 422 for any other message.
+        requester, the author or a room admin, and a room admin for more than 500 users. Returns 422 for any other message.
 
         A message can cause one reminder in 24 hours. Another one returns 429. A call that finds no one to remind does not count.
       parameters:
@@ -3852,7 +3852,7 @@ paths:
       tags: [messages]
       summary: List your open tasks, approvals and confirmations
       description: |
-        Returns what the caller owes and waits for in all rooms of which the caller is a member. Each list has the soonest due date first,
+        Returns what the caller owes and waits for in the caller's rooms, except archived ones. Each list has the soonest due date first,
         followed by the messages without one, newest first.
 
         A confirmation request is listed for 30 days after it was sent or last reminded of. Members who joined later do not owe it.
@@ -12268,7 +12268,7 @@ components:
         awaited:
           type: array
           maxItems: 200
-          description: The caller's own unfinished requests, including the returned ones.
+          description: The caller's own unfinished requests. A room's owner also gets the returned requests whose requester is gone.
           items: {$ref: "#/components/schemas/Message"}
         has_more: {type: boolean, description: Whether a list was cut off because of its length or size.}
     RequestPage:

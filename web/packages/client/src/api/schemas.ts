@@ -2659,7 +2659,10 @@ export type RequestKind = "task" | "approval";
 export interface RequestList {
   /** The tasks, approvals and confirmation requests that wait for the caller's response. */
   readonly owed: readonly Message[];
-  /** The caller's own unfinished requests, including the returned ones. */
+  /**
+   * The caller's own unfinished requests. A room's owner also gets the returned requests whose
+   * requester is gone.
+   */
   readonly awaited: readonly Message[];
   /** Whether a list was cut off because of its length or size. */
   readonly hasMore: boolean;
