@@ -597,11 +597,12 @@ components:
         seq: {$ref: "#/components/schemas/Seq"}
     ScheduledMessageRequest:
       type: object
-      required: [room_id, client_id, send_at]
+      required: [room_id, client_id]
       properties:
         <<: *messageRequest
         room_id: {$ref: "#/components/schemas/Id"}
-        send_at: {type: string, format: date-time, description: A future time within one year.}
+        send_at: {type: string, format: date-time, description: A future time within one year. Required unless `repeat` is present.}
+        repeat: {$ref: "#/components/schemas/RepeatRule"}
     ScheduledMessage:
       type: object
       required: [scheduled_id, room_id, client_id, content, send_at, state]
@@ -609,11 +610,20 @@ components:
         <<: *messageRequest
         scheduled_id: {$ref: "#/components/schemas/Id"}
         room_id: {$ref: "#/components/schemas/Id"}
-        send_at: {$ref: "#/components/schemas/Timestamp"}
+        send_at:
+          $ref: "#/components/schemas/Timestamp"
+          description: For a series, the time of its next occurrence.
+        repeat: {$ref: "#/components/schemas/RepeatRule"}
+        user_id:
+          $ref: "#/components/schemas/Id"
+          description: The sender. Present for a series.
+        previous_author_id:
+          $ref: "#/components/schemas/Id"
+          description: The user who wrote a series whose `reason` is `author_left`.
         state:
           enum: [waiting, failed, sent, cancelled]
           description: Only a repeated `POST /scheduled` returns `sent` or `cancelled`.
-        reason: {type: string, description: "The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`, or `imported` for a message from another server's export."}
+        reason: {type: string, description: "The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`, or `imported` for a message from another server's export. A series has `author_left` or `author_deleted` if it was handed over because its author left the room or lost the account."}
     SavedMessage:
       type: object
       required: [room_id, seq, message_id, user_id, client_id, content, message_type, timestamp]

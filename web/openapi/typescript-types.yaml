@@ -97,7 +97,7 @@ responses:
   SearchResultPage: FoundMessages
   MatchRange: { from: MatchRange, type: "readonly [from: number, to: number]" }
   SavedMessage: { from: SavedMessage, extends: Message }
-  ScheduledMessage: { from: ScheduledMessage, extends: NewScheduledMessage }
+  ScheduledMessage: { from: ScheduledMessage, extends: NewMessage }
   Draft:
     {
       from: Draft,

@@ -269,6 +269,11 @@ export const CALLS: Record<string, (api: Api, body: never) => Promise<unknown>> 
   listScheduledMessages: (api) => api.scheduled.list(),
   updateScheduledMessage: (api, body: Parameters<Api["scheduled"]["update"]>[1]) =>
     api.scheduled.update("9", body),
+  previewRepeatRule: (api, body: { repeat: Parameters<Api["scheduled"]["preview"]>[0] }) =>
+    api.scheduled.preview(body.repeat),
+  listRoomSeries: (api) => api.scheduled.listSeries("5"),
+  takeOverRoomSeries: (api, body: { content: string }) =>
+    api.scheduled.takeOverSeries("5", "9", body.content),
   saveMessage: (api, body: { remindAt: string; position?: number }) =>
     body.position
       ? api.restoreSavedMessage({ messageId: "9", ...body })

@@ -2169,8 +2169,9 @@ export interface NewRoom {
 
 export interface NewScheduledMessage extends NewMessage {
   readonly roomId: string;
-  /** A future time within one year. */
-  readonly sendAt: string;
+  /** A future time within one year. Required unless `repeat` is present. */
+  readonly sendAt?: string | undefined;
+  readonly repeat?: RepeatRule | undefined;
 }
 
 /** The fields have the same meaning as when sending a message. */
@@ -2612,6 +2613,50 @@ export interface RemindedUsers {
   readonly count: number;
 }
 
+export interface RepeatPreview {
+  readonly repeat: RepeatRule;
+  readonly next: readonly string[];
+}
+
+/**
+ * When a series sends. Working days are Monday to Friday, except the dates of the setting
+ * `calendar.days-off`. A field that does not apply to the `kind` is invalid. Responses include
+ * the defaults.
+ */
+export interface RepeatRule {
+  readonly kind: "working_days" | "weekly" | "monthly_date" | "monthly_weekday" | "last_working_day";
+  /**
+   * The days of the week, from 1 (Monday) to 7 (Sunday). Required for `weekly`.
+   * `monthly_weekday` requires exactly one.
+   */
+  readonly days?: readonly number[];
+  /** For `weekly`, 1 by default. Weeks start on Monday, and are counted from that of `startDate`. */
+  readonly intervalWeeks?: number;
+  /** Required for `monthly_date`. A shorter month uses its last day. */
+  readonly dayOfMonth?: number;
+  /**
+   * Required for `monthly_weekday`: 1 to 4 for the first to fourth such day of the month, or -1
+   * for the last.
+   */
+  readonly weekOfMonth?: number;
+  /**
+   * The local time, such as `09:30`. If daylight saving time skips it, it moves forward by the
+   * length of the gap. If it occurs twice, the first counts.
+   */
+  readonly time: string;
+  /** An IANA time zone such as `Asia/Tokyo`. */
+  readonly timeZone: string;
+  /** The first date that can match. The default is the rule's next date. */
+  readonly startDate?: string;
+  /**
+   * What happens to an occurrence on a day off, or on a Saturday or Sunday that is not in
+   * `days`. `previous` moves it to the previous working day, and is the default for monthly
+   * kinds. `skip` is the default for `weekly`. `working_days` always skips, and
+   * `last_working_day` always moves.
+   */
+  readonly onDayOff?: "skip" | "previous" | "send";
+}
+
 /** A summary of the replies in this message's thread, excluding deleted replies. */
 export interface Replies {
   readonly count: number;
@@ -2874,13 +2919,22 @@ export interface ScannerTestResult {
   readonly reportsLimits: boolean;
 }
 
-export interface ScheduledMessage extends NewScheduledMessage {
+export interface ScheduledMessage extends NewMessage {
   readonly scheduledId: string;
+  readonly roomId: string;
+  /** For a series, the time of its next occurrence. */
+  readonly sendAt: string;
+  readonly repeat?: RepeatRule;
+  /** The sender. Present for a series. */
+  readonly userId?: string;
+  /** The user who wrote a series whose `reason` is `author_left`. */
+  readonly previousAuthorId?: string;
   /** Only a repeated `POST /scheduled` returns `sent` or `cancelled`. */
   readonly state: "waiting" | "failed" | "sent" | "cancelled";
   /**
    * The error code of a failed message, such as `not_found`, `not_allowed` or `blocked_word`, or
-   * `imported` for a message from another server's export.
+   * `imported` for a message from another server's export. A series has `author_left` or
+   * `author_deleted` if it was handed over because its author left the room or lost the account.
    */
   readonly reason?: string;
 }
@@ -2894,8 +2948,10 @@ export interface ScheduledMessagePage {
 /** Absent fields are unchanged. */
 export interface ScheduledMessageUpdate {
   readonly content?: string | undefined;
-  /** A future time within one year. */
+  /** A future time within one year. A series does not accept a new one. */
   readonly sendAt?: string | undefined;
+  /** Replaces the rule of a series. Invalid for other messages. */
+  readonly repeat?: RepeatRule | undefined;
 }
 
 /** A message that matches a search query. */

@@ -40,14 +40,14 @@ export function fromWire(value: unknown): unknown {
 }
 
 /**
- * Returns a copy with snake_case keys. Of the nested objects, only `forward` and `request` are
- * converted. `JSON.stringify` later drops undefined fields.
+ * Returns a copy with snake_case keys. Of the nested objects, only `forward`, `request` and
+ * `repeat` are converted. `JSON.stringify` later drops undefined fields.
  */
 export function toWire(value: object): Record<string, unknown> {
   const result: Record<string, unknown> = {};
   for (const [key, field] of Object.entries(value)) {
     result[key.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)] =
-      (key === "forward" || key === "request") && field ? toWire(field) : field;
+      ["forward", "request", "repeat"].includes(key) && field ? toWire(field) : field;
   }
   return result;
 }

@@ -71,6 +71,8 @@ export const ACTIONS = [
   "rooms_exported",
   "second_step_off",
   "second_step_on",
+  "series_stopped",
+  "series_taken_over",
   "settings_changed",
   "sign_in_code_created",
   "sign_in_code_used",

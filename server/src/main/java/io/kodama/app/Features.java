@@ -34,6 +34,7 @@ import io.kodama.feature.readreceipts.ReadReceiptsFeature;
 import io.kodama.feature.requests.RequestsFeature;
 import io.kodama.feature.rooms.RoomsFeature;
 import io.kodama.feature.saved.SavedMessagesFeature;
+import io.kodama.feature.scheduled.DaysOffSettings;
 import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.scim.ScimFeature;
 import io.kodama.feature.scim.ScimSettings;
@@ -56,11 +57,19 @@ public final class Features {
 
   /** The settings that follow those of {@link SettingsCatalog}. Add those of a new feature here. */
   static final List<SettingsSection> SETTINGS =
-      List.of(LdapSettings.GROUP, ScimSettings.GROUP, OpenIdProviderSettings.GROUP);
+      List.of(
+          LdapSettings.GROUP,
+          ScimSettings.GROUP,
+          OpenIdProviderSettings.GROUP,
+          DaysOffSettings.GROUP);
 
   /** Everything that waits for the end of a rolling upgrade. */
   public static final List<GatedFeature> GATES =
-      List.of(ImportExportService.USER_MAPPING, GatedDrafts.REQUESTS, GatedDrafts.NOTES);
+      List.of(
+          ImportExportService.USER_MAPPING,
+          ScheduledMessagesFeature.REPEAT,
+          GatedDrafts.REQUESTS,
+          GatedDrafts.NOTES);
 
   private final List<Feature> all = new ArrayList<>();
   private final List<Feature> replacements;

@@ -4,6 +4,7 @@ import io.kodama.core.store.MessagePosition;
 import io.kodama.core.store.postgres.ChatDatabase;
 import io.kodama.core.store.postgres.Rows;
 import io.kodama.core.store.postgres.StoredMessages;
+import io.kodama.model.Message;
 import io.kodama.model.MessageId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database.Work;
@@ -33,6 +34,11 @@ public record SavedMessageStore(ChatDatabase database) {
   /** Saves a message. An existing reminder is kept. */
   public SaveResult save(UserId user, MessageId message) {
     return save(user, message, false, Entry.of(null));
+  }
+
+  /** Saves a message for its author with a reminder, unless it is already saved. */
+  public void remindAuthor(Message message, Instant at) {
+    save(message.userId(), message.messageId(), false, Entry.of(at));
   }
 
   /** Saves a message and replaces its reminder. */

@@ -12,6 +12,8 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.kodama.model.Draft;
 import java.io.IOException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.function.Function;
 
 /**
  * Encodes an accepted draft for the database. The field names are those of the record components. A
@@ -26,7 +28,9 @@ final class DraftJson {
           .addModule(
               new SimpleModule()
                   .addSerializer(Instant.class, ToStringSerializer.instance)
-                  .addDeserializer(Instant.class, new InstantDeserializer()))
+                  .addDeserializer(Instant.class, new TextDeserializer<>(Instant::parse))
+                  .addSerializer(LocalDate.class, ToStringSerializer.instance)
+                  .addDeserializer(LocalDate.class, new TextDeserializer<>(LocalDate::parse)))
           .build();
 
   private DraftJson() {}
@@ -43,11 +47,16 @@ final class DraftJson {
     }
   }
 
-  private static final class InstantDeserializer extends JsonDeserializer<Instant> {
+  private static final class TextDeserializer<T> extends JsonDeserializer<T> {
+    private final Function<String, T> parse;
+
+    TextDeserializer(Function<String, T> parse) {
+      this.parse = parse;
+    }
+
     @Override
-    public Instant deserialize(JsonParser parser, DeserializationContext context)
-        throws IOException {
-      return Instant.parse(parser.getText());
+    public T deserialize(JsonParser parser, DeserializationContext context) throws IOException {
+      return parse.apply(parser.getText());
     }
   }
 }

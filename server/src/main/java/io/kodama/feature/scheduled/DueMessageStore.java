@@ -33,6 +33,7 @@ record DueMessageStore(Database database) {
    * @param leftAt when the sender left the room; null for a member
    * @param readOnlyBot whether the sender is a bot without the write permission
    * @param threadIsUnread whether it is a reply in a followed thread with unread replies
+   * @param isReminder whether it is an occurrence of a series in the sender's notes to self
    */
   record DueMessage(
       ScheduledMessage message,
@@ -41,7 +42,9 @@ record DueMessageStore(Database database) {
       @Nullable Instant leftAt,
       boolean deactivated,
       boolean readOnlyBot,
-      boolean threadIsUnread) {
+      boolean threadIsUnread,
+      boolean isSeries,
+      boolean isReminder) {
 
     MessageKey key() {
       return message.key();
@@ -87,7 +90,9 @@ record DueMessageStore(Database database) {
         SqlValues.instantOrNull(row, "left_at"),
         row.getBoolean("deactivated"),
         row.getBoolean("read_only_bot"),
-        row.getBoolean("thread_is_unread"));
+        row.getBoolean("thread_is_unread"),
+        row.getBoolean("is_series"),
+        row.getBoolean("is_reminder"));
   }
 
   /** Applies and returns the transitions whose messages have not changed since they were read. */

@@ -1,5 +1,6 @@
 -- name: list_due_messages
-SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason, draft, appends,
+SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason, draft, appends, body -> 'repeat' IS NOT NULL AS is_series,
+  series_id IS NOT NULL AND EXISTS (SELECT FROM rooms r WHERE r.room_id = s.room_id AND r.direct_low = r.direct_high) AS is_reminder,
   (SELECT left_at FROM room_members m WHERE m.room_id = s.room_id AND m.user_id = s.user_id),
   (SELECT deactivated FROM users u WHERE u.user_id = s.user_id),
   EXISTS (SELECT FROM bots b WHERE b.user_id = s.user_id AND 'write' <> ALL (b.rights)) AS read_only_bot,

@@ -1,5 +1,6 @@
 package io.kodama.feature.scheduled;
 
+import io.kodama.feature.scheduled.repeat.RepeatFields;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -13,7 +14,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message to send later.
+ * A message to send later, or a series, whose {@code sendAt} is its next occurrence.
  *
  * @param version incremented by each edit
  * @param body the message body of the HTTP API as JSON; an empty object once sent or cancelled
@@ -49,6 +50,11 @@ record ScheduledMessage(
         row.getLong("version"),
         Objects.requireNonNullElse(row.getString("body"), "{}"),
         row.getString("reason"));
+  }
+
+  /** Returns the rule of a series that has not been stopped, or null. */
+  @Nullable RepeatFields repeat() {
+    return SeriesBody.repeatOf(ScheduledMessageJson.bodyOf(this));
   }
 
   boolean isEditable() {

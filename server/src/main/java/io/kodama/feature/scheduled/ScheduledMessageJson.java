@@ -11,13 +11,17 @@ import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
 import io.kodama.model.Button;
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageKey;
 import io.kodama.model.Placement;
 import io.kodama.model.SendOptions;
+import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.runtime.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the stored body of a scheduled message for responses and for the intake. */
@@ -67,7 +71,7 @@ final class ScheduledMessageJson {
         presetOf(body).source());
   }
 
-  private static ObjectNode bodyOf(ScheduledMessage message) {
+  static ObjectNode bodyOf(ScheduledMessage message) {
     return ApiJson.read(message.body().getBytes(StandardCharsets.UTF_8), ObjectNode.class);
   }
 
@@ -77,7 +81,10 @@ final class ScheduledMessageJson {
 
   /** Returns the fields of the message body, with the id, time and state. */
   static ObjectNode view(ScheduledMessage message) {
-    ObjectNode view = bodyOf(message).without(PRESET);
+    ObjectNode view = SeriesBody.moveDueDate(bodyOf(message).without(PRESET), message.sendAt());
+    if (view.has(SeriesBody.REPEAT)) {
+      view.put("user_id", message.key().userId().toString());
+    }
     view.put("scheduled_id", Long.toString(message.id()))
         .put("room_id", message.key().roomId().toString())
         .put("content", view.path("content").asText())
@@ -99,18 +106,49 @@ final class ScheduledMessageJson {
     ObjectNode view = view(message);
     return viewer.mayRead()
         ? view
-        : view.retain("scheduled_id", "room_id", "client_id", "send_at", "state", "reason")
+        : view.retain(
+                "scheduled_id",
+                "room_id",
+                "client_id",
+                "send_at",
+                "state",
+                "reason",
+                SeriesBody.REPEAT)
             .put("content", Objects.requireNonNullElse(sentText, Viewer.WITHHELD));
   }
 
-  /**
-   * Parses the body of a waiting or failed message.
-   *
-   * @param content replaces the stored content and its blocks unless it is null
-   */
-  static MessageSubmission toSubmission(
-      ScheduledMessage message, @Nullable String content, ProfileStore profiles) {
-    ObjectNode body = content == null ? bodyOf(message) : view(message).put("content", content);
+  /** Returns a series as the message of another user, without a bot's buttons. */
+  static ScheduledMessage adopted(ScheduledMessage series, UserId user, String content) {
+    UUID clientId = UUID.randomUUID();
+    ObjectNode body =
+        bodyOf(series)
+            .put("client_id", clientId.toString())
+            .put("content", content)
+            .without(List.of("buttons", "previous_author_id"));
+    return new ScheduledMessage(
+        series.id(),
+        new MessageKey(series.key().roomId(), user, clientId),
+        series.sendAt(),
+        series.state(),
+        series.version(),
+        body.toString(),
+        series.reason());
+  }
+
+  /** Parses the body of a waiting or failed message. */
+  static MessageSubmission toSubmission(ScheduledMessage message, ProfileStore profiles) {
+    return parse(message, bodyOf(message), profiles);
+  }
+
+  /** Replaces the content and its blocks. The assignees of a series need not be members. */
+  static MessageSubmission toEditedSubmission(
+      ScheduledMessage message, String content, ProfileStore profiles) {
+    ObjectNode body = view(message).put("content", content);
+    return parse(message, body.has(SeriesBody.REPEAT) ? body.without("request") : body, profiles);
+  }
+
+  private static MessageSubmission parse(
+      ScheduledMessage message, ObjectNode body, ProfileStore profiles) {
     MessageExtras preset = presetOf(body);
     MessageSubmission parsed =
         ApiJson.read(ApiJson.write(body), SendMessageRequest.class)

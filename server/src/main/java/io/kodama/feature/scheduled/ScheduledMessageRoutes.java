@@ -20,9 +20,10 @@ import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.store.Viewer;
-import io.kodama.core.user.ProfileStore;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
 import io.kodama.feature.scheduled.ScheduledMessageStore.WriteResult;
+import io.kodama.feature.scheduled.SeriesPlanner.Plan;
+import io.kodama.feature.scheduled.repeat.RepeatFields;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public record ScheduledMessageRoutes(
     ScheduledMessageStore store,
     IntakeCheck intake,
-    ProfileStore profiles,
+    SeriesPlanner planner,
     ApiRateLimits limits,
     InstantSource clock,
     Consumer<UserId> onChange)
@@ -51,9 +52,13 @@ public record ScheduledMessageRoutes(
   private static final String ITEM_PATH = "/scheduled/:scheduled_id";
 
   /** The fields that a request has in addition to those of a message. */
-  public record ScheduleRequest(@Nullable String roomId, @Nullable String sendAt) {}
+  public record ScheduleRequest(
+      @Nullable String roomId, @Nullable String sendAt, @Nullable RepeatFields repeat) {}
 
-  public record EditRequest(@Nullable String content, @Nullable String sendAt) {}
+  public record EditRequest(
+      @Nullable String content, @Nullable String sendAt, @Nullable RepeatFields repeat) {}
+
+  public record PreviewRequest(@Nullable RepeatFields repeat) {}
 
   record ListResponse(
       List<ObjectNode> scheduled,
@@ -65,6 +70,8 @@ public record ScheduledMessageRoutes(
         Endpoint.of("GET", "/scheduled", Permission.READ, this::list),
         Endpoint.of("POST", "/scheduled", Permission.WRITE, this::create)
             .notAudited(Exemption.CONVERSATION),
+        Endpoint.of("POST", "/scheduled/preview", Permission.READ, this::preview)
+            .notAudited(Exemption.READ_ONLY),
         Endpoint.of("PATCH", ITEM_PATH, Permission.WRITE, this::edit)
             .readOnly(readOnlyFields())
             .notAudited(Exemption.CONVERSATION),
@@ -74,7 +81,9 @@ public record ScheduledMessageRoutes(
 
   private ReadOnlyFields readOnlyFields() {
     return ReadOnlyFields.inUpdate(
-            "scheduled_id poll " + MessageFields.SEND_OPTIONS + " state reason")
+            "scheduled_id poll request note "
+                + MessageFields.SEND_OPTIONS
+                + " state reason user_id previous_author_id")
         .equivalentIf(MessageFields::isSameOption)
         .readWith(
             request ->
@@ -96,13 +105,18 @@ public record ScheduledMessageRoutes(
     return ApiResponse.ok(new ListResponse(page.items(), page.nextCursor()));
   }
 
+  private ApiResponse preview(ApiRequest request) {
+    RepeatFields repeat = request.body(PreviewRequest.class).repeat();
+    return ApiResponse.ok(planner.plan(RequestFields.required(repeat, "repeat")));
+  }
+
   private ApiResponse create(ApiRequest request) {
     ScheduleRequest schedule = request.body(ScheduleRequest.class);
     SendMessageRequest body = SendMessageRequest.read(request);
     UserId user = request.userId();
     RoomId room =
         RequestFields.room(RequestFields.required(schedule.roomId(), "room_id"), "room_id");
-    MessageSubmission submission = body.toSubmission(room, user, profiles);
+    MessageSubmission submission = body.toSubmission(room, user, intake.stores().profiles());
     MessageKey key = new MessageKey(room, user, submission.clientId());
     limits.checkMessageChange(user);
     Optional<ScheduledMessage> existing = store.find(key);
@@ -110,13 +124,15 @@ public record ScheduledMessageRoutes(
       return repeated(request.viewer(), existing.get(), body);
     }
 
-    Instant sendAt = parseSendAt(schedule.sendAt());
+    Plan plan = plan(schedule);
+    Instant sendAt = plan == null ? parseSendAt(schedule.sendAt()) : plan.next().getFirst();
+    Object stored = plan == null ? body : SeriesBody.create(body, plan.repeat(), sendAt);
     Optional<ApiException> error = intake.dryRun(submission, user);
     if (error.isPresent()) {
       throw error.get();
     }
     intake.requireApproval(submission, user);
-    String json = new String(ApiJson.write(body), StandardCharsets.UTF_8);
+    String json = new String(ApiJson.write(stored), StandardCharsets.UTF_8);
     return switch (store.add(key, sendAt, json, submission.fileIds())) {
       case WriteResult.Written(ScheduledMessage added) -> {
         onChange.accept(user);
@@ -126,6 +142,24 @@ public record ScheduledMessageRoutes(
           repeated(request.viewer(), store.find(key).orElseThrow(RoomAccess::notFound), body);
       case WriteResult.TooMany() -> throw tooMany();
     };
+  }
+
+  /** Returns null for a message that does not repeat. */
+  private @Nullable Plan plan(ScheduleRequest schedule) {
+    if (schedule.repeat() == null) {
+      return null;
+    }
+    Plan plan = planner.plan(schedule.repeat());
+    if (schedule.sendAt() != null) {
+      throw sendAtOfSeries();
+    }
+    store.database().versions().require(ScheduledMessagesFeature.REPEAT);
+    return plan;
+  }
+
+  private static ApiException sendAtOfSeries() {
+    return ApiException.invalid(
+        "send_at cannot be set for a repeating message. Set repeat instead.");
   }
 
   /** The body of a sent or cancelled message is not kept, so the response echoes the request. */
@@ -147,11 +181,18 @@ public record ScheduledMessageRoutes(
     if (!message.isEditable()) {
       throw notEditable(message);
     }
-    Instant sendAt = edit.sendAt() == null ? null : parseSendAt(edit.sendAt());
+    Plan plan = planner.replan(message, edit.repeat());
+    if (plan != null) {
+      store.database().versions().require(ScheduledMessagesFeature.REPEAT);
+    }
+    Instant sendAt = newSendAt(message, edit.sendAt());
     if (edit.content() != null) {
       checkContent(message, edit.content());
+    } else if (plan != null && message.state() == State.FAILED) {
+      // The text of a paused series can be another user's, or erased.
+      checkContent(message, ScheduledMessageJson.bodyOf(message).path("content").asText());
     }
-    return switch (store.edit(message, edit.content(), sendAt)) {
+    return switch (store.edit(message, edit.content(), sendAt, plan)) {
       case WriteResult.Written(ScheduledMessage edited) -> {
         onChange.accept(request.userId());
         yield ApiResponse.ok(
@@ -162,9 +203,21 @@ public record ScheduledMessageRoutes(
     };
   }
 
+  /** A client may send back the time that it has read from a series. */
+  private @Nullable Instant newSendAt(ScheduledMessage message, @Nullable String text) {
+    if (text == null || message.repeat() == null) {
+      return text == null ? null : parseSendAt(text);
+    }
+    if (!RequestFields.time(text, "send_at").equals(message.sendAt())) {
+      throw sendAtOfSeries();
+    }
+    return null;
+  }
+
   /** Missing rights do not prevent an edit, because the user may regain them in time. */
   private void checkContent(ScheduledMessage message, String content) {
-    MessageSubmission submission = ScheduledMessageJson.toSubmission(message, content, profiles);
+    MessageSubmission submission =
+        ScheduledMessageJson.toEditedSubmission(message, content, intake.stores().profiles());
     Optional<ApiException> error =
         intake
             .dryRun(submission, message.key().userId())

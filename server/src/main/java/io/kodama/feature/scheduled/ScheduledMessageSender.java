@@ -1,11 +1,11 @@
 package io.kodama.feature.scheduled;
 
-import io.kodama.core.api.CoreStores;
 import io.kodama.core.ingest.IngestLog;
 import io.kodama.core.ingest.Receipt;
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.ApiException.Code;
 import io.kodama.feature.linkpreviews.MessageImages;
+import io.kodama.feature.saved.SavedMessageStore;
 import io.kodama.feature.scheduled.DueMessageStore.DueMessage;
 import io.kodama.feature.scheduled.DueMessageStore.Transition;
 import io.kodama.feature.scheduled.ScheduledMessage.State;
@@ -15,6 +15,7 @@ import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.model.i18n.TextKey;
+import io.kodama.platform.jobs.Backlog;
 import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.jobs.Job;
 import java.time.Duration;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ScheduledMessageSender(
     DueMessageStore store,
-    CoreStores stores,
+    SeriesTimer series,
     IntakeCheck intake,
     MessageImages images,
     IngestLog log,
@@ -71,6 +72,12 @@ record ScheduledMessageSender(
     }
   }
 
+  /** Returns the due messages. The first call also brings the dates of all series up to date. */
+  Backlog backlog(Instant now) {
+    series.applyDaysOff();
+    return store.backlog(now);
+  }
+
   /** Sends everything that is due. While the ingest log is down, messages stay editable. */
   void runOnce(ItemGuard guard) {
     AtomicInteger changed = new AtomicInteger(1);
@@ -84,13 +91,39 @@ record ScheduledMessageSender(
   }
 
   /** Returns the number of changed rows. */
-  private int send(List<DueMessage> due) {
+  private int send(List<DueMessage> batch) {
+    // Series go first, because a new occurrence cancels one that an outage has left waiting.
+    int advanced = batch.stream().filter(DueMessage::isSeries).mapToInt(this::advance).sum();
+    List<DueMessage> due = batch.stream().filter(each -> !each.isSeries()).toList();
     Set<MessageKey> stored =
-        stores.messages().findStoredKeys(due.stream().map(DueMessage::key).toList());
+        intake.stores().messages().findStoredKeys(due.stream().map(DueMessage::key).toList());
     List<DueMessage> missing = due.stream().filter(each -> !stored.contains(each.key())).toList();
     List<Transition> sent =
         due.stream().filter(each -> stored.contains(each.key())).map(DueMessage::sent).toList();
-    return apply(sent).size() + append(missing) + accept(missing);
+    remind(due.stream().filter(DueMessage::isReminder).map(DueMessage::key).toList());
+    return advanced + apply(sent).size() + append(missing) + accept(missing);
+  }
+
+  /** Returns the number of changed rows. */
+  private int advance(DueMessage due) {
+    if (!due.deactivated() && due.leftAt() == null) {
+      return series.advance(due.message()) ? 1 : 0;
+    }
+    Code reason = due.deactivated() ? Code.DEACTIVATED : Code.NOT_FOUND;
+    return series.handOver(due.key().userId())
+        + apply(List.of(due.failed(reason.wireName()))).size();
+  }
+
+  /** A user's own message notifies nobody, so a note to self becomes a reminder that is due. */
+  private void remind(List<MessageKey> notes) {
+    if (!notes.isEmpty()) {
+      SavedMessageStore saved = new SavedMessageStore(intake.stores().database());
+      intake
+          .stores()
+          .messages()
+          .findStored(notes)
+          .forEach(note -> saved.remindAuthor(note, intake.clock().instant()));
+    }
   }
 
   /** A worker may still store a saved draft, so that message is postponed and does not fail. */
@@ -139,7 +172,7 @@ record ScheduledMessageSender(
     }
     try {
       UserId sender = due.key().userId();
-      var submission = ScheduledMessageJson.toSubmission(due.message(), null, stores.profiles());
+      var submission = ScheduledMessageJson.toSubmission(due.message(), intake.stores().profiles());
       // A message that 0.4.0 scheduled may lack the files of its blocks.
       return intake.check(images.attach(sender, submission), sender);
     } catch (ApiException e) {

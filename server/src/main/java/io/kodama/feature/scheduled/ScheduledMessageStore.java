@@ -1,14 +1,19 @@
 package io.kodama.feature.scheduled;
 
+import io.kodama.feature.scheduled.SeriesPlanner.Plan;
 import io.kodama.model.FileId;
 import io.kodama.model.MessageKey;
+import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
+import io.kodama.platform.db.KeysetPagination;
 import io.kodama.platform.db.ReadBudget;
 import io.kodama.platform.db.Slice;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.db.SqlParameters;
 import io.kodama.platform.db.UnknownCursorException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +36,9 @@ record ScheduledMessageStore(Database database) {
   private static final Sql FIND_BY_KEY = Sql.of("find_scheduled_by_key");
   private static final Sql LIST = Sql.of("list_scheduled");
   private static final Sql EDIT = Sql.of("edit_scheduled");
+  private static final Sql LIST_SERIES = Sql.of("list_room_series");
+  private static final Sql FIND_SERIES = Sql.of("find_room_series");
+  private static final Sql TAKE_OVER = Sql.of("take_over_series");
   private static final Sql CANCEL = Sql.of("cancel_scheduled");
 
   /** The last row's time in epoch milliseconds, and its id. */
@@ -58,17 +66,53 @@ record ScheduledMessageStore(Database database) {
                 .one(ScheduledMessage::read));
   }
 
-  /** Changes the values that are not null, and makes a failed message wait again. */
-  WriteResult edit(ScheduledMessage message, @Nullable String content, @Nullable Instant sendAt) {
+  /**
+   * Changes the values that are not null, and makes a failed message wait again.
+   *
+   * @param plan restarts a series
+   */
+  WriteResult edit(
+      ScheduledMessage message,
+      @Nullable String content,
+      @Nullable Instant sendAt,
+      @Nullable Plan plan) {
     return writeWithinLimit(
-        message.key(),
-        false,
-        connection ->
-            EDIT.on(connection)
-                .set("scheduled_id", message.id())
-                .set("content", content)
-                .set("send_at", sendAt)
-                .one(ScheduledMessage::read));
+        message.key(), false, connection -> edit(connection, message, content, sendAt, plan));
+  }
+
+  private static Optional<ScheduledMessage> edit(
+      Connection connection,
+      ScheduledMessage message,
+      @Nullable String content,
+      @Nullable Instant sendAt,
+      @Nullable Plan plan)
+      throws SQLException {
+    return EDIT.on(connection)
+        .set("scheduled_id", message.id())
+        .set("user_id", message.key().userId())
+        .set("content", content)
+        .set("send_at", plan == null ? sendAt : plan.next().getFirst())
+        .set(
+            "repeat",
+            plan == null ? null : SeriesBody.toJson(plan.repeat()).toString())
+        .one(ScheduledMessage::read);
+  }
+
+  /** Stores the new sender and body of a series. */
+  WriteResult takeOver(ScheduledMessage adopted, @Nullable Plan plan, Database.Work<?> audit) {
+    return writeWithinLimit(
+        adopted.key(),
+        true,
+        connection -> {
+          if (!bind(TAKE_OVER.on(connection), adopted.key())
+              .set("scheduled_id", adopted.id())
+              .set("body", adopted.body())
+              .updateAny()) {
+            return Optional.empty();
+          }
+          audit.run(connection);
+          return edit(connection, adopted, null, null, plan);
+        });
   }
 
   private WriteResult writeWithinLimit(
@@ -93,7 +137,47 @@ record ScheduledMessageStore(Database database) {
 
   /** Returns true if the message is now cancelled, and false if it has been sent. */
   boolean cancel(ScheduledMessage message) {
-    return database.query(CANCEL).set("scheduled_id", message.id()).updateAny();
+    return cancel(message, _ -> true);
+  }
+
+  boolean cancel(ScheduledMessage message, Database.Work<?> audit) {
+    if (message.repeat() == null) {
+      return database.query(CANCEL).set("scheduled_id", message.id()).updateAny();
+    }
+    return database.transact(
+        "stop a series",
+        connection -> {
+          boolean stopped = CANCEL.on(connection).set("scheduled_id", message.id()).updateAny();
+          // A separate statement also sees an occurrence that was added while the first waited.
+          SeriesTimer.cancelOccurrences(connection, message, null);
+          audit.run(connection);
+          return stopped;
+        });
+  }
+
+  Optional<ScheduledMessage> findSeries(RoomId room, long id) {
+    return database
+        .query(FIND_SERIES)
+        .set("room_id", room)
+        .set("scheduled_id", id)
+        .one(ScheduledMessage::read);
+  }
+
+  /** Lists the series of a room, newest first. */
+  Slice<ScheduledMessage> listSeries(RoomId room, @Nullable String cursor, int limit) {
+    long before = KeysetPagination.upperBound(cursor);
+    return ReadBudget.fit(
+        limit,
+        size ->
+            KeysetPagination.slice(
+                database
+                    .query(LIST_SERIES)
+                    .set("room_id", room)
+                    .set("before", before)
+                    .set("limit", size + 1)
+                    .all(ScheduledMessage::read),
+                size,
+                ScheduledMessage::id));
   }
 
   Optional<ScheduledMessage> find(UserId user, long id) {

@@ -8,8 +8,9 @@ WHERE user_id = :user_id AND body IS NOT NULL AND (state = 'waiting' OR state = 
   AND (room_id, client_id) <> (:room_id, :client_id::uuid)
 
 -- name: insert_scheduled
-INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, body, file_ids)
-SELECT room_id, :user_id, :client_id::uuid, :send_at, :send_at, jsonb_strip_nulls(:body::jsonb), :file_ids::bigint[]
+INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, body, file_ids, repeat_after)
+SELECT room_id, :user_id, :client_id::uuid, :send_at, :send_at, jsonb_strip_nulls(:body::jsonb), :file_ids::bigint[],
+  CASE WHEN :body::jsonb -> 'repeat' IS NOT NULL THEN now() END
 FROM rooms WHERE room_id = :room_id FOR KEY SHARE
 ON CONFLICT DO NOTHING
 RETURNING scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason
@@ -30,11 +31,27 @@ ORDER BY send_at, scheduled_id LIMIT :limit
 
 -- name: edit_scheduled
 UPDATE scheduled_messages
-SET body = CASE WHEN :content::text IS NULL THEN body ELSE (body - 'preset') || jsonb_build_object('content', :content::text) END,
+SET body = (CASE WHEN :content::text IS NULL THEN body ELSE body - 'preset' END - 'previous_author_id')
+    || jsonb_strip_nulls(jsonb_build_object('content', :content::text, 'repeat', :repeat::jsonb)),
+  repeat_after = CASE WHEN :repeat::jsonb IS NULL THEN repeat_after ELSE now() END,
+  repeat_date = CASE WHEN :repeat::jsonb IS NULL THEN repeat_date END,
   send_at = coalesce(:send_at, send_at),
   due_at = coalesce(:send_at, send_at), state = 'waiting', reason = NULL, version = version + 1
-WHERE scheduled_id = :scheduled_id AND state IN ('waiting', 'failed')
+WHERE scheduled_id = :scheduled_id AND user_id = :user_id AND state IN ('waiting', 'failed')
 RETURNING scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason
+
+-- name: list_room_series
+SELECT {budgeted} scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+WHERE room_id = :room_id AND body -> 'repeat' IS NOT NULL AND scheduled_id < :before ORDER BY scheduled_id DESC LIMIT :limit
+
+-- name: find_room_series
+SELECT scheduled_id, room_id, user_id, client_id, send_at, state, version, body, reason FROM scheduled_messages
+WHERE scheduled_id = :scheduled_id AND room_id = :room_id AND body -> 'repeat' IS NOT NULL
+
+-- name: take_over_series
+-- Keeps the stored rule, which the author may have changed since it was read.
+UPDATE scheduled_messages SET user_id = :user_id, client_id = :client_id::uuid, body = :body::jsonb || jsonb_build_object('repeat', body -> 'repeat')
+WHERE scheduled_id = :scheduled_id AND room_id = :room_id AND body -> 'repeat' IS NOT NULL
 
 -- name: cancel_scheduled
 UPDATE scheduled_messages SET state = 'cancelled', body = NULL, file_ids = '{}', reason = NULL, due_at = NULL

@@ -1,6 +1,7 @@
 package io.kodama.feature.scheduled;
 
 import io.kodama.core.api.RoomChangePublisher;
+import io.kodama.core.audit.AuditAction;
 import io.kodama.core.delivery.StateChange;
 import io.kodama.core.feature.ApiContext;
 import io.kodama.core.feature.CoreServices;
@@ -9,29 +10,44 @@ import io.kodama.core.feature.Feature;
 import io.kodama.core.feature.UserDataExport;
 import io.kodama.feature.linkpreviews.LinkPreviewsFeature;
 import io.kodama.feature.linkpreviews.MessageImages;
+import io.kodama.feature.saved.SavedMessagesFeature;
 import io.kodama.model.UserId;
 import io.kodama.platform.config.ServerRole;
 import io.kodama.platform.db.Sql;
 import io.kodama.platform.jobs.ItemGuard;
 import io.kodama.platform.runtime.StartupException;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Messages that users schedule for later. Every process with the API role sends those that are due.
+ * Messages that users schedule for later, once or repeatedly. Every process with the API role sends
+ * those that are due.
  */
-@DependsOn(LinkPreviewsFeature.class)
+@DependsOn({LinkPreviewsFeature.class, SavedMessagesFeature.class})
 public record ScheduledMessagesFeature(CoreServices core) implements Feature {
+
+  public static final GatedFeature REPEAT =
+      new GatedFeature(
+          "repeating_messages",
+          Release.V0_6_0,
+          "Creating a repeating message",
+          "It sends one occurrence and ends the series.");
 
   private static final int EXPORT_PAGE_SIZE = 200;
 
   @Override
   public void start() throws StartupException {
     if (core.hasRole(ServerRole.API)) {
+      SeriesTimer series =
+          new SeriesTimer(
+              core.database(), core.settings().supplier(DaysOffSettings.GROUP), changeNotifier());
+      core.settings().onChange(DaysOffSettings.GROUP, _ -> series.applyDaysOff());
       ScheduledMessageSender sender =
           new ScheduledMessageSender(
               new DueMessageStore(core.database()),
-              core.stores(),
+              series,
               intake(),
               new MessageImages(core.stores(), core.ids()),
               core.adapters().ingest(),
@@ -42,21 +58,27 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
           .drain(
               ScheduledMessageSender.JOB,
               core.database().commitMonitor().changes("scheduled_messages"),
-              sender.store()::backlog,
+              sender::backlog,
               () -> sender.runOnce(guard));
     }
   }
 
   @Override
   public void registerRoutes(ApiContext api) throws StartupException {
+    ScheduledMessageStore store = new ScheduledMessageStore(core.database());
+    SeriesPlanner planner =
+        new SeriesPlanner(core.settings().supplier(DaysOffSettings.GROUP), core.clock());
     api.add(
         new ScheduledMessageRoutes(
-            new ScheduledMessageStore(core.database()),
-            intake(),
-            core.stores().profiles(),
-            api.limits(),
-            core.clock(),
-            changeNotifier()));
+            store, intake(), planner, api.limits(), core.clock(), changeNotifier()));
+    api.add(
+        new RoomSeriesRoutes(
+            store, intake(), planner, api.access(), api.limits(), changeNotifier()));
+  }
+
+  @Override
+  public List<AuditAction> auditActions() {
+    return List.of(SeriesAction.values());
   }
 
   @Override
@@ -69,7 +91,8 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
   @Override
   public List<Sql> userErasureStatements() {
-    return List.of(ScheduledMessageStore.ERASE_USER);
+    return List.of(
+        SeriesTimer.HAND_OVER, SeriesTimer.ERASE_PREVIOUS_AUTHOR, ScheduledMessageStore.ERASE_USER);
   }
 
   public MessageScheduler scheduler() throws StartupException {

@@ -1,7 +1,7 @@
 # docs/reference/schema.md explains the values.
 
 scheduled_messages:
-  erasure: deleted
+  erasure: deleted. A series passes to another member without its text.
   retention: none. It applies once the message is sent.
   hold: preserved. In `held_texts`.
   archive: included. In `scheduled.json`.

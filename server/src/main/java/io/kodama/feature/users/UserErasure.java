@@ -114,7 +114,7 @@ public record UserErasure(ChatDatabase database) {
   static void anonymize(Connection connection, UserId user, List<Sql> featureStatements)
       throws SQLException {
     for (Sql sql : featureStatements) {
-      sql.on(connection).set("user_id", user).update();
+      sql.on(connection).set("user_id", user).run();
     }
     Query update = ANONYMIZE_USER.on(connection).set("user_id", user);
     new StoreEvent.UsersChanged(StoreEvent.changedUsers(update)).publish(connection);

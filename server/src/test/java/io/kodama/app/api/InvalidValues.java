@@ -161,6 +161,9 @@ record InvalidValues(ApiSpecification specification) {
     if (rules.has("enum")) {
       return rules.at("/enum/0");
     }
+    if (rules.has("examples")) {
+      return rules.at("/examples/0");
+    }
     if (is(rules, "object")) {
       ObjectNode object = JSON.objectNode();
       for (JsonNode name : rules.path("required")) {

@@ -89,13 +89,18 @@ final class ScheduledFixture implements IngestLog {
     stores.sendingRules().refresh();
     new ScheduledMessageSender(
             new DueMessageStore(api.database),
-            stores,
+            timer(),
             new IntakeCheck(stores, clock, metrics.traces()),
             new MessageImages(stores, IDS),
             this,
             new ScheduledMessageMetrics(metrics, InstantSource.system()),
             notified::add)
         .runOnce(TestJobs.unguarded());
+  }
+
+  SeriesTimer timer() {
+    return new SeriesTimer(
+        api.database, api.runtimeSettings().supplier(DaysOffSettings.GROUP), notified::add);
   }
 
   Receipt store(Draft draft) {

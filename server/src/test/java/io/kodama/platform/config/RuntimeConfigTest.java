@@ -51,6 +51,7 @@ class RuntimeConfigTest {
   private static final Set<String> NEED_NO_FALLBACK =
       Set.of(
           "api-keys.max-lifetime", // A stricter value would revoke keys permanently.
+          "calendar.days-off",
           "mcp.client-metadata-documents",
           "mcp.custom-redirect-uris",
           "sign-in.emergency-admins",
