@@ -12,6 +12,7 @@ import io.kodama.feature.emoji.EmojiFeature;
 import io.kodama.feature.groups.GroupsFeature;
 import io.kodama.feature.importexport.imports.ImportStore;
 import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.sidebar.SidebarFeature;
 import io.kodama.feature.users.UsersFeature;
 import io.kodama.platform.db.Sql;
@@ -26,6 +27,7 @@ import java.util.List;
   EmojiFeature.class,
   GroupsFeature.class,
   IntegrationsFeature.class,
+  ScheduledMessagesFeature.class,
   SidebarFeature.class,
   UsersFeature.class
 })

@@ -63,7 +63,9 @@ class PersonalStateExportIT {
         VALUES (%1$s, %2$s, 2, '2999-06-01'), (%1$s, %2$s, 1, '2020-06-01');
         INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, file_ids, body)
         VALUES (%1$s, %2$s, gen_random_uuid(), now(), now(), '{}',
-          '{"content":"Private draft","thread_seq":1,"quote_seq":2,"file_ids":["7"],"poll":{"options":["a","b"],"anonymous":true}}')
+          '{"content":"Private draft","thread_seq":1,"quote_seq":2,"file_ids":["7"],"poll":{"options":["a","b"],"anonymous":true},
+            "repeat":{"kind":"last_working_day","time":"09:00","time_zone":"UTC","start_date":"2027-01-31","on_day_off":"previous"},"first_day":"2027-01-29",
+            "request":{"kind":"task","assignee_ids":["%2$s"],"due_date":"2027-02-01"}}')
         """
             .formatted(direct, ann));
   }
@@ -115,8 +117,11 @@ class PersonalStateExportIT {
         .isEqualTo(
             JSON.readTree(
                 """
-        {"content":"Private draft","thread_seq":2,"quote_seq":3,"poll":{"options":["a","b"],"anonymous":true}}
-        """));
+        {"content":"Private draft","thread_seq":2,"quote_seq":3,"poll":{"options":["a","b"],"anonymous":true},
+         "repeat":{"kind":"last_working_day","time":"09:00","time_zone":"UTC","start_date":"2027-01-31","on_day_off":"previous"},"first_day":"2027-01-29",
+         "request":{"kind":"task","assignee_ids":["%s"],"due_date":"2027-02-01"}}
+        """
+                    .formatted(user)));
 
     sidebars(to).replace(user, 1, Sidebar.EMPTY);
     sql(to, "DELETE FROM saved_messages");

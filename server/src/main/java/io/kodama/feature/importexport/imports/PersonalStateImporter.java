@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport.imports;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.feature.importexport.personal.PersonalState;
 import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
 import io.kodama.feature.importexport.personal.PersonalState.Saved;
@@ -7,6 +8,7 @@ import io.kodama.feature.importexport.personal.PersonalState.Scheduled;
 import io.kodama.feature.importexport.personal.PersonalState.SidebarLayout;
 import io.kodama.feature.importexport.personal.PersonalStateStore.SavedRow;
 import io.kodama.feature.importexport.personal.PersonalStateStore.ScheduledRow;
+import io.kodama.feature.scheduled.SeriesBody;
 import io.kodama.feature.sidebar.Sidebar;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
@@ -101,15 +103,17 @@ record PersonalStateImporter(
       return;
     }
     UUID clientId = sourceId(message.room(), "scheduled/" + message.id());
-    String body =
+    ObjectNode body =
         message
             .body()
             .deepCopy()
             .put("client_id", clientId.toString())
             .put("thread_seq", thread)
-            .put("quote_seq", findSeq(room, message.room(), message.quote()))
-            .toString();
-    ports.personal().addScheduled(user, new ScheduledRow(room, clientId, message.sendAt(), body));
+            .put("quote_seq", findSeq(room, message.room(), message.quote()));
+    SeriesBody.replaceAssignees(body, assignee -> accounts.userId(assignee.toString()), user);
+    ports
+        .personal()
+        .addScheduled(user, new ScheduledRow(room, clientId, message.sendAt(), body.toString()));
   }
 
   private @Nullable RoomId joinedRoom(UserId user, String sourceRoom) {

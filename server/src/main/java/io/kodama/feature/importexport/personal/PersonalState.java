@@ -28,7 +28,8 @@ public sealed interface PersonalState {
       implements PersonalState {}
 
   /**
-   * @param body the fields of the HTTP API's message body that contain no ID or sequence number
+   * @param body the fields of the HTTP API's message body that contain no sequence number, and no
+   *     ID but those of assignees
    */
   record Scheduled(
       String user,

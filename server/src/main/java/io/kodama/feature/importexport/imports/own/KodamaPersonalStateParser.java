@@ -13,6 +13,7 @@ import io.kodama.feature.importexport.personal.PersonalState.EmailPreference;
 import io.kodama.feature.importexport.personal.PersonalState.Saved;
 import io.kodama.feature.importexport.personal.PersonalState.Scheduled;
 import io.kodama.feature.importexport.personal.PersonalState.SidebarLayout;
+import io.kodama.feature.scheduled.SeriesBody;
 import io.kodama.feature.sidebar.Sidebar;
 import io.kodama.model.MessageText;
 import io.kodama.model.Poll;
@@ -82,14 +83,17 @@ final class KodamaPersonalStateParser {
   }
 
   private static Scheduled scheduled(String user, JsonNode value) {
+    Instant sendAt = RequestFields.required(time(value.path("send_at")), "send_at");
+    ObjectNode body = body(value);
+    SeriesBody.copyValidated((ObjectNode) value, body, sendAt);
     return new Scheduled(
         user,
         KodamaExportFields.id(value.path("room")),
         value.path("client_id").asText(),
-        RequestFields.required(time(value.path("send_at")), "send_at"),
+        sendAt,
         KodamaExportFields.text(value.path("thread_seq")),
         KodamaExportFields.text(value.path("quote_seq")),
-        body(value));
+        body);
   }
 
   private static ObjectNode body(JsonNode value) {
@@ -100,7 +104,7 @@ final class KodamaPersonalStateParser {
     }
     ObjectNode body =
         JsonNodeFactory.instance.objectNode().put("content", content).put("message_type", type);
-    copyFlags(value, body, "in_room", "quiet", "confirm");
+    copyFlags(value, body, "in_room", "quiet", "confirm", "note");
     if (value.hasNonNull("poll")) {
       List<String> options = value.at("/poll/options").valueStream().map(JsonNode::asText).toList();
       if (!Poll.of(options, false, false).isValid()) {
