@@ -172,7 +172,11 @@ const SECTIONS = [
     id: "server",
     title: "section.server",
     parts: [
-      { id: "general", title: "section.general", settings: { name: "team.name" } },
+      {
+        id: "general",
+        title: "section.general",
+        settings: { name: "team.name", "days-off": "team.daysOff" },
+      },
       {
         id: "email",
         title: "section.email",

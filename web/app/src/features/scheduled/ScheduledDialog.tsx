@@ -1,6 +1,6 @@
 import { useChat, useChatState } from "@kodama/chat";
 import { MessageField } from "@kodama/chat/input";
-import { scheduledOf } from "@kodama/chat/scheduled";
+import { RepeatDialog, scheduledOf } from "@kodama/chat/scheduled";
 import { ProblemError, type ScheduledMessage, type ScheduledMessageUpdate } from "@kodama/client";
 import { ErrorNotice } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
@@ -27,6 +27,8 @@ export function ScheduledDialog({
   const excess = [...text].length - useChatState((state) => state.maxContent);
   const room = useChatState((state) => state.rooms.get(message.roomId));
   const hasFailed = message.state === "failed";
+  const { repeat } = message;
+  const retry = repeat ? "repeat.resume" : "composer.send";
 
   const finish = async (request: Promise<unknown>) => {
     try {
@@ -53,7 +55,7 @@ export function ScheduledDialog({
         <FormDialog
           title={t("message.edit.label")}
           // The server retries a failed message as soon as it changes.
-          action={t(hasFailed ? "composer.send" : "app.save")}
+          action={t(hasFailed ? retry : "app.save")}
           isValid={!isSent && excess <= 0 && (text.trim() !== "" || !!message.fileIds?.length)}
           onSubmit={() => update({ content: text === message.content ? text : text.trimEnd() })}
           isUnsaved={() => text !== message.content}
@@ -71,7 +73,15 @@ export function ScheduledDialog({
         </FormDialog>
       );
     case "reschedule":
-      return (
+      return repeat ? (
+        <RepeatDialog
+          title={t("scheduled.reschedule")}
+          action={t(hasFailed ? "repeat.resume" : "app.save")}
+          initial={repeat}
+          onSubmit={(rule) => update({ repeat: rule })}
+          onClose={onClose}
+        />
+      ) : (
         <TimeDialog
           title={t("scheduled.reschedule")}
           action={t("scheduled.action")}
@@ -86,9 +96,9 @@ export function ScheduledDialog({
     case "delete":
       return (
         <FormDialog
-          title={t("scheduled.delete")}
-          hint={t("scheduled.delete.hint")}
-          action={t("message.delete")}
+          title={t(repeat ? "repeat.stop.title" : "scheduled.delete")}
+          hint={t(repeat ? "repeat.stop.hint" : "scheduled.delete.hint")}
+          action={t(repeat ? "repeat.stop" : "message.delete")}
           kind="danger"
           isValid={!isSent}
           onSubmit={() => finish(api.cancel(message.scheduledId))}

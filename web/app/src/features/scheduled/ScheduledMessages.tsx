@@ -7,6 +7,24 @@ import { ServerListView } from "../messages/ServerListView";
 import { type Action, ScheduledDialog } from "./ScheduledDialog";
 import { ScheduledItem } from "./ScheduledItem";
 
+const ACTIONS = [
+  ["edit", "message.edit"],
+  ["reschedule", "scheduled.reschedule"],
+  ["delete", "message.delete"],
+] as const;
+
+function actionsOf({ repeat, state, content }: ScheduledMessage) {
+  if (!repeat) {
+    return ACTIONS;
+  }
+  const rule = [
+    "reschedule",
+    state === "failed" ? "repeat.resume" : "scheduled.reschedule",
+  ] as const;
+  // A series whose text was erased resumes with its new text.
+  return [ACTIONS[0], ...(content === "" ? [] : [rule]), ["delete", "repeat.stop"] as const];
+}
+
 /** The section of the Later page that lists waiting and failed messages. */
 export default function ScheduledMessages() {
   const t = useT();
@@ -24,7 +42,11 @@ export default function ScheduledMessages() {
         emptySlot={null}
       >
         {(message) => (
-          <ScheduledItem message={message} onAction={(action) => setDialog({ action, message })} />
+          <ScheduledItem
+            message={message}
+            actions={actionsOf(message)}
+            onAction={(action) => setDialog({ action, message })}
+          />
         )}
       </ServerListView>
       {dialog && <ScheduledDialog {...dialog} onClose={() => setDialog(undefined)} />}

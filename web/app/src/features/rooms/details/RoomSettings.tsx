@@ -10,6 +10,7 @@ import { IncomingWebhooks } from "../../integrations/incoming/IncomingWebhooks";
 import { OutgoingWebhooks } from "../../integrations/outgoing/OutgoingWebhooks";
 import { SlowModeSetting } from "../../moderation/SlowModeSetting";
 import RoomNotifications from "../../notifications/RoomNotifications";
+import { RoomSeriesButton } from "../../scheduled/RoomSeries";
 import type { RoomAction } from "../RoomActionDialog";
 import { AnnouncementSetting } from "./AnnouncementSetting";
 import { MembersManageSetting } from "./MembersManageSetting";
@@ -52,6 +53,7 @@ export function RoomSettings({
               {t("bans.title")}
             </Button>
           )}
+          {manages && <RoomSeriesButton room={room} />}
           {(owns || restores) && (
             <Button kind="quiet" size="small" busy={archiving.busy} onClick={toggleArchived}>
               {t(room.archived ? "admin.restore" : "admin.archive")}

@@ -1,2 +1,2 @@
 export { ChannelLabel } from "./ChannelLabel";
-export { channelLink } from "./channelLinks";
+export { channelLink, roomIdOfLink } from "./channelLinks";

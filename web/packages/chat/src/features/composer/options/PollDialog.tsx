@@ -1,7 +1,7 @@
 import type { DraftPoll } from "@kodama/client";
 import { Button, Field, isComposing } from "@kodama/ui";
-import { useDates, useT } from "@kodama/ui/i18n";
-import { FormDialog, TimeDialog } from "@kodama/ui/requests";
+import { useT } from "@kodama/ui/i18n";
+import { FormDialog } from "@kodama/ui/requests";
 import { textDirection } from "@kodama/ui/text";
 import { useRef, useState } from "react";
 import { flushSync } from "react-dom";
@@ -15,7 +15,8 @@ import { sanitizeText } from "../../drafts/sanitize";
 import { codePoints } from "../../input/content";
 import { MessageField } from "../../input/MessageField";
 import { canSchedule } from "../../scheduled/canSchedule";
-import { scheduleMessage } from "../../scheduled/scheduleMessage";
+import { ScheduleDialog } from "../../scheduled/ScheduleDialog";
+import { scheduleMessage, type When } from "../../scheduled/scheduleMessage";
 import { Option } from "../Option";
 import { SlowModeNote, useSlowMode } from "../SlowMode";
 import type { DraftDialogProps } from "./types";
@@ -28,7 +29,6 @@ const EMPTY: DraftPoll = { options: ["", ""], multiple: false, anonymous: false 
 /** Sends a poll through the outbox, or schedules it. Blank options are left out. */
 export function PollDialog({ room, content, options, onClose }: DraftDialogProps) {
   const t = useT();
-  const dates = useDates();
   const chat = useChat();
   const maxContent = useChatState((state) => state.maxContent);
   const waitS = useSlowMode(room);
@@ -73,22 +73,15 @@ export function PollDialog({ room, content, options, onClose }: DraftDialogProps
     sendQueueOf(chat).send(room.roomId, text, fields);
     clearDraft();
   };
-  const schedule = async (at: Date) => {
-    const { state } = await scheduleMessage(
-      chat,
-      { ...fields, roomId: room.roomId, content: text },
-      at,
-    );
+  const schedule = async (when: When) => {
+    await scheduleMessage(chat, { ...fields, roomId: room.roomId, content: text }, when);
     clearDraft();
     onClose();
-    chat.notify(
-      state === "sent" ? t("scheduled.sent") : t("scheduled.done", { when: dates.dateTime(at) }),
-    );
   };
 
   if (isScheduling) {
     return (
-      <TimeDialog
+      <ScheduleDialog
         title={t("composer.later")}
         action={t("scheduled.action")}
         onSubmit={schedule}

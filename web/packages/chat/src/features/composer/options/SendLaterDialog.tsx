@@ -1,12 +1,12 @@
-import { useDates, useT } from "@kodama/ui/i18n";
-import { TimeDialog } from "@kodama/ui/requests";
+import { useT } from "@kodama/ui/i18n";
 import { useEffect } from "react";
 import { useChat, useChatState } from "../../../chat/context";
 import { useUploads } from "../../attachments/useUploads";
 import { draftKeyOf } from "../../drafts/draftKey";
 import { draftsOf } from "../../drafts/plugin";
 import { codePoints, hasEmptyCodeBlock, trimContent } from "../../input/content";
-import { scheduleMessage } from "../../scheduled/scheduleMessage";
+import { ScheduleDialog } from "../../scheduled/ScheduleDialog";
+import { scheduleMessage, type When } from "../../scheduled/scheduleMessage";
 import { nextWorkStart } from "../../users/nextWorkStart";
 import type { DraftDialogProps } from "./types";
 
@@ -19,7 +19,6 @@ export function SendLaterDialog({
   onClose,
 }: DraftDialogProps) {
   const t = useT();
-  const dates = useDates();
   const chat = useChat();
   const draftKey = draftKeyOf(roomId, options.threadSeq);
   const { uploads, all } = useUploads(draftKey);
@@ -35,25 +34,23 @@ export function SendLaterDialog({
   ].find(Boolean);
   const workStart = hours ? nextWorkStart(hours, new Date()) : undefined;
 
-  const schedule = async (at: Date) => {
+  const schedule = async (when: When) => {
     const message = {
       ...options,
       roomId,
       content: trimContent(content),
       ...(fileIds.length > 0 && { fileIds }),
     };
-    const { state } = await scheduleMessage(chat, message, at);
+    await scheduleMessage(chat, message, when);
     if (uploads.length > 0) {
       all.release(draftKey, uploads);
     }
     draftsOf(chat).sent(draftKey, content);
-    chat.notify(
-      state === "sent" ? t("scheduled.sent") : t("scheduled.done", { when: dates.dateTime(at) }),
-    );
   };
 
   return (
-    <TimeDialog
+    <ScheduleDialog
+      hasFiles={uploads.length > 0}
       title={t("composer.later")}
       action={t("scheduled.action")}
       suggestion={workStart && { label: t("scheduled.workStart"), at: workStart }}
@@ -66,6 +63,6 @@ export function SendLaterDialog({
           {obstacle}
         </p>
       )}
-    </TimeDialog>
+    </ScheduleDialog>
   );
 }

@@ -1,4 +1,4 @@
-import { ProblemError, type Room } from "@kodama/client";
+import { NetworkError, ProblemError, type Room } from "@kodama/client";
 import { useLanguage } from "@kodama/ui/i18n";
 import { act, fireEvent, render, screen, waitFor, within } from "@testing-library/react";
 import { expect, test, vi } from "vitest";
@@ -14,9 +14,15 @@ const BOX = "Message to #general";
 
 function show(change: Partial<Room> = {}, thread: { rootSeq?: number } = {}) {
   useLanguage.setState({ language: "en" });
-  const stored = { scheduledId: "s1", state: "waiting" };
+  const stored = { scheduledId: "s1", state: "waiting", sendAt: "2027-03-01T12:00:00Z" };
   const create = vi.fn(async (_: { clientId: string }) => stored);
-  const scheduled = { create, update: async () => stored, list: async () => ({ scheduled: [] }) };
+  const preview = vi.fn(async (repeat: object) => ({ repeat, next: ["2027-03-01T12:00:00Z"] }));
+  const scheduled = {
+    create,
+    preview,
+    update: async () => stored,
+    list: async () => ({ scheduled: [] }),
+  };
   const client = { userId: SELF, api: { scheduled }, send: vi.fn(), typing: vi.fn(), on: vi.fn() };
   const chat = {
     client,
@@ -29,7 +35,7 @@ function show(change: Partial<Room> = {}, thread: { rootSeq?: number } = {}) {
       <ComposerArea room={room(change)} {...thread} />
     </ChatProvider>,
   );
-  return { send: client.send, create, notify: chat.notify };
+  return { send: client.send, create, preview, notify: chat.notify };
 }
 
 function choose(name: string): void {
@@ -52,6 +58,30 @@ test("keeps the draft if scheduling fails, and retries with the same client ID",
   const [first, second] = create.mock.calls.map(([message]) => message);
   expect(second).toMatchObject({ clientId: first?.clientId, content: "hello", threadSeq: 3 });
   expect(send).not.toHaveBeenCalled();
+});
+
+test("saves a rule only with its preview, and keeps the text while offline", async () => {
+  const { create, preview } = show();
+  preview.mockRejectedValueOnce(new NetworkError("offline"));
+  fill(BOX, "Stand-up");
+  choose("Send later");
+  await screen.findByRole("dialog");
+  click("Repeat");
+  expect(await screen.findByRole("alert")).toHaveTextContent("only with a connection");
+  expect(screen.getByRole("button", { name: "Schedule" })).toBeDisabled();
+  expect(screen.getByLabelText(BOX)).toHaveValue("Stand-up");
+
+  act(() => void dispatchEvent(new Event("online")));
+  await screen.findByText("Next dates");
+  fill("Repeat", "monthly_date");
+  expect(screen.getByRole("button", { name: "Schedule" })).toBeDisabled();
+  fill("Day of the month", "25");
+  await screen.findByText("Next dates");
+  click("Schedule");
+  await waitFor(() => expect(screen.getByLabelText(BOX)).toHaveValue(""));
+  expect(create.mock.calls).toMatchObject([
+    [{ content: "Stand-up", repeat: { kind: "monthly_date", dayOfMonth: 25, time: "09:00" } }],
+  ]);
 });
 
 test("rejects a time in the past", async () => {
