@@ -92,9 +92,7 @@ record ScheduledMessageStore(Database database) {
         .set("user_id", message.key().userId())
         .set("content", content)
         .set("send_at", plan == null ? sendAt : plan.next().getFirst())
-        .set(
-            "repeat",
-            plan == null ? null : SeriesBody.toJson(plan.repeat()).toString())
+        .set("repeat", plan == null ? null : SeriesBody.toJson(plan.repeat()).toString())
         .one(ScheduledMessage::read);
   }
 
