@@ -53,7 +53,8 @@ public final class HistoryChecker {
             new LiveEventOrderCheck(values),
             new RetainedValueCheck(facts, memberships, values),
             new LiveEventAccessCheck(facts, memberships, values),
-            new ScheduledMessageCheck());
+            new ScheduledMessageCheck(),
+            new RequestCheck());
     events.accept(
         (event, line) -> {
           facts.accept(event, line);

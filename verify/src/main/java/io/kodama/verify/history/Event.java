@@ -49,6 +49,8 @@ import java.util.Map;
   @JsonSubTypes.Type(value = Event.Schedule.class, name = "schedule"),
   @JsonSubTypes.Type(value = Event.ScheduleResult.class, name = "schedule_result"),
   @JsonSubTypes.Type(value = Event.ScheduledSeen.class, name = "scheduled_seen"),
+  @JsonSubTypes.Type(value = Event.RequestChange.class, name = "request_change"),
+  @JsonSubTypes.Type(value = Event.RequestOutcome.class, name = "request_outcome"),
   @JsonSubTypes.Type(value = Event.Expected.class, name = "expected"),
   @JsonSubTypes.Type(value = Event.Observed.class, name = "observed"),
   @JsonSubTypes.Type(value = Event.SampleResult.class, name = "sample_result"),
@@ -68,6 +70,9 @@ public sealed interface Event {
 
   /** The name of the fault that replaces a server with the new version. */
   String UPGRADE = "upgrade";
+
+  /** The action of a {@link RequestChange} that replaces an assignee. */
+  String ASSIGN = "assign";
 
   long at();
 
@@ -275,6 +280,24 @@ public sealed interface Event {
 
   /** A scheduled message appeared in the history at a new {@code seq}. */
   record ScheduledSeen(long at, long n, boolean edited) implements Event {}
+
+  /**
+   * The result of a change of a task or an approval. Requests are numbered separately.
+   *
+   * @param user the ID of the user who responds or is assigned
+   * @param action the response, or {@link #ASSIGN}
+   */
+  record RequestChange(long at, long n, String user, String action, int status, int tries)
+      implements Event {}
+
+  /**
+   * A request after all of its changes.
+   *
+   * @param owedBy the IDs of the users whose list has it
+   * @param awaited whether the requester's list has it
+   */
+  record RequestOutcome(long at, long n, JsonNode request, List<String> owedBy, boolean awaited)
+      implements Event {}
 
   /**
    * The server acknowledged properties of a sample message.

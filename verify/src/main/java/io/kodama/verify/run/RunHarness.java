@@ -1,5 +1,6 @@
 package io.kodama.verify.run;
 
+import io.kodama.verify.workload.RequestWorkload;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.verify.check.HistoryChecker;
@@ -67,6 +68,7 @@ final class RunHarness implements AutoCloseable {
   private final MessageChangeWorkload changes;
   private final FileWorkload files;
   private final ScheduledMessageWorkload scheduled;
+  private final RequestWorkload requests;
   private final KodamaApi api;
   private final List<String> problems = new CopyOnWriteArrayList<>();
   private final ExecutorService settling = Executors.newVirtualThreadPerTaskExecutor();
@@ -110,6 +112,7 @@ final class RunHarness implements AutoCloseable {
     this.changes = new MessageChangeWorkload(world, admin, server, name, entries, random.split());
     this.files = new FileWorkload(world, admin, api.as(apiKey), name, plan.seed(), random.split());
     this.scheduled = new ScheduledMessageWorkload(world, admin, server, name, random.split());
+    this.requests = new RequestWorkload(world, admin, server, name, random.split());
   }
 
   Canaries canaries() {
@@ -143,6 +146,7 @@ final class RunHarness implements AutoCloseable {
     changes.start();
     files.start();
     scheduled.start();
+    requests.start();
   }
 
   /**
@@ -169,7 +173,8 @@ final class RunHarness implements AutoCloseable {
                 "some file operations received no response"),
             expectAsync(
                 () -> scheduled.finish(SETTLE_TIMEOUT),
-                "some scheduled messages received no response or did not appear"));
+                "some scheduled messages received no response or did not appear"),
+ expectAsync(() -> requests.finish(SETTLE_TIMEOUT), "a task or an approval received no response"));
     History history = finishMessages();
     for (Future<?> other : others) {
       try {
@@ -247,6 +252,7 @@ final class RunHarness implements AutoCloseable {
     changes.close();
     files.close();
     scheduled.close();
+    requests.close();
     world.close();
     journal.close();
   }

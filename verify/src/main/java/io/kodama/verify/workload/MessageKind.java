@@ -24,6 +24,9 @@ enum MessageKind {
   VOTE(SampleScripts::vote),
   ANONYMOUS_VOTE(SampleScripts::anonymousVote),
   CONFIRMATION(SampleScripts::confirmation),
+  TASK(SampleScripts::task),
+  APPROVAL(SampleScripts::approval),
+  NOTE(s -> s.send("note: true", "note: '*'")),
   FORWARD(SampleScripts::forward),
   SCHEDULED(SampleScripts::scheduled),
   STREAM(SampleScripts::stream),
@@ -43,7 +46,7 @@ enum MessageKind {
    * The first release of each kind that {@link MessageKindWorkload#OLDEST_RELEASE} lacks. Upgraded
    * servers must reject it while an older one runs.
    */
-  private static final Map<MessageKind, String> GATED_SINCE = Map.of();
+  private static final Map<MessageKind, String> GATED_SINCE = Map.of(TASK, "0.6.0", APPROVAL, "0.6.0", NOTE, "0.6.0");
 
   @SuppressWarnings("ImmutableEnumChecker") // The scripts are stateless.
   final Script script;

@@ -157,6 +157,30 @@ final class SampleScripts {
     s.change(s.room.reader, request, "PUT /confirmation", "", "confirmations: {count: 1}");
   }
 
+  static void task(Sample s) throws IOException {
+    Sent task = request(s, "task");
+    s.change(
+        s.room.reader, task, "PUT /request/response", "status: 'done'", "request: {status: 'done'}");
+  }
+
+  static void approval(Sample s) throws IOException {
+    Sent approval = request(s, "approval");
+    s.change(
+        s.room.reader,
+        approval,
+        "PUT /request/response",
+        "status: 'approved', content: 'A laptop'",
+        "request: {status: 'approved', due_date: '2099-01-31'}");
+    react(s, approval);
+  }
+
+  private static Sent request(Sample s, String kind) throws IOException {
+    return s.send(
+        "content: 'A laptop', request: {kind: '%s', assignee_ids: ['%s'], due_date: '2099-01-31'}"
+            .formatted(kind, s.room.reader.userId()),
+        "request: {kind: '%s', status: 'open'}".formatted(kind));
+  }
+
   static void scheduled(Sample s) throws IOException {
     String fields =
         "room_id: '%s', client_id: '%s', content: 'Later', ".formatted(s.room.id, s.newKey());

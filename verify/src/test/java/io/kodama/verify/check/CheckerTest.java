@@ -60,7 +60,7 @@ class CheckerTest {
         seed -> {
           List<Verdict> verdicts = HistoryScenario.of(seed).verdicts();
 
-          assertThat(verdicts).allMatch(Verdict::passed).hasSize(21);
+          assertThat(verdicts).allMatch(Verdict::passed).hasSize(22);
           assertThat(verdicts).allMatch(verdict -> verdict.checked() > 0);
         });
   }

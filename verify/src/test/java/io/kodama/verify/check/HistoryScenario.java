@@ -93,6 +93,7 @@ final class HistoryScenario {
     story.events.add(new Event.Schedule(due, 0, due));
     story.events.add(new Event.ScheduleResult(due, 0, "POST", 201, 1));
     story.events.add(new Event.ScheduledSeen(due, 0, false));
+    story.events.add(RequestCheckTest.outcome(due, "done", Map.of("a", "done")));
     story.pause(1);
     return story;
   }

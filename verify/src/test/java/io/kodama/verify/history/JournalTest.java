@@ -2,6 +2,7 @@ package io.kodama.verify.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ class JournalTest {
         new Event.Schedule(at, 9, 20),
         new Event.ScheduleResult(at, 9, "POST", 201, 1),
         new Event.ScheduledSeen(at, 9, true),
+        new Event.RequestChange(at, 9, "1", "done", 200, 1),
+        new Event.RequestOutcome(at, 9, JsonNodeFactory.instance.objectNode(), List.of("1"), true),
         new Event.Fault(at, "kill", "worker-1", true),
         new Event.Closed(at, 3, 1006, "gone"),
         new Event.End(at));
