@@ -30,6 +30,10 @@ valid_requests: |
   member PUT /rooms/{room_id}/messages/{task_seq}/request/response {'status':'done'}
   user POST /rooms/{room_id}/messages/{task_seq}/reminders
 
+updates_without_resource: |
+  /rooms/{room_id}/messages/{seq}/request
+  /rooms/{room_id}/messages/{seq}/request/response
+
 request_types:
   setRequest: io.kodama.core.protocol.RequestInput
   respondToRequest: io.kodama.feature.requests.RequestRoutes$ResponseRequest
