@@ -38,7 +38,7 @@ class InfrastructureFaultsIT {
             "--seed=1",
             "--faults=" + String.join(",", FAULTS));
 
-    assertThat(lines.getLast()).contains(" 21 guarantees held, 0 broken");
+    assertThat(lines.getLast()).contains(" 22 guarantees held, 0 broken");
     for (String fault : FAULTS) {
       assertThat(folder.resolve("reliability.md"))
           .content()

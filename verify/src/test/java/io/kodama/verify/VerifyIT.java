@@ -74,7 +74,7 @@ class VerifyIT {
 
     assertThat(lines.getLast())
         .startsWith("HELD seed 1: ")
-        .contains(" 21 guarantees held, 0 broken");
+        .contains(" 22 guarantees held, 0 broken");
     assertThat(lines).filteredOn(line -> line.contains(" held ")).hasSize(22);
     assertThat(lines).noneMatch(line -> line.contains(" held     0 checked"));
     assertThat(folder.resolve("reliability.md"))

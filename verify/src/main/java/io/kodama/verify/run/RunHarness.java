@@ -1,6 +1,5 @@
 package io.kodama.verify.run;
 
-import io.kodama.verify.workload.RequestWorkload;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.kodama.client.http.KodamaApi;
 import io.kodama.verify.check.HistoryChecker;
@@ -22,6 +21,7 @@ import io.kodama.verify.workload.MessageNumbers;
 import io.kodama.verify.workload.MessageWorkload;
 import io.kodama.verify.workload.Population;
 import io.kodama.verify.workload.Provisioner;
+import io.kodama.verify.workload.RequestWorkload;
 import io.kodama.verify.workload.RunContext;
 import io.kodama.verify.workload.ScheduledMessageWorkload;
 import io.kodama.verify.workload.ServerEndpoint;
@@ -174,7 +174,9 @@ final class RunHarness implements AutoCloseable {
             expectAsync(
                 () -> scheduled.finish(SETTLE_TIMEOUT),
                 "some scheduled messages received no response or did not appear"),
- expectAsync(() -> requests.finish(SETTLE_TIMEOUT), "a task or an approval received no response"));
+            expectAsync(
+                () -> requests.finish(SETTLE_TIMEOUT),
+                "a task or an approval received no response"));
     History history = finishMessages();
     for (Future<?> other : others) {
       try {

@@ -46,7 +46,8 @@ enum MessageKind {
    * The first release of each kind that {@link MessageKindWorkload#OLDEST_RELEASE} lacks. Upgraded
    * servers must reject it while an older one runs.
    */
-  private static final Map<MessageKind, String> GATED_SINCE = Map.of(TASK, "0.6.0", APPROVAL, "0.6.0", NOTE, "0.6.0");
+  private static final Map<MessageKind, String> GATED_SINCE =
+      Map.of(TASK, "0.6.0", APPROVAL, "0.6.0", NOTE, "0.6.0");
 
   @SuppressWarnings("ImmutableEnumChecker") // The scripts are stateless.
   final Script script;

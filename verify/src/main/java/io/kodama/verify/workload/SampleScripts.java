@@ -160,7 +160,11 @@ final class SampleScripts {
   static void task(Sample s) throws IOException {
     Sent task = request(s, "task");
     s.change(
-        s.room.reader, task, "PUT /request/response", "status: 'done'", "request: {status: 'done'}");
+        s.room.reader,
+        task,
+        "PUT /request/response",
+        "status: 'done'",
+        "request: {status: 'done'}");
   }
 
   static void approval(Sample s) throws IOException {
