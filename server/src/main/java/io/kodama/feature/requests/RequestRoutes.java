@@ -18,6 +18,7 @@ import io.kodama.core.rest.Endpoint;
 import io.kodama.core.rest.MessageReceipt;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
+import io.kodama.core.rules.RoomAction;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.Membership;
 import io.kodama.core.store.Viewer;
@@ -55,6 +56,7 @@ record RequestRoutes(CoreStores stores, MessageChangeService changes, RoomAccess
 
   private ApiResponse set(ApiRequest request) {
     Membership member = requireMember(request);
+    stores.guard().require(request.caller(), member, new RoomAction.Post(""));
     MessageRequest wanted;
     try {
       wanted = request.body(RequestInput.class).toRequest("");
@@ -91,6 +93,7 @@ record RequestRoutes(CoreStores stores, MessageChangeService changes, RoomAccess
 
   private ApiResponse respond(ApiRequest request) {
     Membership member = requireMember(request);
+    stores.guard().require(request.caller(), member, new RoomAction.Respond());
     ResponseRequest body = request.body(ResponseRequest.class);
     Status status =
         switch (body.status()) {

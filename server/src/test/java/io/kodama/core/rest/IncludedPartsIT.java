@@ -96,7 +96,7 @@ class IncludedPartsIT {
     Map<String, String> paths = new HashMap<>(Map.of("self", "/users/me", "drafts", "/drafts"));
     Stream.of("notifications", "sidebar", "groups")
         .forEach(name -> paths.put(name, "/users/me/" + name));
-    Stream.of("threads", "mentions", "saved", "blocks", "scheduled")
+    Stream.of("threads", "mentions", "saved", "blocks", "scheduled", "requests")
         .forEach(name -> paths.put(name, "/" + name));
     ApiUser bot = api.createBot("read");
 

@@ -12,10 +12,12 @@ import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
 import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.MessageChangeStore.ChangeRequest;
+import io.kodama.feature.compliance.PostgresRetentionStore;
 import io.kodama.model.MessageRequest;
 import io.kodama.model.Role;
 import io.kodama.platform.db.ChangeLogReader;
 import io.kodama.platform.version.Release;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -233,6 +235,18 @@ class RequestsIT {
     room.send(ann, "kept", task(ben));
     assertThat(room.countRows()).isEqualTo(2);
     owner.delete(roomPath);
+    assertThat(room.countRows()).isZero();
+  }
+
+  @Test
+  void shouldDeleteTheRowsOfExpiredMessages() {
+    room.send(ann, "open", task(ben));
+    respond(ben, room.send(ann, "finished", task(ben)), "done");
+    room.announce(ann, "Rules");
+
+    new PostgresRetentionStore(api.database)
+        .expire(room.id(), 1, ApiFixture.now().plus(Duration.ofDays(2)));
+
     assertThat(room.countRows()).isZero();
   }
 

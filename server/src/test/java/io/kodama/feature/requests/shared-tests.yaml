@@ -37,3 +37,6 @@ updates_without_resource: |
 request_types:
   setRequest: io.kodama.core.protocol.RequestInput
   respondToRequest: io.kodama.feature.requests.RequestRoutes$ResponseRequest
+
+unchecked_room_writers:
+  .*\.RequestFollowUps: returns the request of an absent assignee, on behalf of the server
