@@ -59,6 +59,8 @@ export const ACTIONS = [
   "report_closed",
   "report_reopened",
   "reported_message_deleted",
+  "request_approved",
+  "request_declined",
   "reset_made",
   "retention_changed",
   "room_archived",

@@ -32,10 +32,11 @@ CREATE TABLE mentions (
   is_on boolean NOT NULL DEFAULT true,
   -- Replaces seq in the unread state: the room's next seq for an edit, and 0 for an import.
   "position" bigint,
+  -- The author of the message, or the editor who added the mention to a note.
   author_id bigint,
   -- The mentioned groups that contained the user. 0 is @here.
   via_groups bigint[],
-  -- The time of the message.
+  -- The time of the message, or of the edit that added the mention to a note.
   sent_at timestamptz,
   -- Whether the message contains one of the user's keywords.
   via_keyword boolean NOT NULL DEFAULT false,
@@ -632,6 +633,7 @@ DECLARE
   named bigint[] := ARRAY(SELECT DISTINCT NEW.mentions[i] FROM generate_series(3, cardinality(NEW.mentions), 3) AS i);
   named_groups bigint[] := '{}';
   edit_position bigint;
+  editor CONSTANT bigint := NEW.extras #>> '{note,editor}';
 BEGIN
   IF NEW.deleted THEN
     DELETE FROM mentions WHERE room_id = NEW.room_id AND seq = NEW.seq;
@@ -648,7 +650,8 @@ BEGIN
   UPDATE mentions SET is_on = NOT is_on, position = edit_position
   WHERE room_id = NEW.room_id AND seq = NEW.seq AND is_on <> (via_keyword OR user_id = ANY (named) OR (via_groups && named_groups) IS TRUE);
   INSERT INTO mentions (room_id, seq, user_id, message_id, rev, position, author_id, sent_at)
-  SELECT m.room_id, m.seq, n.user_id, m.message_id, NEW.rev, edit_position, m.user_id, m.accepted_at
+  SELECT m.room_id, m.seq, n.user_id, m.message_id, NEW.rev, edit_position, coalesce(editor, m.user_id),
+    coalesce(CASE WHEN editor IS NOT NULL THEN NEW.edited_at END, m.accepted_at)
   FROM messages m CROSS JOIN unnest(named) AS n (user_id) WHERE m.room_id = NEW.room_id AND m.seq = NEW.seq
   ON CONFLICT DO NOTHING;
   RETURN NULL;

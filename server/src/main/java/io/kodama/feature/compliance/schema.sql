@@ -166,7 +166,12 @@ UNION ALL
             ELSE jsonb_build_object('data', profiles.data::jsonb)
         END AS content
    FROM profiles
-  WHERE num_nonnulls(profiles.reading, profiles.status_emoji, profiles.status_text, profiles.job_title, profiles.department, profiles.phone, profiles.data) > 0;
+  WHERE num_nonnulls(profiles.reading, profiles.status_emoji, profiles.status_text, profiles.job_title, profiles.department, profiles.phone, profiles.data) > 0
+UNION ALL
+ SELECT 'notes'::text AS kind, note_versions.room_id, note_versions.number AS id, note_versions.user_id,
+    ARRAY[note_versions.user_id] AS custodian_ids, '{}'::bigint[] AS file_ids,
+    jsonb_build_object('seq', note_versions.seq, 'rev', note_versions.rev, 'content', note_versions.content, 'edited_at', to_char((note_versions.edited_at AT TIME ZONE 'UTC'::text), 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'::text)) AS content
+   FROM note_versions;
 
 CREATE FUNCTION has_holds()
  RETURNS boolean
@@ -412,6 +417,11 @@ BEGIN
   END IF;
   RETURN coalesce(NEW, OLD);
 END $function$;
+
+-- Copies the text to held_texts. Purpose: legal hold.
+CREATE TRIGGER note_version_held BEFORE DELETE ON note_versions
+  FOR EACH ROW
+  EXECUTE FUNCTION hold_text('notes', 'number');
 
 -- Copies the text to held_texts. Purpose: legal hold.
 CREATE TRIGGER profile_held BEFORE DELETE OR UPDATE ON profiles

@@ -17,6 +17,8 @@ CREATE TABLE direct_pushes (
   caller_id bigint,
   stop_reason text,
   is_leased boolean NOT NULL DEFAULT false,
+  -- What happened to a task, an approval or a confirmation request. Null for other notifications.
+  notice text,
   CONSTRAINT direct_pushes_pkey PRIMARY KEY (push_id)
 );
 CREATE UNIQUE INDEX direct_pushes_call ON direct_pushes (call_id, user_id, device_id) WHERE call_id IS NOT NULL;
@@ -67,6 +69,8 @@ CREATE TABLE missed_messages (
   to_seq bigint NOT NULL,
   not_before timestamptz NOT NULL,
   due_at timestamptz NOT NULL,
+  -- What happened to a task, an approval or a confirmation request. Null for mentions and direct messages.
+  notice text,
   CONSTRAINT missed_messages_pkey PRIMARY KEY (missed_id)
 );
 CREATE INDEX missed_messages_user ON missed_messages (user_id, due_at);
