@@ -1,5 +1,6 @@
 package io.kodama.model;
 
+import java.util.Objects;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -104,6 +105,12 @@ public record Message(
   public UserId writer() {
     MessageExtras.Note note = extras.note();
     return note == null || note.editor() == null ? userId : note.editor();
+  }
+
+  /** Returns a copy for the notification of an edit, which has the editor and the edit's time. */
+  public Message asEditBy(UserId editor) {
+    Instant at = Objects.requireNonNullElse(revision.editedAt(), timestamp);
+    return new Message(roomId, seq, messageId, editor, clientId, messageType, content, at, placement, mentions, files, buttons, revision, extras);
   }
 
   public boolean isDeleted() {

@@ -48,7 +48,7 @@ public record KeywordMentions(Database database) {
     }
     return bind(ADD.on(connection), added)
         .setLongs("message_ids", added, m -> m.message().messageId().value())
-        .setLongs("author_ids", added, m -> m.message().userId().value())
+        .setLongs("author_ids", added, m -> m.message().writer().value())
         .setTimes("times", added, m -> m.message().timestamp())
         .setLongs("revs", added, m -> m.isEdit() ? m.message().revision().rev() : null)
         .update();

@@ -1,5 +1,7 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
+import java.util.Objects;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
@@ -50,6 +52,14 @@ record NotificationDigest(Message newest, int count, Instant since) {
     return newest == null
         ? Optional.empty()
         : Optional.of(new NotificationDigest(newest, count, since));
+  }
+
+  /** Attributes a note to the editor who mentioned the user in it. */
+  NotificationDigest namingEditor(NotificationDetails pending) {
+    UserId editor = pending.mentionedBy();
+    return editor != null && Objects.equals(pending.mentionSeq(), newest.seq()) && newest.extras().note() != null
+        ? new NotificationDigest(newest.asEditBy(editor), count, since)
+        : this;
   }
 
   private static boolean matchesLevel(

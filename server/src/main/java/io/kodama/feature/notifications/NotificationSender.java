@@ -137,7 +137,8 @@ final class NotificationSender {
                         pending.lease().roomId(), pending.lease().userId(), pending.member()),
                     now.minus(rules.expiry()),
                     addressees)
-                .or(() -> mentionedByEdit(pending, messages, addressees));
+                .or(() -> mentionedByEdit(pending, messages, addressees))
+.map(found -> found.namingEditor(pending));
         if (digest.isEmpty()) {
           PushStage.DROPPED.record(metrics, service.kind());
           settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));

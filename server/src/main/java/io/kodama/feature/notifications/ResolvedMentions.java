@@ -58,7 +58,7 @@ record ResolvedMentions(Map<MessageId, Set<String>> names) {
   }
 
   private static MentionName name(Message message, String name) {
-    return new MentionName(message.roomId(), message.userId(), name);
+    return new MentionName(message.roomId(), message.writer(), name);
   }
 
   boolean in(Message message, Member member) {

@@ -164,6 +164,15 @@ class MessageCheckIT {
   }
 
   @Test
+  void shouldCheckTheEditOfANoteAsItsEditor() {
+    bot.post(messages, message(Map.of("content", "Agenda", "note", true)));
+    respondWith(REJECT);
+
+    assertRejected(buyer.patch(messages + "/1", Map.of("content", "Call 555-0100", "rev", 0)));
+    assertThat(lastRequest().toString()).contains("message.editing", buyer.id()).doesNotContain(bot.id());
+  }
+
+  @Test
   void shouldRejectContentThatIsNotKnownInTime() {
     buyer.post(messages, message(Map.of()));
 

@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications;
 
+import io.kodama.core.store.MessageChangeStore.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -282,6 +283,25 @@ class NotifierIT {
     fixture.send(room, users.getFirst(), "@all come");
     assertThat(awaitNotifications(other, 1).body()).endsWith("@all come");
     assertThat(notificationsOf(other)).hasSize(1);
+  }
+
+  @Test
+  void shouldNameTheEditorWhoMentionsTheAuthorOfANote() {
+    List<UserId> users = fixture.createUsers(3);
+    UserId author = users.get(0);
+    UserId editor = users.get(1);
+    RoomId room = fixture.room(RoomType.GROUP, users);
+    fixture.send(room, author, "Agenda");
+    awaitNotifications(editor, 1);
+    awaitNotifications(users.get(2), 1);
+    fixture.change(room, 1, author, new Change.ShareAsNote());
+
+    fixture.change(room, 1, editor, new Change.Edit("@" + name(author) + " Agenda", 1L));
+    fixture.change(room, 1, users.get(2), new Change.Edit("@" + name(author) + " Minutes", 2L));
+
+    assertThat(awaitNotifications(author, 1).body()).startsWith("User " + editor + ":");
+    awaitSettled(room, author, users.get(2));
+    assertThat(notificationsOf(author)).hasSize(1);
   }
 
   @Test

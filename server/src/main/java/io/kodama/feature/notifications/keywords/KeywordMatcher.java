@@ -93,7 +93,7 @@ final class KeywordMatcher {
         .setTexts("keywords", occurrences, Occurrence::keyword)
         .setLongs("room_ids", candidates, m -> m.roomId().value())
         .setLongs("seqs", candidates, Message::seq)
-        .setLongs("author_ids", candidates, m -> m.userId().value())
+        .setLongs("author_ids", candidates, m -> m.writer().value())
         .setUuids("client_ids", candidates, Message::clientId)
         .setTimes(
             "times",

@@ -295,7 +295,8 @@ public record PendingNotificationStore(ChatDatabase database) {
         row.getLong("newest_seq"),
         SqlValues.instant(row, "since"),
         row.getInt("attempts"),
-        SqlValues.longOrNull(row, "named_seq"));
+        SqlValues.longOrNull(row, "named_seq"),
+ SqlValues.longOrNull(row, "named_by") instanceof Long editor ? new UserId(editor) : null);
   }
 
   /**
@@ -429,6 +430,7 @@ public record PendingNotificationStore(ChatDatabase database) {
    * @param roomName null for a direct room or an unnamed group
    * @param attempts the number of failed attempts at the push service
    * @param mentionSeq a message in which an edit added a mention of the user; null for none
+   * @param mentionedBy the user who made that edit
    */
   public record NotificationDetails(
       Lease lease,
@@ -440,7 +442,8 @@ public record PendingNotificationStore(ChatDatabase database) {
       long newestSeq,
       Instant since,
       int attempts,
-      @Nullable Long mentionSeq) {}
+      @Nullable Long mentionSeq,
+ @Nullable UserId mentionedBy) {}
 
   /**
    * The result of processing a notification.

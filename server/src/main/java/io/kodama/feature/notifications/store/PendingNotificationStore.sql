@@ -124,7 +124,10 @@ SELECT * FROM (
       ELSE notification_level(m.notify, s.notify, o.large_channel_level, {notification_type}, r.members_count) END AS notify,
          greatest(m.read_seq, m.furthest_seq) AS read_seq, m.joined_at, s.quiet_from, s.quiet_to, s.time_zone, n.newest_seq, n.since,
          n.attempts, d.payload,
-         n.named_seq, s.quiet_days, {keyword_seqs}
+         n.named_seq, s.quiet_days, {keyword_seqs},
+         CASE WHEN n.named_seq IS NOT NULL THEN (
+           SELECT author_id FROM mentions WHERE room_id = n.room_id AND seq = n.named_seq AND user_id IN (0, n.user_id) AND is_on
+           ORDER BY rev LIMIT 1) END AS named_by
   FROM unnest(:room_ids::bigint[], :user_ids::bigint[], :device_ids::text[], :until::timestamptz[]) AS t (room_id, user_id,
     device_id, until)
   JOIN push_notices n ON n.room_id = t.room_id AND n.user_id = t.user_id AND n.device_id = t.device_id AND n.due_at = t.until

@@ -97,6 +97,21 @@ class KeywordsIT {
   }
 
   @Test
+  void shouldMatchOnlyTheEditsOfOthersInANote() {
+    setKeywords("deploy");
+    send("theirs", Map.of("note", true));
+    ann.post(messages, ApiFixture.newMessage("mine"));
+    long rev = ann.put(messages + "/2/note", Map.of()).json().path("rev").asLong();
+    assertThat(mentions()).isEmpty();
+
+    ann.patch(messages + "/1", Map.of("content", "deploy", "rev", 0));
+    bob.patch(messages + "/2", Map.of("content", "deploy", "rev", rev));
+
+    assertThat(mentions()).containsExactly("2");
+    assertThat(unread()).isOne();
+  }
+
+  @Test
   void shouldFollowEditsAndDeletions() {
     String name = "@" + ann.username();
     setKeywords("deploy");
