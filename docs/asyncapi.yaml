@@ -178,7 +178,7 @@ info:
 
     - If the copy is behind `last_seq` or `last_rev`, fetch the missing messages or changes. Newer frames may precede `head`, so a copy
       that is ahead does not indicate a restore.
-    - Drop the messages up to `expired_seq`.
+    - Drop the messages up to `expired_seq`. A shared note remains valid outside the history until a change deletes it.
     - If `state_rev` differs from the copy's, fetch the members and room events again.
     - Keep the highest read marker of each user from `head` and `read` frames.
 

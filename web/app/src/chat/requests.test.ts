@@ -170,6 +170,15 @@ describe("opening a room", () => {
     expect(state().pins.get("r1")).toEqual([]);
   });
 
+  it("keeps a pinned note that outlives the expired messages", async () => {
+    const note = { ...PIN, note: {} };
+    server.bodies["pins"] = { messages: [note] };
+    await visitBoth();
+    server.head.expiredSeq = 1;
+    await server.connect();
+    expect(state().pins.get("r1")).toMatchObject([note]);
+  });
+
   it("keeps the older events when the newest are refetched", async () => {
     const serve = (hasMore: boolean, ...numbers: number[]) => {
       server.bodies["events"] = { events: numbers.map((n) => joined(n, 1)), hasMore };

@@ -13,6 +13,8 @@ const MAX_ENTRIES = 500;
 type Entries = ReadonlyMap<string, Message | null>;
 
 export const keyOf = (roomId: string, seq: number) => `${roomId}/${seq}`;
+/** A note expires after its last edit, and its deletion then arrives as a change. */
+export const isExpired = ({ seq, note }: Message, expiredSeq: number) => seq <= expiredSeq && !note;
 const isOfRoom = (key: string, roomId: string) => key.startsWith(`${roomId}/`);
 
 /**
@@ -67,7 +69,7 @@ export class MessageCache {
       }),
       this.#client.on("head", ({ roomId, expiredSeq }) => {
         for (const message of this.entries.getState().values()) {
-          if (message?.roomId === roomId && message.seq <= expiredSeq) {
+          if (message?.roomId === roomId && isExpired(message, expiredSeq)) {
             this.#put(roomId, message.seq, null);
           }
         }

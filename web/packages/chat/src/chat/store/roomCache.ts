@@ -2,6 +2,7 @@ import type { HistoryPart, HistoryParts, Message, PageFetcher, RoomHead } from "
 import { openingPage } from "../openingPage";
 import type { TimelineLoader } from "../timelineLoader";
 import type { Membership } from "./membership";
+import { isExpired } from "./messageCache";
 import { withPin } from "./pins";
 import type { ChatParts } from "./readTracker";
 import { unlessRejected } from "./refresher";
@@ -113,7 +114,7 @@ export class RoomCache {
   }
 
   #onHead({ roomId, stateRev, expiredSeq }: RoomHead): void {
-    const isKept = ({ seq }: Message) => seq > expiredSeq;
+    const isKept = (pin: Message) => !isExpired(pin, expiredSeq);
     this.#changePins(roomId, (pins) => (pins.every(isKept) ? pins : pins.filter(isKept)));
     this.#invalidate(roomId, STATE_PARTS, (entry) => entry.stateRev !== stateRev);
   }
