@@ -206,6 +206,9 @@ paths:
         To detect conflicts, set `rev` to the revision that you edited, or to 0 if the message has never changed. If it has changed
         since, the response is 409 `changed`, with the current state in `message`.
 
+        Every member who may post in the room can edit a shared note, at any time. `rev` is then required, and `content` can have up to
+        32 KiB. The edit notifies only the users that it mentions for the first time.
+
         Omit `content` to remove the text from a message with attachments. Its `message_type` becomes `file`. For a message without
         attachments, this returns 422.
 

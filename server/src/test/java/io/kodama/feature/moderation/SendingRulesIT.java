@@ -161,6 +161,19 @@ class SendingRulesIT extends ModerationScenario {
   }
 
   @Test
+  void shouldApplyOnlyBlockedWordsToTheEditsOfANote() {
+    send(owner, room, "Agenda");
+    String note = messages + "/1";
+    long rev = owner.put(note + "/note", Map.of()).json().path("rev").asLong();
+    setSlowMode(3_600);
+    blockWords("plonk");
+    send(ann, room, "starts the interval");
+
+    expect(422, "blocked_word", ann.patch(note, Map.of("content", "long ".repeat(1_000) + "plonk", "rev", rev)));
+    expect(200, ann.patch(note, Map.of("content", "Minutes", "rev", rev)));
+  }
+
+  @Test
   void shouldApplyBothRulesToBots() {
     ApiUser bot = api.createBot("read", "write");
     owner.put(room + "/members/" + bot.id(), Map.of("role", "member"));

@@ -1,5 +1,6 @@
 package io.kodama.feature.notes;
 
+import io.kodama.core.store.MessageChangeRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -118,6 +119,18 @@ class NotesIT {
     assertThat(ann.get("/mentions").fieldValues("messages", "seq")).containsExactly("1");
     assertThat(newcomer.get("/mentions").fieldValues("messages", "seq")).containsExactly("1");
     assertThat(ben.get("/mentions").fieldValues("messages", "seq")).isEmpty();
+  }
+
+  @Test
+  void shouldLetMembersKeepButNotAddAMentionOfALargeRoom() {
+    ApiUser[] members = api.createUsers(MessageChangeRules.MAX_MENTIONED_USERS + 1).toArray(ApiUser[]::new);
+    String messages = "/rooms/" + api.createGroup(ann, members) + "/messages";
+    ann.post(messages, message("@all: agenda", Map.of("note", true)));
+    ann.post(messages, message("Agenda", Map.of("note", true)));
+    Map<String, Object> edit = Map.of("content", "@all: minutes", "rev", 0);
+
+    assertThat(members[0].patch(messages + "/1", edit).json().path("mentions")).hasSize(1);
+    assertThat(members[0].patch(messages + "/2", edit).text("reason")).isEqualTo("mention_limit");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.kodama.feature.slack.chat;
 
+import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -60,6 +61,17 @@ class ChatMethodsIT extends ChatFixture {
     assertThat(shown(1).required("content").asText()).isEqualTo("*a* @" + bot.user().username());
     assertThat(shown(2).required("content").asText()).isEqualTo("\\*a\\* b_c");
     assertThat(api.messages.readRange(room, 3, 3, 1).getFirst().isPlain()).isTrue();
+  }
+
+  @Test
+  void shouldNameTheEditorOfANoteAndNotOverwriteIt() {
+    String note = "/rooms/" + room + "/messages/1";
+    bot.user().post("/rooms/" + room + "/messages", Map.of("client_id", UUID.randomUUID().toString(), "content", "Agenda", "note", true));
+    ann.patch(note, Map.of("content", "Minutes", "rev", 0));
+
+    assertThat(newest().at("/edited/user").asText()).isEqualTo(SlackIds.user(ann.userId()));
+    assertThat(error("chat.update", "ts", newest().required("ts").asText(), "text", "Done"))
+        .isEqualTo("cant_update_message");
   }
 
   @Test
