@@ -71,6 +71,9 @@ public sealed interface StoreEvent {
   /** Tracked messages are about to be stored or changed, in this order. Their rooms are locked. */
   record MessagesChanged(List<MessageTransition> transitions) implements StoreEvent {}
 
+  /** An import has stored all messages and members of a room. */
+  record RoomImported(RoomId room) implements StoreEvent {}
+
   /** An import has set the times of the last edits of these messages, by {@code seq}. */
   record EditTimesImported(RoomId room, Map<Long, Instant> times) implements StoreEvent {}
 

@@ -28,6 +28,7 @@ public final class RequestIndexer implements StoreListener {
 
   static final Sql ERASE_USER = Sql.of("check_erased_user");
   private static final Sql WRITE = Sql.of("write_entries");
+  private static final Sql CHECK_ROOM = Sql.of("check_imported_room");
   private static final Sql CHECK_USERS = Sql.of("check_users");
   private static final Sql SIGNAL_MESSAGES = Sql.of("signal_messages");
   private static final Sql SIGNAL_ROOM = Sql.of("signal_room");
@@ -44,6 +45,8 @@ public final class RequestIndexer implements StoreListener {
       case StoreEvent.RoomEventsAdded added when added.kind() == RoomEvent.Kind.LEFT ->
           check(connection, added.users(), added.room());
       case StoreEvent.AccessChanged(var users) -> check(connection, users, null);
+      case StoreEvent.RoomImported(RoomId room) ->
+          CHECK_ROOM.on(connection).set("room_id", room).update();
       case StoreEvent.RoomArchived archived ->
           SIGNAL_ROOM.on(connection).set("room_id", archived.room()).run();
       default -> {}
@@ -65,6 +68,7 @@ public final class RequestIndexer implements StoreListener {
         .set("seq", message.seq())
         .set("actor_id", transition.actor())
         .set("at", transition.at())
+        .set("is_imported", transition.isImported())
         .setLongs("kept_ids", after, RequestEntry::assigneeId)
         .setLongs("assignee_ids", changed, RequestEntry::assigneeId)
         .setLongs("user_ids", changed, entry -> entry.userId().value())

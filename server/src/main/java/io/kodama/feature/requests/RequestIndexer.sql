@@ -4,12 +4,16 @@
 WITH deleted AS (DELETE FROM request_entries WHERE room_id = :room_id AND seq = :seq AND assignee_id <> ALL (:kept_ids::bigint[]))
 INSERT INTO request_entries AS e (room_id, seq, assignee_id, user_id, state, since, due_at, is_all_day, notice, actor_id, check_at)
 SELECT :room_id, :seq, assignee_id, user_id, state, CASE WHEN state = 'owed' THEN now() ELSE :at::timestamptz END, due_at, is_all_day,
-  notice, :actor_id, CASE WHEN state IN ('owed', 'returned') OR notice IS NOT NULL THEN clock_timestamp() END
+  notice, :actor_id, CASE WHEN NOT :is_imported AND (state IN ('owed', 'returned') OR notice IS NOT NULL) THEN clock_timestamp() END
 FROM unnest(:assignee_ids::bigint[], :user_ids::bigint[], :states::text[], :due_times::timestamptz[], :all_day::boolean[], :notices::text[])
   AS d (assignee_id, user_id, state, due_at, is_all_day, notice)
 ON CONFLICT (room_id, seq, assignee_id) DO UPDATE SET state = excluded.state, since = excluded.since, due_at = excluded.due_at,
   is_all_day = excluded.is_all_day, notice = coalesce(excluded.notice, e.notice), actor_id = excluded.actor_id,
   check_at = coalesce(excluded.check_at, e.check_at)
+
+-- name: check_imported_room
+-- An import stores a room's members after its messages. An earlier check would return every open part to its requester.
+UPDATE request_entries SET check_at = clock_timestamp() WHERE room_id = :room_id AND state IN ('owed', 'returned') AND check_at IS NULL
 
 -- name: check_users
 -- A null :room_id means all rooms.

@@ -1,5 +1,6 @@
 package io.kodama.feature.importexport;
 
+import io.kodama.platform.db.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
@@ -154,6 +155,23 @@ class MessageExtrasExportIT {
     }
     assertThat(TestZips.read(team.export(OutputFormat.HTML, ExportScope.ROOMS)).toString())
         .contains("<h3>Minutes</h3><h4><em>Tea</em></h4><p>text</p>", "<p># Literal</p>");
+  }
+
+  @Test
+  void shouldCheckTheAssigneesOfImportedTasksOnlyAfterTheMembersAreStored() throws Exception {
+    List<Assignee> assignees = List.of(new Assignee(team.account("ben").userId()));
+    send("Order tea", MessageExtras.NONE.withRequest(new MessageRequest(Kind.TASK, null, assignees, false, null, null)));
+    assertThat(hasDueChecks(team)).as("after an imported message").isFalse();
+
+    try (TestTeam to = new TestTeam(folder)) {
+      to.importFrom(team.export(OutputFormat.KODAMA, ExportScope.SERVER));
+
+      assertThat(hasDueChecks(to)).as("after an imported room").isTrue();
+    }
+  }
+
+  private static boolean hasDueChecks(TestTeam target) {
+    return target.stores.database().query(Sql.parse("SELECT FROM request_entries WHERE check_at IS NOT NULL")).exists();
   }
 
   private static boolean hasLinkJobs(TestTeam target) {

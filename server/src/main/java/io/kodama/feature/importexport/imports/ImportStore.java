@@ -363,6 +363,16 @@ public record ImportStore(ChatDatabase database) {
         });
   }
 
+  /** Call this after a room's messages and members are stored. */
+  public void publishImported(RoomId room) {
+    database.transact(
+        "finish the import of room " + room,
+        connection -> {
+          new StoreEvent.RoomImported(room).publish(connection);
+          return true;
+        });
+  }
+
   /** Replaces the mentions and quotes of imported messages. */
   public void setReferences(RoomId room, List<References> references) {
     database.transact(

@@ -143,10 +143,15 @@ record RoomImporter(ImportDependencies ports, ImportAccountMatcher accounts, Imp
     if (ports.isDryRun() || id == null) {
       return;
     }
-    if (!target.isNew()) {
+    if (target.isNew()) {
+      complete(id, target, room, authors);
+    } else {
       ports.imports().advanceReadMarkers(id, target.previousSeq());
-      return;
     }
+    ports.imports().publishImported(id);
+  }
+
+  private void complete(RoomId id, Target target, SourceRoom room, Set<String> authors) {
     SourceRoom.KodamaFields own = room.own();
     Collection<String> members = room.members().isEmpty() && own == null ? authors : room.members();
     String owner = own == null ? owner(room, members) : room.creator();
