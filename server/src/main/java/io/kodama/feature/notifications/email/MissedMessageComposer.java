@@ -46,9 +46,7 @@ public record MissedMessageComposer(
             .limit(MAX_LISTED)
             .map(
                 next ->
-                    new MissedMessage(
-                        next.entry(),
-                        read.apply(next.message()).orElseGet(next.message()::deleted)))
+                    next.with(read.apply(next.message()).orElseGet(next.message()::deleted)))
             .toList();
     MessageSummaries summaries =
         MessageSummaries.load(

@@ -1,5 +1,6 @@
 package io.kodama.feature.notifications.email;
 
+import io.kodama.platform.db.SqlValues;
 import io.kodama.core.store.Range;
 import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
@@ -50,6 +51,15 @@ record MissedMessageQueue(Database database) {
   record MissedMessage(Entry entry, Message message) {
     Instant writtenAt() {
       return Objects.requireNonNullElse(message.revision().editedAt(), message.timestamp());
+    }
+
+    MissedMessage editedBy(@Nullable Long editor) {
+      return editor == null ? this : new MissedMessage(entry, message.asEditBy(new UserId(editor)));
+    }
+
+    /** Replaces the metadata with the whole message, and keeps the user that it is attributed to. */
+    MissedMessage with(Message whole) {
+      return new MissedMessage(entry, whole.asEditBy(message.userId()));
     }
 
     /** Returns the thread if the room does not show the message. */
@@ -113,7 +123,7 @@ record MissedMessageQueue(Database database) {
         .setUuids("client_ids", messages, m -> m.message().clientId())
         .setTimes("times", messages, MissedMessage::writtenAt)
         .setLongs("entry_ids", messages, m -> m.entry().id())
-        .all(row -> messages.get(row.getInt(1) - 1));
+        .all(row -> messages.get(row.getInt(1) - 1).editedBy(SqlValues.longOrNull(row, 2)));
   }
 
   /** Releases the lease and keeps the user's entries. */

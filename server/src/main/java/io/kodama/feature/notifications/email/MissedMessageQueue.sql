@@ -67,7 +67,8 @@ WHERE q.user_id = :user_id ORDER BY q.due_at, q.missed_id LIMIT :limit
 -- The ordinals of the messages that the user has not read and may still be notified of. :thread_seqs is set for replies that only
 -- their thread shows. A mention that an edit added can be unread behind the read marker. Health notifications have their own email.
 -- The read marker says nothing about what happened to a request after it was sent.
-SELECT d.number
+-- The second column is the user who added the mention by an edit. In a note, that need not be the author.
+SELECT d.number, e.author_id
 FROM unnest(:room_ids::bigint[], :seqs::bigint[], :thread_seqs::bigint[], :author_ids::bigint[], :client_ids::uuid[], :times::timestamptz[],
   :entry_ids::bigint[]) WITH ORDINALITY AS d (room_id, seq, thread_seq, author_id, client_id, written_at, missed_id, number)
 LEFT JOIN missed_messages q ON q.missed_id = d.missed_id
@@ -77,13 +78,16 @@ LEFT JOIN notification_settings s ON s.user_id = m.user_id
 LEFT JOIN thread_followers t ON t.room_id = d.room_id AND t.thread_seq = d.thread_seq AND t.user_id = m.user_id
 CROSS JOIN LATERAL (
   SELECT d.seq > CASE WHEN d.thread_seq IS NULL THEN greatest(m.read_seq, m.furthest_seq) ELSE coalesce(t.read_seq, 0) END AS is_unread) x
+LEFT JOIN LATERAL (
+  SELECT author_id FROM mentions WHERE q.notice IS NULL AND room_id = d.room_id AND seq = d.seq AND user_id IN (0, m.user_id) AND is_on
+    AND rev IS NOT NULL AND position > 0 AND author_id <> m.user_id ORDER BY rev LIMIT 1) e ON true
 WHERE coalesce(m.notify, s.notify, 'all') <> 'none' AND (m.muted_until > :now) IS NOT TRUE
   AND CASE WHEN q.notice = 'sent' THEN x.is_unread WHEN q.notice IS NOT NULL THEN NOT EXISTS (
     SELECT FROM message_responses WHERE room_id = d.room_id AND seq = d.seq AND user_id = m.user_id AND kind = '/confirmation' AND choices <> 0)
-  ELSE d.author_id <> m.user_id AND d.written_at >= m.joined_at
-  AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id = d.author_id)
+  ELSE coalesce(e.author_id, d.author_id) <> m.user_id AND d.written_at >= m.joined_at
+  AND NOT EXISTS (SELECT FROM user_blocks b WHERE b.user_id = m.user_id AND b.blocked_id IN (d.author_id, e.author_id))
   AND NOT EXISTS (SELECT FROM installation WHERE key = 'health.sender' AND value = d.author_id::text)
-  AND NOT EXISTS (SELECT FROM imported_messages i WHERE i.room_id = d.room_id AND i.client_id = d.client_id)
+  AND (e.author_id IS NOT NULL OR NOT EXISTS (SELECT FROM imported_messages i WHERE i.room_id = d.room_id AND i.client_id = d.client_id))
   AND ({notification_type} = 'direct' AND x.is_unread AND (d.thread_seq IS NULL OR t.follows) OR EXISTS (
     SELECT FROM mentions n WHERE n.room_id = d.room_id AND n.seq = d.seq AND n.user_id IN (0, m.user_id) AND n.is_on
       AND (x.is_unread OR n.rev IS NOT NULL) AND coalesce(n.position, n.seq) > coalesce(m.mention_floor, m.read_seq)

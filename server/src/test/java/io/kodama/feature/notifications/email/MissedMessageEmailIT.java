@@ -283,6 +283,24 @@ class MissedMessageEmailIT {
   }
 
   @Test
+  void shouldNameTheEditorWhoMentionedTheAuthorOfANote() throws Exception {
+    api.updateUser(ann, "display_name", "Ann the editor");
+    ApiFixture.sendMessages(bob, room, 1);
+    String note = "/rooms/" + room + "/messages/1";
+    bob.put(note + "/note", Map.of());
+    run(Duration.ZERO);
+    ApiUser cat = api.createUser();
+    ann.put("/rooms/" + room + "/members/" + cat.id(), Map.of("role", "member"));
+
+    ann.patch(note, Map.of("content", mention + "agenda", "rev", 1));
+    cat.patch(note, Map.of("content", mention + "minutes", "rev", 2));
+
+    var email = onlyEmail();
+    assertThat(email.getSubject()).endsWith("Ann the editor");
+    assertThat(email.getContent().toString()).contains("minutes");
+  }
+
+  @Test
   void shouldSkipBlockedAuthor() {
     send(direct, "hello");
     send(room, mention);
