@@ -1,8 +1,8 @@
 package io.kodama.model;
 
-import java.util.Objects;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +110,21 @@ public record Message(
   /** Returns a copy for the notification of an edit, which has the editor and the edit's time. */
   public Message asEditBy(UserId editor) {
     Instant at = Objects.requireNonNullElse(revision.editedAt(), timestamp);
-    return new Message(roomId, seq, messageId, editor, clientId, messageType, content, at, placement, mentions, files, buttons, revision, extras);
+    return new Message(
+        roomId,
+        seq,
+        messageId,
+        editor,
+        clientId,
+        messageType,
+        content,
+        at,
+        placement,
+        mentions,
+        files,
+        buttons,
+        revision,
+        extras);
   }
 
   public boolean isDeleted() {

@@ -1,12 +1,12 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
-import java.util.Objects;
 import io.kodama.feature.notifications.store.PendingNotificationStore.Member;
+import io.kodama.feature.notifications.store.PendingNotificationStore.NotificationDetails;
 import io.kodama.model.Message;
 import io.kodama.model.UserId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -57,7 +57,9 @@ record NotificationDigest(Message newest, int count, Instant since) {
   /** Attributes a note to the editor who mentioned the user in it. */
   NotificationDigest namingEditor(NotificationDetails pending) {
     UserId editor = pending.mentionedBy();
-    return editor != null && Objects.equals(pending.mentionSeq(), newest.seq()) && newest.extras().note() != null
+    return editor != null
+            && Objects.equals(pending.mentionSeq(), newest.seq())
+            && newest.extras().note() != null
         ? new NotificationDigest(newest.asEditBy(editor), count, since)
         : this;
   }

@@ -138,7 +138,7 @@ final class NotificationSender {
                     now.minus(rules.expiry()),
                     addressees)
                 .or(() -> mentionedByEdit(pending, messages, addressees))
-.map(found -> found.namingEditor(pending));
+                .map(found -> found.namingEditor(pending));
         if (digest.isEmpty()) {
           PushStage.DROPPED.record(metrics, service.kind());
           settled.add(new LeaseResult(pending.lease(), pending.newestSeq(), now, 0));

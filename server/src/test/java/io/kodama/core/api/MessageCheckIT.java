@@ -169,7 +169,9 @@ class MessageCheckIT {
     respondWith(REJECT);
 
     assertRejected(buyer.patch(messages + "/1", Map.of("content", "Call 555-0100", "rev", 0)));
-    assertThat(lastRequest().toString()).contains("message.editing", buyer.id()).doesNotContain(bot.id());
+    assertThat(lastRequest().toString())
+        .contains("message.editing", buyer.id())
+        .doesNotContain(bot.id());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.kodama.feature.importexport;
 
-import io.kodama.platform.db.Sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kodama.core.store.Actor;
@@ -24,6 +23,7 @@ import io.kodama.model.Poll;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
 import io.kodama.model.UserId;
+import io.kodama.platform.db.Sql;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -160,7 +160,10 @@ class MessageExtrasExportIT {
   @Test
   void shouldCheckTheAssigneesOfImportedTasksOnlyAfterTheMembersAreStored() throws Exception {
     List<Assignee> assignees = List.of(new Assignee(team.account("ben").userId()));
-    send("Order tea", MessageExtras.NONE.withRequest(new MessageRequest(Kind.TASK, null, assignees, false, null, null)));
+    send(
+        "Order tea",
+        MessageExtras.NONE.withRequest(
+            new MessageRequest(Kind.TASK, null, assignees, false, null, null)));
     assertThat(hasDueChecks(team)).as("after an imported message").isFalse();
 
     try (TestTeam to = new TestTeam(folder)) {
@@ -171,7 +174,11 @@ class MessageExtrasExportIT {
   }
 
   private static boolean hasDueChecks(TestTeam target) {
-    return target.stores.database().query(Sql.parse("SELECT FROM request_entries WHERE check_at IS NOT NULL")).exists();
+    return target
+        .stores
+        .database()
+        .query(Sql.parse("SELECT FROM request_entries WHERE check_at IS NOT NULL"))
+        .exists();
   }
 
   private static boolean hasLinkJobs(TestTeam target) {

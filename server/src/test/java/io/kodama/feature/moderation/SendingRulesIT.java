@@ -169,7 +169,10 @@ class SendingRulesIT extends ModerationScenario {
     blockWords("plonk");
     send(ann, room, "starts the interval");
 
-    expect(422, "blocked_word", ann.patch(note, Map.of("content", "long ".repeat(1_000) + "plonk", "rev", rev)));
+    expect(
+        422,
+        "blocked_word",
+        ann.patch(note, Map.of("content", "long ".repeat(1_000) + "plonk", "rev", rev)));
     expect(200, ann.patch(note, Map.of("content", "Minutes", "rev", rev)));
   }
 

@@ -1,6 +1,5 @@
 package io.kodama.feature.notes;
 
-import io.kodama.core.store.MessageChangeRules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.core.store.MessageChangeRules;
 import io.kodama.model.RoomId;
 import java.util.HashMap;
 import java.util.Map;
@@ -123,7 +123,8 @@ class NotesIT {
 
   @Test
   void shouldLetMembersKeepButNotAddAMentionOfALargeRoom() {
-    ApiUser[] members = api.createUsers(MessageChangeRules.MAX_MENTIONED_USERS + 1).toArray(ApiUser[]::new);
+    ApiUser[] members =
+        api.createUsers(MessageChangeRules.MAX_MENTIONED_USERS + 1).toArray(ApiUser[]::new);
     String messages = "/rooms/" + api.createGroup(ann, members) + "/messages";
     ann.post(messages, message("@all: agenda", Map.of("note", true)));
     ann.post(messages, message("Agenda", Map.of("note", true)));

@@ -1,11 +1,11 @@
 package io.kodama.feature.notifications;
 
-import io.kodama.core.store.MessageChangeStore.Change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.core.room.RoomNotificationSettings;
 import io.kodama.core.store.Actor;
+import io.kodama.core.store.MessageChangeStore.Change;
 import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.feature.groups.GroupStore;

@@ -44,9 +44,7 @@ public record MissedMessageComposer(
         missed.stream()
             .sorted(Comparator.comparing(next -> next.message().messageId()))
             .limit(MAX_LISTED)
-            .map(
-                next ->
-                    next.with(read.apply(next.message()).orElseGet(next.message()::deleted)))
+            .map(next -> next.with(read.apply(next.message()).orElseGet(next.message()::deleted)))
             .toList();
     MessageSummaries summaries =
         MessageSummaries.load(

@@ -1,6 +1,5 @@
 package io.kodama.feature.notifications.email;
 
-import io.kodama.platform.db.SqlValues;
 import io.kodama.core.store.Range;
 import io.kodama.feature.notifications.store.RequestNotice;
 import io.kodama.model.Message;
@@ -8,6 +7,7 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Query;
 import io.kodama.platform.db.Sql;
+import io.kodama.platform.db.SqlValues;
 import io.kodama.platform.jobs.Backlog;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,9 @@ record MissedMessageQueue(Database database) {
       return editor == null ? this : new MissedMessage(entry, message.asEditBy(new UserId(editor)));
     }
 
-    /** Replaces the metadata with the whole message, and keeps the user that it is attributed to. */
+    /**
+     * Replaces the metadata with the whole message, and keeps the user that it is attributed to.
+     */
     MissedMessage with(Message whole) {
       return new MissedMessage(entry, whole.asEditBy(message.userId()));
     }

@@ -296,7 +296,7 @@ public record PendingNotificationStore(ChatDatabase database) {
         SqlValues.instant(row, "since"),
         row.getInt("attempts"),
         SqlValues.longOrNull(row, "named_seq"),
- SqlValues.longOrNull(row, "named_by") instanceof Long editor ? new UserId(editor) : null);
+        SqlValues.longOrNull(row, "named_by") instanceof Long editor ? new UserId(editor) : null);
   }
 
   /**
@@ -443,7 +443,7 @@ public record PendingNotificationStore(ChatDatabase database) {
       Instant since,
       int attempts,
       @Nullable Long mentionSeq,
- @Nullable UserId mentionedBy) {}
+      @Nullable UserId mentionedBy) {}
 
   /**
    * The result of processing a notification.

@@ -75,7 +75,8 @@ public final class BotEventQueue implements StoreListener {
         QUEUE_RELEASED_ACCOUNTS.on(connection).run();
       }
       case StoreEvent.MessagesChanged _,
-          StoreEvent.RoomImported _, StoreEvent.EditTimesImported _,
+          StoreEvent.RoomImported _,
+          StoreEvent.EditTimesImported _,
           StoreEvent.UserMessagesDeleted _ -> {}
       case StoreEvent.MessagesExpired(RoomId room, long seq) ->
           DELETE_EXPIRED_THREADS.on(connection).set("room_id", room).set("seq", seq).run();

@@ -1,6 +1,5 @@
 package io.kodama.feature.slack.chat;
 
-import java.util.UUID;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -66,7 +66,10 @@ class ChatMethodsIT extends ChatFixture {
   @Test
   void shouldNameTheEditorOfANoteAndNotOverwriteIt() {
     String note = "/rooms/" + room + "/messages/1";
-    bot.user().post("/rooms/" + room + "/messages", Map.of("client_id", UUID.randomUUID().toString(), "content", "Agenda", "note", true));
+    bot.user()
+        .post(
+            "/rooms/" + room + "/messages",
+            Map.of("client_id", UUID.randomUUID().toString(), "content", "Agenda", "note", true));
     ann.patch(note, Map.of("content", "Minutes", "rev", 0));
 
     assertThat(newest().at("/edited/user").asText()).isEqualTo(SlackIds.user(ann.userId()));
