@@ -32,7 +32,11 @@ async function prefetchChat(): Promise<void> {
   const rooms = api.rooms(isInbox ? { limit: 500 } : {});
   const requested: Promise<unknown>[] = [
     api.profileChanges(),
-    api.myState(["blocks", "notifications", "self", ...(isInbox ? (["threads"] as const) : [])]),
+    api.myState(
+      isInbox
+        ? ["blocks", "notifications", "requests", "self", "threads"]
+        : ["blocks", "notifications", "self"],
+    ),
     rooms,
   ];
   // An offline copy most likely has the messages.

@@ -30,6 +30,7 @@ export class FakeServer {
     blocks: { users: [] },
     groups: { groups: [] },
     drafts: { drafts: [] },
+    requests: { owed: [], awaited: [], hasMore: false },
     scheduled: { scheduled: [] },
     "profile-changes": { users: [], nextCursor: "c", reset: false },
   };

@@ -43,6 +43,7 @@ const ShortcutsDialog = lazyComponent(() => import("../features/settings/Shortcu
 
 const EXTENSIONS: Extensions = {
   CallBackButton,
+  findDue: async (...text) => (await import("../features/saved/findDue")).findDue(...text),
   DiagnosticsDialog: lazyComponent(
     () => import("../features/notifications/diagnostics/DiagnosticsDialog"),
   ),

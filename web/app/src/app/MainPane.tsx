@@ -69,7 +69,7 @@ function Page({ route }: { readonly route: Route }) {
     case "manage":
       return <AdminPage route={route} />;
     case "later":
-      return <SavedPane context={route.context} />;
+      return <SavedPane route={route} />;
     case "start":
       return <OnboardingPage />;
     case "settings":

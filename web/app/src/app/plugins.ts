@@ -3,6 +3,7 @@ import { uploadsPlugin } from "@kodama/chat/attachments";
 import { draftsPlugin } from "@kodama/chat/drafts";
 import { ephemeralPlugin } from "@kodama/chat/integrations";
 import { scheduledPlugin } from "@kodama/chat/scheduled";
+import { requestsPlugin } from "@kodama/chat/tasks";
 import { clearStorage } from "@kodama/ui/browser";
 import { callsPlugin } from "../features/calls/store";
 import { inboxPlugin } from "../features/inbox/plugin";
@@ -21,6 +22,7 @@ export const PLUGINS: readonly ChatPlugin[] = [
   { start: () => [], signOut: () => clearStorage("kodama.bots.", "sessionStorage") },
   { start: (chat) => [applyLargeChannelDefault(chat)] },
   scheduledPlugin,
+  requestsPlugin,
   inboxPlugin,
   offlinePlugin,
   searchPlugin,

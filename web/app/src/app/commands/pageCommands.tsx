@@ -14,6 +14,7 @@ import {
   ChevronsDown,
   Inbox,
   Keyboard,
+  ListTodo,
   MessagesSquare,
   NotebookPen,
   Pencil,
@@ -84,6 +85,7 @@ export const PAGE_COMMANDS: readonly Command[] = [
   page({ page: "inbox", filter: "threads" }, "inbox.threads", MessagesSquare),
   page({ page: "inbox", filter: "drafts" }, "inbox.drafts", Pencil),
   page({ page: "later" }, "saved.title", Bookmark, "saved", "reminders", "scheduled messages"),
+  page({ page: "later", filter: "tasks" }, "requests.title", ListTodo, "approvals", "to do"),
   page({ page: "people" }, "footer.people", UsersRound, "directory"),
   {
     title: (t) => t("switcher.search"),

@@ -52,6 +52,7 @@ function Item({ draftKey }: { readonly draftKey: string }) {
     seq && t("thread.title"),
     details.quoteSeq && t("drafts.quote"),
     details.poll && t("poll.title"),
+    details.request && t(`request.kind.${details.request.kind}`),
     details.confirm && t("composer.confirm"),
     ...(details.files ?? []).map(({ name }) => plainName(name)),
   ];

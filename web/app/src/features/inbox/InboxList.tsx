@@ -1,5 +1,7 @@
+import { Link } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
 import { useId } from "react";
+import { RequestRow } from "../listdetail/RequestRow";
 import { RowList } from "../listdetail/RowList";
 import { focusList, type Selection } from "../listdetail/selection";
 import { EntryRow } from "./EntryRow";
@@ -9,11 +11,15 @@ import type { Filter } from "./useEntries";
 import type { Rows } from "./useRows";
 
 const GROUP_TITLES = {
+  requests: "requests.owed",
   directs: "sidebar.directs",
   mentions: "inbox.mentions",
   threads: "inbox.threads",
   channels: "sidebar.channels",
 } as const;
+
+const HEADER_ACTION =
+  "flex h-full shrink-0 items-center rounded-lg px-2.5 font-medium text-ink-soft -outline-offset-2 hover:bg-hover hover:text-ink md:h-7";
 
 interface Props {
   readonly filter: Filter;
@@ -43,7 +49,7 @@ function GroupSection({
   const t = useT();
   const id = useId();
   const title = t(GROUP_TITLES[group]);
-  const count = entries.filter(isUnread).length;
+  const count = group === "requests" ? entries.length : entries.filter(isUnread).length;
   const clear = () => {
     focusList(); // The button is about to be removed.
     rows.point(undefined);
@@ -63,26 +69,37 @@ function GroupSection({
             <span className="truncate">{title}</span>
             {count > 0 && <span className="tabular text-ink">{count}</span>}
           </h2>
-          <button
-            type="button"
-            aria-describedby={id}
-            onClick={clear}
-            className="h-full shrink-0 rounded-lg px-2.5 font-medium text-ink-soft -outline-offset-2 hover:bg-hover hover:text-ink md:h-7"
-          >
-            {t(count > 0 ? "inbox.markRead" : "inbox.dismiss")}
-          </button>
+          {group === "requests" ? (
+            <Link to={{ page: "later", filter: "tasks" }} className={HEADER_ACTION}>
+              {t("requests.all")}
+            </Link>
+          ) : (
+            <button type="button" aria-describedby={id} onClick={clear} className={HEADER_ACTION}>
+              {t(count > 0 ? "inbox.markRead" : "inbox.dismiss")}
+            </button>
+          )}
         </div>
       )}
       <RowList label={title} items={entries} selection={selection}>
-        {(entry, isTabStop) => (
-          <EntryRow
-            entry={entry}
-            selection={selection}
-            actions={actions}
-            isTabStop={isTabStop}
-            isClearable={filter === "all"}
-          />
-        )}
+        {(entry, isTabStop) =>
+          entry.request ? (
+            <RequestRow
+              item={entry}
+              message={entry.request}
+              selection={selection}
+              isTabStop={isTabStop}
+              onComplete={() => actions.complete(entry)}
+            />
+          ) : (
+            <EntryRow
+              entry={entry}
+              selection={selection}
+              actions={actions}
+              isTabStop={isTabStop}
+              isClearable={filter === "all"}
+            />
+          )
+        }
       </RowList>
     </div>
   );

@@ -55,14 +55,15 @@ export function InboxPage({
   const hasUnread = useChatState(({ rooms }) =>
     [...rooms.values()].some(({ role, unread }) => role && unread > 0),
   );
-  const canClear = filter === "all" ? hasUnread || shown.length > 0 : shown.some(isUnread);
+  const canClear =
+    filter === "all" ? hasUnread || shown.some(({ request }) => !request) : shown.some(isUnread);
   const isEmpty = entries && shown.length === 0 && !status.loading && !status.failure;
 
   useEffect(() => collectPreviews(chat), [chat]);
   // The conversation marks its messages as read, which must not remove the row.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a row is held once, when it is selected
   useLayoutEffect(() => {
-    if (selected && filter === "all") {
+    if (selected && filter === "all" && !selected.request) {
       rows.hold(selected);
     }
   }, [selected?.key, filter]);
@@ -76,6 +77,7 @@ export function InboxPage({
       filter === "all" &&
       selected &&
       actions.clear(shown.filter(({ group }) => group === selected.group)),
+    completeTask: () => selected && actions.complete(selected),
     snooze: () => selected && actions.snooze(selected),
     mute: () => selected && actions.mute(selected),
     readAll: () => canClear && clearAll(),
@@ -92,9 +94,15 @@ export function InboxPage({
       selection={selection}
       Detail={Detail}
       hints={[
-        { names: ["clearRow"], label: t("inbox.dismiss") },
-        { names: ["snooze"], label: t("inbox.snooze") },
-        { names: ["mute"], label: t("mute.title") },
+        ...(selected?.request
+          ? selected.request.request?.kind === "task"
+            ? ([{ names: ["completeTask"], label: t("task.complete") }] as const)
+            : []
+          : ([
+              { names: ["clearRow"], label: t("inbox.dismiss") },
+              { names: ["snooze"], label: t("inbox.snooze") },
+              { names: ["mute"], label: t("mute.title") },
+            ] as const)),
         { names: ["undo"], label: t("inbox.undo") },
       ]}
       actionsSlot={

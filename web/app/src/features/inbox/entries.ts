@@ -8,16 +8,18 @@ import {
 } from "@kodama/client";
 import type { Item } from "../listdetail/selection";
 
-/** In display order. The unread entries of the first three make up `inboxCount`. */
-export const GROUPS = ["directs", "mentions", "threads", "channels"] as const;
+/** In display order. The unread entries of the direct messages, mentions and threads make up `inboxCount`. */
+export const GROUPS = ["requests", "directs", "mentions", "threads", "channels"] as const;
 export type Group = (typeof GROUPS)[number];
 
-/** A row of the inbox: a room, a thread, or under the Mentions filter a single message. */
+/** A row of the inbox: a room, a thread, an open request, or under the Mentions filter a single message. */
 export interface Entry extends Item {
   readonly group: Group;
   readonly room: Room;
   /** The first message of a followed thread. */
   readonly root?: Message | undefined;
+  /** The message that waits for the user's response. Only that response removes the row. */
+  readonly request?: Message;
   /** The newest known position. Marking the entry as read ends there. */
   readonly lastSeq: number;
   /** The message to show, if it is not the room's last one. */
@@ -119,6 +121,18 @@ export function mentionEntries(rooms: Rooms, messages: readonly Message[]): Entr
         }
       : [];
   });
+}
+
+/** Returns the rows of the requests that the user owes. Their rooms have the unread counts. */
+export function requestEntries(rooms: Rooms, messages: readonly Message[]): Entry[] {
+  return messages.flatMap((request) =>
+    mentionEntries(rooms, [request]).map((entry) => ({
+      ...entry,
+      group: "requests",
+      request,
+      mentions: [],
+    })),
+  );
 }
 
 /** Returns the positions that mark entries as read, one for each room. */

@@ -14,11 +14,14 @@ export function placeOf({ key, to, group, previewSeq }: Entry): Place {
   return { key, to, group, previewSeq: group === "mentions" ? previewSeq : undefined };
 }
 
-/** Returns the current state of a place's room or thread, or nothing if the user has left the room. */
+/**
+ * Returns the current state of a place's room or thread. Returns nothing if the user has left the room,
+ * and for a request, whose row lasts exactly as long as it is open.
+ */
 export function entryAt(place: Place, rooms: Rooms, threads: readonly FollowedThread[]): Entry[] {
   const { roomId, root } = place.to;
   const room = rooms.get(roomId);
-  if (!room?.role) {
+  if (!room?.role || place.group === "requests") {
     return [];
   }
   const entry = entryOf(room, root, root ? findThread(threads, roomId, root) : undefined);

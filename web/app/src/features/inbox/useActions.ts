@@ -1,4 +1,5 @@
 import { allUnreadPositions, markRead, nameOfRoom, useChat } from "@kodama/chat";
+import { canComplete, completeTask } from "@kodama/chat/tasks";
 import type { Message } from "@kodama/client";
 import { useDates, useT } from "@kodama/ui/i18n";
 import { useState } from "react";
@@ -31,11 +32,31 @@ export function useActions(filter: Filter, rows: Rows, selection: Selection<Entr
       },
     });
   };
+  /** An open request cannot be cleared, so the selection only moves on. */
+  const skip = () => {
+    selection.move(1);
+    chat.notify(t("requests.stays"));
+  };
   return {
-    clear: (entries: readonly Entry[]) => clear(entries),
+    clear: (entries: readonly Entry[]) =>
+      entries.some(({ request }) => request) ? skip() : clear(entries),
+    /** Finishes the task of a row. The mention in its message then needs no attention either. */
+    complete(entry: Entry) {
+      const { request } = entry;
+      if (request && canComplete(request, chat.client.userId)) {
+        const reselect = selection.leave([entry]);
+        const putBack = rows.remove([entry]);
+        chat.reads.mention(request);
+        void completeTask(chat, request, () => {
+          putBack();
+          reselect();
+        });
+      }
+    },
     /** Includes muted rooms, and mentions and threads that the list has not loaded. */
     clearAll() {
       const all = allUnreadPositions(chat);
+      const clearable = rows.entries.filter(({ request }) => !request);
       if (filter === "mentions") {
         const positions = all.flatMap(({ roomId, mentions }) =>
           mentions ? { roomId, mentions } : [],
@@ -43,14 +64,16 @@ export function useActions(filter: Filter, rows: Rows, selection: Selection<Entr
         void markRead(chat, positions);
       } else if (filter === "threads") {
         void markRead(chat, positionsOf(rows.entries));
-      } else if (all.length > 0 || rows.entries.length > 0) {
-        clear(rows.entries, undefined, all);
+      } else if (all.length > 0 || clearable.length > 0) {
+        clear(clearable, undefined, all);
       }
     },
     mute(entry: Entry) {
       const { room, root } = entry;
       const name = nameOfRoom(room, chat.store.getState(), t);
-      if (root) {
+      if (entry.request) {
+        skip();
+      } else if (root) {
         clear([entry], { text: t("inbox.unfollowed"), undo: unfollow(chat, root) });
       } else if (entry.to.root) {
         clear([entry]); // The user does not follow this thread.
@@ -61,7 +84,11 @@ export function useActions(filter: Filter, rows: Rows, selection: Selection<Entr
     /** Opens the dialog that asks for the time. */
     snooze(entry: Entry) {
       const message = findPreview(chat, entry) ?? entry.root ?? entry.room.lastMessage;
-      setSnoozed(message && { entry, message });
+      if (entry.request) {
+        skip();
+      } else {
+        setSnoozed(message && { entry, message });
+      }
     },
     snoozeDialog: snoozed && {
       onClose: () => setSnoozed(undefined),

@@ -1,10 +1,17 @@
 import { type ServerList, useChat, useChatState } from "@kodama/chat";
+import { useOpenRequests } from "@kodama/chat/tasks";
 import { NetworkError } from "@kodama/client";
 import { type LoadState, useLoad } from "@kodama/ui/requests";
 import { useEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
 import { useSidebarLayout } from "../rooms/sidebarLayout";
-import { type Entry, mentionEntries, threadEntries, unreadEntries } from "./entries";
+import {
+  type Entry,
+  mentionEntries,
+  requestEntries,
+  threadEntries,
+  unreadEntries,
+} from "./entries";
 
 export type Filter = "all" | "mentions" | "threads" | "drafts";
 
@@ -28,6 +35,7 @@ export function useEntries(filter: Filter): Entries {
   const roomsCursor = useChatState((state) => state.roomsCursor);
   const threads = useStore(chat.threads.list.store).list;
   const mentions = useStore(chat.mentions.list.store).list;
+  const { owed } = useOpenRequests();
   const { favorites } = useSidebarLayout();
   const older = useOlderThreads(filter === "all" || filter === "threads");
   const [hasWaited, setWaited] = useState(false);
@@ -53,7 +61,7 @@ export function useEntries(filter: Filter): Entries {
     const followed = threads?.items ?? [];
     switch (filter) {
       case "all":
-        return unreadEntries(rooms, followed, favorites);
+        return [...requestEntries(rooms, owed), ...unreadEntries(rooms, followed, favorites)];
       case "mentions":
         return mentionEntries(rooms, mentions?.items ?? []);
       case "threads":
@@ -61,7 +69,7 @@ export function useEntries(filter: Filter): Entries {
       case "drafts":
         return [];
     }
-  }, [filter, rooms, threads, mentions, favorites]);
+  }, [filter, rooms, threads, mentions, owed, favorites]);
 
   const roomsFailure =
     !isKnown && roomsStatus === "failed" ? new NetworkError("the room list failed to load") : null;

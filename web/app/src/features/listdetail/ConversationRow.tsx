@@ -32,6 +32,8 @@ interface Props {
   /** Replaces the time of the message. */
   readonly timeSlot?: ReactNode;
   readonly countSlot?: ReactNode;
+  /** A button that is always visible. */
+  readonly buttonSlot?: ReactNode;
   /** A swipe in the reading direction runs the first, and a swipe against it the second. */
   readonly actions: readonly RowAction[];
   readonly onSelect: () => void;
@@ -41,6 +43,7 @@ interface Props {
 export function ConversationRow(props: Props) {
   const { item, room, message, subject, isUnread, isSelected, actions, timeSlot, countSlot } =
     props;
+  const { buttonSlot } = props;
   const dates = useDates();
   const today = useToday();
   const text = usePreview(message);
@@ -107,7 +110,8 @@ export function ConversationRow(props: Props) {
             </span>
           </span>
         </a>
-        <div className="flex shrink-0 pointer-fine:pointer-events-none pointer-fine:absolute pointer-fine:inset-e-3 pointer-fine:rounded-lg pointer-fine:bg-raise pointer-fine:opacity-0 pointer-fine:shadow-[0_0_0_1px_var(--line)] pointer-fine:group-hover/row:pointer-events-auto pointer-fine:group-hover/row:opacity-100">
+        {buttonSlot}
+        <div className="flex shrink-0 empty:hidden pointer-fine:pointer-events-none pointer-fine:absolute pointer-fine:inset-e-3 pointer-fine:rounded-lg pointer-fine:bg-raise pointer-fine:opacity-0 pointer-fine:shadow-[0_0_0_1px_var(--line)] pointer-fine:group-hover/row:pointer-events-auto pointer-fine:group-hover/row:opacity-100">
           {actions.map(({ label, Icon, run, isShownOnTouch }) => (
             <span key={label} className={cx("flex", !isShownOnTouch && "not-pointer-fine:sr-only")}>
               <IconButton label={label} tabIndex={-1} onClick={run} className="md:size-8!">

@@ -162,9 +162,10 @@ function versionOf({ messageId, rev }: Message): string {
 }
 
 function usersOf(message: Message): readonly string[] {
-  const { mentions = [], forwarded, reactions = [], replies } = message;
+  const { mentions = [], forwarded, reactions = [], replies, request } = message;
   return [
     ...[message, forwarded, ...mentions].flatMap((part) => part?.userId ?? []),
+    ...(request ? [request.requesterId, ...request.assignees.map(({ userId }) => userId)] : []),
     ...[replies, ...reactions].flatMap((part) => part?.userIds ?? []),
   ];
 }

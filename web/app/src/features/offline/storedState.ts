@@ -1,4 +1,5 @@
 import { type Chat, keyOf, type ServerList } from "@kodama/chat";
+import { requestsOf } from "@kodama/chat/tasks";
 import type { FollowedThread, Message, Room, SavedMessage, User } from "@kodama/client";
 
 /** The part of the offline copy that is not a timeline. A list is undefined if it was never loaded. */
@@ -11,6 +12,7 @@ export interface StoredState {
   readonly mentions: readonly Message[] | undefined;
   readonly threads: readonly FollowedThread[] | undefined;
   readonly saved: readonly SavedMessage[] | undefined;
+  readonly requests?: readonly Message[] | undefined;
   readonly quotes: readonly Message[];
   /** Applies to rooms without their own period. 0 keeps messages forever. */
   readonly retentionDays: number;
@@ -26,6 +28,7 @@ export function captureState(chat: Chat): StoredState {
     mentions: itemsOf(chat.mentions.list),
     threads: itemsOf(chat.threads.list),
     saved: itemsOf(chat.saved.list),
+    requests: itemsOf(requestsOf(chat).list),
     quotes: [...chat.messageCache.entries.getState().values()].flatMap((quote) => quote ?? []),
     retentionDays: self.serverRetentionDays ?? 0,
   };
@@ -38,7 +41,9 @@ export function watchState(chat: Chat, changed: () => void): (() => void)[] {
     chat.store.subscribe(
       (now, before) => fields.some((key) => now[key] !== before[key]) && changed(),
     ),
-    ...[chat.mentions, chat.threads, chat.saved].map(({ list }) => list.store.subscribe(changed)),
+    ...[chat.mentions, chat.threads, chat.saved, requestsOf(chat)].map(({ list }) =>
+      list.store.subscribe(changed),
+    ),
     chat.messageCache.entries.subscribe(changed),
   ];
 }
@@ -54,6 +59,7 @@ export function restoreState(chat: Chat, state: StoredState): void {
   restoreList(chat.mentions.list, state.mentions);
   restoreList(chat.threads.list, state.threads);
   restoreList(chat.saved.list, state.saved);
+  restoreList(requestsOf(chat).list, state.requests);
   const quotes = state.quotes.map((quote) => [keyOf(quote.roomId, quote.seq), quote] as const);
   chat.messageCache.entries.setState((known) => new Map([...quotes, ...known]), true);
 }
@@ -74,10 +80,18 @@ export function messagesIn({
   mentions = [],
   threads = [],
   saved = [],
+  requests = [],
   quotes,
 }: StoredState): readonly Message[] {
   const previews = rooms.flatMap(({ lastMessage }) => lastMessage ?? []);
-  return [...previews, ...mentions, ...threads.map(({ message }) => message), ...saved, ...quotes];
+  return [
+    ...previews,
+    ...mentions,
+    ...threads.map(({ message }) => message),
+    ...saved,
+    ...requests,
+    ...quotes,
+  ];
 }
 
 export function filterMessages(
@@ -94,6 +108,7 @@ export function filterMessages(
     mentions: state.mentions?.filter(keep),
     threads: state.threads?.filter(({ message }) => keep(message)),
     saved: state.saved?.filter(keep),
+    requests: state.requests?.filter(keep),
     quotes: state.quotes.filter(keep),
   };
 }

@@ -14,6 +14,7 @@ import { type DetailProps, ListDetail } from "../listdetail/ListDetail";
 import { NoSelection } from "../listdetail/NoSelection";
 import { RowList } from "../listdetail/RowList";
 import { type Item, useSelection } from "../listdetail/selection";
+import { LaterFilters } from "./LaterFilters";
 
 interface SavedItem extends Item {
   readonly message: SavedMessage;
@@ -78,6 +79,7 @@ export default function SavedPage({
         { names: ["snooze"], label: t("reminder.open") },
         { names: ["undo"], label: t("inbox.undo") },
       ]}
+      filterSlot={<LaterFilters value="saved" />}
       placeholderSlot={items.length > 0 && <NoSelection />}
     >
       <div className="px-3">{scheduledSlot}</div>

@@ -1,4 +1,4 @@
-import type { Message, Room } from "@kodama/client";
+import type { Message, MessageRequest, Room } from "@kodama/client";
 import { type ComponentType, createContext } from "react";
 
 /** The components that the web app or another application adds to every conversation. */
@@ -9,6 +9,11 @@ export interface Extensions {
     | undefined;
   /** Shown in the message of a missed call. */
   readonly CallBackButton?: ComponentType<{ readonly room: Room }>;
+  /** Finds the due date that a text names, which a new task or approval then suggests. */
+  readonly findDue?: (
+    text: string,
+    writtenAt: Date,
+  ) => Promise<Pick<MessageRequest, "dueDate" | "dueAt"> | undefined>;
   /** Explains why a message did or did not notify the user. */
   readonly DiagnosticsDialog?: ComponentType<{
     readonly roomId: string;

@@ -38,6 +38,7 @@ export {
 export {
   contextOf,
   type InboxRoute,
+  type LaterRoute,
   parseRoute,
   pathOf,
   type RoomRoute,

@@ -16,6 +16,13 @@ export interface InboxRoute {
   readonly context?: RoomRoute | undefined;
 }
 
+export interface LaterRoute {
+  readonly page: "later";
+  /** Absent for the saved and scheduled messages. */
+  readonly filter?: "tasks" | undefined;
+  readonly context?: RoomRoute | undefined;
+}
+
 export interface SearchRoute {
   readonly page: "search";
   /** The query and its options, URL-encoded. They are the fragment, which browsers do not send. */
@@ -35,7 +42,7 @@ export type Route =
       /** The setting to focus. */
       readonly setting?: string | undefined;
     }
-  | { readonly page: "later"; readonly context?: RoomRoute | undefined }
+  | LaterRoute
   | {
       readonly page: "room";
       readonly roomId: string;
@@ -59,7 +66,8 @@ const ROOM = new RegExp(
   `^/r/([^/]+)(?:/(?:(about)|(note)(?:/${SEQ})?|thread/${SEQ}(?:/${SEQ})?|${SEQ}))?/?$`,
 );
 
-const LIST = /^\/(inbox|foryou|later|search)(?:\/(mentions|threads|drafts))?(\/.*)?$/;
+const LIST =
+  /^\/(inbox|foryou|later|search)(?:\/(mentions|threads|drafts|(?<=later\/)tasks))?(\/.*)?$/;
 
 export function parseRoute(address: string): Route {
   const local = address.startsWith(`${host.base}/`) ? address.slice(host.base.length) : address;
@@ -72,7 +80,7 @@ export function parseRoute(address: string): Route {
       return { page: "search", params, context };
     }
     if (list === "later") {
-      return { page: "later", context };
+      return { page: "later", ...(filter === "tasks" && { filter }), context };
     }
     return {
       page: "inbox",
@@ -132,9 +140,8 @@ function locationOf(route: Route): string {
     case "home":
       return "/";
     case "inbox":
-      return `/inbox${route.filter ? `/${route.filter}` : ""}${route.context ? locationOf(route.context) : ""}`;
     case "later":
-      return `/later${route.context ? locationOf(route.context) : ""}`;
+      return `/${route.page}${route.filter ? `/${route.filter}` : ""}${route.context ? locationOf(route.context) : ""}`;
     case "search":
       return `/search${route.context ? locationOf(route.context) : ""}${route.params ? `#${route.params}` : ""}`;
     case "room": {

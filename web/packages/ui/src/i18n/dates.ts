@@ -11,6 +11,8 @@ export interface Dates {
   day(date: Date, now: Date): string;
   /** The day label between messages, which includes the date for today too. */
   separator(date: Date, now: Date): string;
+  /** `Sun 14 Mar`, or the whole date in another year. */
+  shortDay(date: Date, now: Date): string;
   /** `14 March 2027` */
   date(date: Date): string;
   /** `14 March 2027 14:05` */
@@ -35,6 +37,7 @@ export function dates(language: Language, t: Translate): Dates {
     once(() => new Intl.DateTimeFormat(locale, options));
   const time = format(isJapanese ? { hour: "2-digit", minute: "2-digit" } : { timeStyle: "short" });
   const dayOfYear = format({ month: "short", day: "numeric" });
+  const shortDay = format({ weekday: "short", month: "short", day: "numeric" });
   const dayOfWeek = format({ weekday: "short" });
   const date = format({ year: "numeric", month: "numeric", day: "numeric" });
   const weekday = isJapanese ? "short" : "long";
@@ -76,6 +79,7 @@ export function dates(language: Language, t: Translate): Dates {
       daysBetween(at, now) === 0
         ? t("history.today.date", { date: day().format(at) })
         : dayOf(at, now),
+    shortDay: (at, now) => (at.getFullYear() === now.getFullYear() ? shortDay : date)().format(at),
     date: (at) => whole().format(at),
     dateTime: (at) => `${whole().format(at)} ${time().format(at)}`,
     full: (at) => full().format(at),

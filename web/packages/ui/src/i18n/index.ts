@@ -1,4 +1,4 @@
-export { dates, daysBetween, useDates } from "./dates";
+export { type Dates, dates, daysBetween, useDates } from "./dates";
 export {
   createTranslator,
   type KeyWithPrefix,

@@ -173,6 +173,16 @@ export function describeRejection({ deed, refusal }: AnyPendingChange, t: Transl
       return t("message.change.reactions");
     case "pin invalid":
       return t("message.change.pins");
+    case "respondToRequest changed":
+      return t("approval.changed");
+    case "respondToRequest has_responses":
+    case "setRequest has_responses":
+    case "removeRequest has_responses":
+      return t("approval.decided");
+    case "respondToRequest not_allowed":
+      return t("request.notAssigned");
+    case "setRequest invalid":
+      return t("request.invalid");
     default:
       return describeError(new ProblemError(400, code, "", undefined), t);
   }

@@ -32,6 +32,7 @@ export const SHORTCUTS = [
   { name: "previousRow", keys: ["K"], when: "inList", label: "list.keys.move" },
   { name: "reply", keys: ["R"], when: "inList", label: "inbox.reply" },
   { name: "clearRow", keys: ["E"], when: "inList", label: "list.keys.clear" },
+  { name: "completeTask", keys: ["X"], when: "inList", label: "task.complete.long" },
   { name: "snooze", keys: ["H"], when: "inList", label: "inbox.snooze" },
   { name: "mute", keys: ["M"], when: "inList", label: "mute.title" },
   { name: "clearGroup", keys: ["Shift+E"], when: "inList", label: "inbox.markRead.group" },

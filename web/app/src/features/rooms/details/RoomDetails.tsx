@@ -10,9 +10,10 @@ import { RoomFiles } from "../../attachments/RoomFiles";
 import { type RoomAction, RoomActionDialog } from "../RoomActionDialog";
 import { About } from "./About";
 import { Members } from "./Members";
+import { RoomRequests } from "./RoomRequests";
 import { RoomSettings } from "./RoomSettings";
 
-const TABS = ["about", "members", "files", "settings"] as const;
+const TABS = ["about", "members", "files", "tasks", "settings"] as const;
 const PANEL = "quiet-scroll min-h-0 flex-1 overflow-y-auto outline-offset-[-2px]";
 
 /** The room details panel. Each tab loads its data when it is selected. */
@@ -84,6 +85,9 @@ export default function RoomDetails({
         </Tabs.Content>
         <Tabs.Content value="files" className={PANEL}>
           <RoomFiles roomId={room.roomId} />
+        </Tabs.Content>
+        <Tabs.Content value="tasks" className={PANEL}>
+          <RoomRequests roomId={room.roomId} />
         </Tabs.Content>
         <Tabs.Content value="settings" className={PANEL}>
           <RoomSettings room={room} onChoose={setChange} />

@@ -98,13 +98,14 @@ export class SendQueue {
       return;
     }
     const { draftKey, content, options, files } = message;
-    const { quoteSeq, inRoom, confirm } = options;
+    const { quoteSeq, inRoom, confirm, request } = options;
     const kept = attachmentsOf(files.filter(({ id }) => id !== cancelledId));
     drafts.append(draftKey, textOf(content, options));
     drafts.update(draftKey, {
       ...(quoteSeq && { quoteSeq }),
       ...(inRoom && { inRoom }),
       ...(confirm && { confirm }),
+      ...(request && { request }),
       files: [...(drafts.details(draftKey).files ?? []), ...kept],
     });
     this.#remove(message, (id) => id === cancelledId);

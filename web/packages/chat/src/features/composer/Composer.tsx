@@ -32,6 +32,7 @@ import { useSlashCommands } from "./commands/useSlashCommands";
 import { ComposerForm } from "./layout/ComposerForm";
 import { LeadingButtons } from "./layout/LeadingButtons";
 import { Option } from "./Option";
+import type { DraftDialog } from "./options/types";
 import { SendButton } from "./SendButton";
 import { SlowModeNote, useSlowMode } from "./SlowMode";
 import { useDraft } from "./useDraft";
@@ -41,6 +42,7 @@ const ComposerFiles = lazyComponent(() => import("./ComposerFiles"));
 const ComposerDialog = lazyComponent(() => import("./options/ComposerDialog"));
 const AfterHoursNote = lazyComponent(() => import("./options/AfterHoursNote"));
 const ComposerPoll = lazyComponent(() => import("./options/ComposerPoll"));
+const ComposerRequest = lazyComponent(() => import("./options/ComposerRequest"));
 const ComposerQuote = lazyComponent(() => import("./ComposerQuote"));
 
 /** The input in which the user last typed. */
@@ -71,8 +73,8 @@ export function Composer({
     sent,
     undoReplacement,
   } = useDraft(draftKey);
-  const { quoteSeq, inRoom = false, confirm, poll } = details;
-  const [dialog, setDialog] = useState<"poll" | "schedule">();
+  const { quoteSeq, inRoom = false, confirm, poll, request } = details;
+  const [dialog, setDialog] = useState<DraftDialog>();
   const hours = useChatState(
     ({ users }) => room.peer && (users.get(room.peer.userId) ?? room.peer).workingHours,
   );
@@ -149,7 +151,7 @@ export function Composer({
     quoteSeq,
     threadSeq: rootSeq,
     inRoom: inRoom && mayPost(room),
-    ...(confirm && { confirm }),
+    ...(request ? { request } : confirm && { confirm }),
   };
   const schedule = () => setDialog("schedule");
 
@@ -185,7 +187,7 @@ export function Composer({
       if (uploads.length > 0) {
         sendQueueOf(chat).sendWithFiles(roomId, trimContent(content), options);
       } else {
-        const isPlain = !quoteSeq && !isReply && !confirm;
+        const isPlain = !quoteSeq && !isReply && !confirm && !request;
         sendQueueOf(chat).send(roomId, trimContent(content), ...(isPlain ? [] : [options]));
       }
       sent();
@@ -272,6 +274,15 @@ export function Composer({
               )}
             </Suspense>
             <Suspense>
+              {request && (
+                <ComposerRequest
+                  request={request}
+                  onOpen={() => setDialog(request.kind)}
+                  onRemove={() => removeDetail("request")}
+                />
+              )}
+            </Suspense>
+            <Suspense>
               {uploads.length > 0 && (
                 <ComposerFiles
                   uploads={uploads}
@@ -292,10 +303,9 @@ export function Composer({
             {(chooseFiles) => (
               <ComposerMenu
                 onAttach={chooseFiles}
-                onPoll={() => setDialog("poll")}
-                onSchedule={schedule}
+                onOpen={setDialog}
                 onConfirm={() => {
-                  update({ confirm: true });
+                  update({ confirm: true, request: undefined });
                   field.current?.focus();
                 }}
               />
@@ -318,7 +328,7 @@ export function Composer({
           onChange={(inRoom) => update({ inRoom })}
         />
       )}
-      {confirm && (
+      {confirm && !request && (
         <Option label={t("composer.confirm")} checked onChange={() => removeDetail("confirm")} />
       )}
       <ComposerNote

@@ -1,28 +1,38 @@
 import { IconButton, Menu, MenuItem } from "@kodama/ui";
 import { useT } from "@kodama/ui/i18n";
-import { ChartNoAxesColumn, Check, Clock, Paperclip, Plus, Type } from "lucide-react";
+import {
+  ChartNoAxesColumn,
+  Check,
+  Clock,
+  ListTodo,
+  Paperclip,
+  Plus,
+  Stamp,
+  Type,
+} from "lucide-react";
 import { useToolbar } from "../input/mode";
 import { canSchedule } from "../scheduled/canSchedule";
+import type { DraftDialog } from "./options/types";
 
 /** The composer's `+` menu. */
 export function ComposerMenu({
   onAttach,
-  onPoll,
+  onOpen,
   onConfirm,
-  onSchedule,
 }: {
   readonly onAttach: () => void;
-  readonly onPoll: () => void;
+  readonly onOpen: (dialog: DraftDialog) => void;
   readonly onConfirm: () => void;
-  readonly onSchedule: () => void;
 }) {
   const t = useT();
   const [, toggleToolbar] = useToolbar();
   const items = [
     ["composer.attach", Paperclip, onAttach],
-    ["composer.poll", ChartNoAxesColumn, onPoll],
+    ["composer.poll", ChartNoAxesColumn, () => onOpen("poll")],
+    ["composer.task", ListTodo, () => onOpen("task")],
+    ["composer.approval", Stamp, () => onOpen("approval")],
     ["composer.confirm", Check, onConfirm],
-    ...(canSchedule() ? ([["composer.later", Clock, onSchedule]] as const) : []),
+    ...(canSchedule() ? ([["composer.later", Clock, () => onOpen("schedule")]] as const) : []),
     ["composer.format", Type, toggleToolbar],
   ] as const;
   return (

@@ -202,7 +202,8 @@ export class DraftSync {
     }
     if (!isSame(merged, local)) {
       const { content, ...details } = merged;
-      this.#drafts.replace(key, content, details);
+      const request = content ? this.#drafts.details(key).request : undefined;
+      this.#drafts.replace(key, content, { ...details, request });
     }
     const baseWriteSeq = remote.content === base.content ? writeSeq : undefined;
     this.#setState(key, {

@@ -1,4 +1,4 @@
-import { type Attachment, type DraftPoll, randomUuid } from "@kodama/client";
+import { type Attachment, type DraftPoll, type RequestInput, randomUuid } from "@kodama/client";
 import { clearStorage, readStorage, storageKeys, writeStorage } from "@kodama/ui/browser";
 import { parseDraftKey } from "./draftKey";
 import { DraftStorage } from "./draftStorage";
@@ -10,6 +10,8 @@ export interface DraftDetails {
   readonly inRoom?: boolean | undefined;
   readonly confirm?: boolean | undefined;
   readonly poll?: DraftPoll | undefined;
+  /** Stays in this browser, because the server's drafts have no such field. */
+  readonly request?: RequestInput | undefined;
   /** The finished uploads. */
   readonly files?: readonly Attachment[] | undefined;
 }
@@ -23,7 +25,12 @@ export interface ReplacedText {
 }
 
 /** The change that resets the options of a sent message. */
-export const NO_OPTIONS: DraftDetails = { quoteSeq: undefined, inRoom: false, confirm: false };
+export const NO_OPTIONS: DraftDetails = {
+  quoteSeq: undefined,
+  inRoom: false,
+  confirm: false,
+  request: undefined,
+};
 
 /**
  * The drafts of rooms, threads and edited messages, which all tabs of this browser share.

@@ -15,9 +15,13 @@ export function useEditing(messageId: string): Editing | null {
   return useStore(open, (editing) => (editing?.messageId === messageId ? editing : null));
 }
 
-/** Votes and confirmations lock the text of their message. */
-export function hasResponses({ poll, confirmations }: Message): boolean {
-  return Boolean(confirmations?.count || poll?.options.some(({ count }) => count > 0));
+/** Votes, confirmations and decisions lock the text of their message. */
+export function hasResponses({ poll, confirmations, request }: Message): boolean {
+  return Boolean(
+    confirmations?.count ||
+      poll?.options.some(({ count }) => count > 0) ||
+      request?.assignees.some(({ status }) => status === "approved" || status === "declined"),
+  );
 }
 
 /** Opens the editor of a message and closes any other. */

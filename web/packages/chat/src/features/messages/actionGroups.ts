@@ -6,12 +6,12 @@ export type ActionGroups = readonly (readonly MessageAction[])[];
 /** The toolbar beside the menu has the reactions and the button for the thread. */
 export const MENU: Names = [
   ["quote", "edit", "forward"],
-  ["remind", "save", "pin"],
+  ["request", "remind", "save", "pin"],
   ["markUnread", "copyLink"],
 ];
 export const SHEET: Names = [
   ["quote", "thread", "edit"],
-  ["remind", "save", "pin"],
+  ["request", "remind", "save", "pin"],
   ["copy", "markUnread"],
 ];
 const MODERATION: readonly MessageAction["name"][] = ["report", "block"];

@@ -1,4 +1,4 @@
-import type { Room } from "@kodama/client";
+import type { Message, Room } from "@kodama/client";
 import { NO_NAVIGATION } from "@kodama/ui/browser";
 import { expect, test } from "vitest";
 import { member, message, OTHER, room, SELF } from "../../../test/values";
@@ -9,13 +9,22 @@ import { createChatStore } from "../../chat/store/store";
 import { groupActions, MENU, SHEET } from "./actionGroups";
 import { type MessageAction, messageActions } from "./messageActions";
 
-function actionsOf(userId: string, shown: Room, state: Partial<ChatState>) {
+function actionsOf(
+  userId: string,
+  shown: Room,
+  state: Partial<ChatState>,
+  fields: Partial<Message> = {},
+) {
   const store = createChatStore(member(SELF));
   store.setState(state);
   const chat = { store, client: { userId: SELF }, saved: new Set() } as unknown as Chat;
-  return messageActions(chat, NO_NAVIGATION, message(1, { userId }), shown, undefined).map(
-    ({ name }) => name,
-  );
+  return messageActions(
+    chat,
+    NO_NAVIGATION,
+    message(1, { userId, ...fields }),
+    shown,
+    undefined,
+  ).map(({ name }) => name);
 }
 
 test("in a blocked direct room, an own message can be deleted but not changed", () => {
@@ -39,6 +48,12 @@ test("a guest can report a former member, but block only a current one", () => {
   };
   expect(actionsOf(OTHER, room(), state).slice(-2)).toEqual(["report", "block"]);
   expect(actionsOf("former", room(), state).at(-1)).toBe("report");
+});
+
+test("a member who may post can make a task of any message that has no other kind", () => {
+  expect(actionsOf(OTHER, room(), {})).toContain("request");
+  expect(actionsOf(OTHER, room({ postsFrom: "admins" }), {})).not.toContain("request");
+  expect(actionsOf(OTHER, room(), {}, { confirmations: { count: 0 } })).not.toContain("request");
 });
 
 test("only admins can quote in an announcement room", () => {

@@ -13,6 +13,7 @@ import {
   Flag,
   Forward,
   Link,
+  ListTodo,
   Lock,
   MailPlus,
   MessagesSquare,
@@ -68,6 +69,7 @@ export interface MessageAction {
     | "message.unpin"
     | "forward.action"
     | "reminder.open"
+    | "request.make.task"
     | "readers.open"
     | "poll.close"
     | "links.remove"
@@ -177,6 +179,13 @@ export function messageActions(
       icon: <Forward size={17} aria-hidden="true" />,
       run: () => showMessageDialog("forward", message),
     },
+    isOrdinary(message) &&
+      canPost(chat, room) && {
+        name: "request",
+        label: "request.make.task",
+        icon: <ListTodo size={17} aria-hidden="true" />,
+        run: () => showMessageDialog("request", message),
+      },
     {
       name: "remind",
       label: "reminder.open",
@@ -262,6 +271,11 @@ export function messageActions(
     .filter(({ name }) =>
       name === "delete" ? !room.archived : isWritable(chat, room) || !WRITE_ACTIONS.includes(name),
     );
+}
+
+/** Whether a message has no special kind yet, so that it can get one. */
+function isOrdinary({ poll, confirmations, call, streaming, request, note }: Message): boolean {
+  return !(poll || confirmations || call || streaming || request || note);
 }
 
 async function showToast(

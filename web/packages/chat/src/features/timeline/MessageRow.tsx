@@ -266,7 +266,11 @@ function Footer({ row, awaitsReply = false }: Pick<MessageRowProps, "row" | "awa
     return null;
   }
   const hasEmbeds =
-    message.poll || message.confirmations || message.links || message.content.includes(host.origin);
+    message.poll ||
+    message.confirmations ||
+    message.request ||
+    message.links ||
+    message.content.includes(host.origin);
   return (
     <>
       {hasEmbeds && (

@@ -34,9 +34,10 @@ export function findAwaitingReply(
   const isAnswered =
     pending.length > 0 ||
     isOwn(last?.userId) ||
-    // A poll and a confirmation request have their own buttons.
+    // Polls, confirmation requests, tasks and approvals have their own buttons.
     last?.poll ||
     last?.confirmations ||
+    last?.request ||
     last?.reactions?.some(({ mine }) => mine) ||
     last?.replies?.userIds.includes(self.userId);
   return last && isFor(last) && !isAnswered ? last : undefined;

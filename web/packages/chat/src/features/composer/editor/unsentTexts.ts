@@ -93,6 +93,10 @@ function unsentOf({ client }: Chat, entry: OutboxEntry): Omit<Unsent, "reason"> 
 export function recoverEntry(chat: Chat, navigation: Navigation, entry: OutboxEntry): void {
   // The user may have clicked twice while this script was loading.
   if (chat.client.outbox.get().includes(entry)) {
+    const { roomId, threadSeq, request } = entry;
+    if (request) {
+      draftsOf(chat).update(draftKeyOf(roomId, threadSeq), { request });
+    }
     moveToComposer(chat, navigation, unsentOf(chat, entry));
   }
 }

@@ -9,6 +9,7 @@ import {
 } from "./openDialog";
 
 const ReadersDialog = lazyComponent(() => import("./ReadersDialog"));
+const DecisionDialog = lazyComponent(() => import("./DecisionDialog"));
 
 const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
   reactors: lazyComponent(() => import("./ReactorsDialog")),
@@ -16,6 +17,10 @@ const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
   confirmations: (props) => <ReadersDialog {...props} kind="confirmations" />,
   forward: lazyComponent(() => import("./ForwardDialog")),
   remind: lazyComponent(() => import("./ReminderDialog")),
+  request: lazyComponent(() => import("./RequestDialog")),
+  removeRequest: lazyComponent(() => import("./RemoveRequestDialog")),
+  approve: (props) => <DecisionDialog {...props} status="approved" />,
+  decline: (props) => <DecisionDialog {...props} status="declined" />,
   voters: lazyComponent(() => import("./VotersDialog")),
   closePoll: lazyComponent(() => import("./ClosePollDialog")),
   removeLinks: lazyComponent(() => import("./RemoveLinksDialog")),

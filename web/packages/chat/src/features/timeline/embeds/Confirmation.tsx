@@ -4,6 +4,7 @@ import { useT } from "@kodama/ui/i18n";
 import { Check } from "lucide-react";
 import { useChat } from "../../../chat/context";
 import { showMessageDialog } from "../../messages/dialogs/openDialog";
+import { RemindButton, useOwnsRequest } from "./RemindButton";
 import { useOptimisticChoice } from "./useOptimisticChoice";
 
 /** The button that confirms a message, and the count, which opens the list of members. */
@@ -31,6 +32,7 @@ export function Confirmation({
         : changes.unconfirm(message.roomId, message.seq, { messageId: message.messageId }),
     "confirmations.failed",
   );
+  const canRemind = useOwnsRequest(message) && !isReadOnly;
   const count = confirmations.count + Number(mine) - Number(stored);
   return (
     <div className="flex flex-wrap items-center gap-x-2 gap-y-1 rounded-lg border border-line bg-raise py-1.5 pe-1.5 ps-3">
@@ -44,6 +46,7 @@ export function Confirmation({
       >
         {t("confirmations.count", { count })}
       </Button>
+      {canRemind && <RemindButton message={message} />}
       {message.userId !== chat.client.userId && (
         <Button
           kind={mine ? "plain" : "primary"}

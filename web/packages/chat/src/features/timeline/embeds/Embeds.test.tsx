@@ -155,7 +155,10 @@ test("a member can confirm and withdraw, and the author cannot", async () => {
   await press("Confirmed");
   expect(changes.confirm).toHaveBeenCalledBefore(changes.unconfirm);
   update({ userId: SELF, confirmations: { count: 2 } });
-  expect(screen.getByRole("button").textContent).toBe("2 confirmed");
+  expect(screen.getAllByRole("button").map((it) => it.textContent)).toEqual([
+    "2 confirmed",
+    "Remind",
+  ]);
 });
 
 test("a preview shows the real host and plain text, and links only to web pages", () => {

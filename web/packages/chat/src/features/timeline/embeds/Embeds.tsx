@@ -8,11 +8,12 @@ import { LinkedMessage } from "./LinkedMessage";
 import { LinkPreview } from "./LinkPreview";
 import { Poll } from "./Poll";
 import { parsePermalink, permalinksIn } from "./permalinks";
+import { RequestCard } from "./RequestCard";
 
-/** The cards below a message's text: its poll, linked messages, link previews and confirmation. */
+/** The cards below a message's text: its poll or request, linked messages, link previews and confirmation. */
 export default function Embeds({ message }: { readonly message: Message }) {
   const chat = useChat();
-  const { poll, confirmations, links = [] } = message;
+  const { poll, confirmations, request, links = [] } = message;
   const isReadOnly = useChatState(({ rooms }) => {
     const room = rooms.get(message.roomId);
     return !room || !isWritable(chat, room);
@@ -26,6 +27,7 @@ export default function Embeds({ message }: { readonly message: Message }) {
       className="grid min-w-0 w-108 max-w-full grid-cols-1 gap-1.5 py-1 empty:hidden"
     >
       {poll && <Poll message={message} poll={poll} isReadOnly={isReadOnly} />}
+      {request && <RequestCard message={message} request={request} isReadOnly={isReadOnly} />}
       {permalinksIn(message.content).map(({ roomId, seq }) => (
         <LinkedMessage key={`${roomId}/${seq}`} roomId={roomId} seq={seq} />
       ))}
