@@ -38,6 +38,16 @@ record McpApiCaller(Api api, List<Endpoint> endpoints) {
 
   /** Returns the response of an endpoint. The endpoint's audit declaration applies. */
   ObjectNode call(ApiRequest user, String method, String path, Map<String, Object> arguments) {
+    return call(user, method, path, arguments, arguments);
+  }
+
+  /** Like the other {@code call}, but the body has only its own fields. */
+  ObjectNode call(
+      ApiRequest user,
+      String method,
+      String path,
+      Map<String, Object> arguments,
+      Map<String, Object> body) {
     Map<String, String> parameters = new HashMap<>();
     arguments.forEach((name, value) -> parameters.put(name, value.toString()));
     boolean isGet = method.equals("GET");
@@ -49,7 +59,7 @@ record McpApiCaller(Api api, List<Endpoint> endpoints) {
             user.server(),
             parameters,
             isGet ? parameters : Map.of(),
-            isGet ? Buffer.buffer() : Buffer.buffer(ApiJson.write(arguments)),
+            isGet ? Buffer.buffer() : Buffer.buffer(ApiJson.write(body)),
             name -> header(user, name),
             null);
     return toJson(findEndpoint(method, path).handle(request), user);

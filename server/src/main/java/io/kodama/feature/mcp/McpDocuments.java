@@ -123,6 +123,12 @@ record McpDocuments(McpApiCaller api, McpResultEnricher enricher) {
           "Option: %s (votes: %d)"
               .formatted(option.path("text").asText(), option.path("count").asInt()));
     }
+    if (message.get("request") instanceof ObjectNode request) {
+      String due = request.path("due_date").asText(request.path("due_at").asText("none"));
+      text.add(
+          "Request: %s (status: %s, due: %s)"
+              .formatted(request.path("kind").asText(), request.path("status").asText(), due));
+    }
     message.path("files").forEach(file -> text.add("File: " + file.path("name").asText()));
     if (message.has("forwarded")) {
       text.add("Forwarded: " + textOf(message.get("forwarded")));

@@ -54,7 +54,7 @@ final class McpLegacyHandler {
               .annotations(
                   ToolAnnotations.builder()
                       .readOnlyHint(tool.readOnly())
-                      .destructiveHint(false)
+                      .destructiveHint(tool.destructive())
                       .idempotentHint(tool.readOnly())
                       .openWorldHint(false)
                       .build())

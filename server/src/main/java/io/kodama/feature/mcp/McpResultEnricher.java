@@ -41,7 +41,8 @@ record McpResultEnricher(UserVisibility visibility, RoomNameStore roomNames, Pub
   private static List<ObjectNode> messagesAndRooms(ObjectNode response) {
     List<JsonNode> items = new ArrayList<>(response.findValues("last_message"));
     items.add(response);
-    for (String list : List.of("messages", "close_matches", "threads", "rooms")) {
+    for (String list :
+        List.of("messages", "close_matches", "threads", "rooms", "owed", "awaited", "scheduled")) {
       response.path(list).forEach(items::add);
     }
     return items.stream().filter(item -> item.has("room_id")).map(ObjectNode.class::cast).toList();
@@ -50,7 +51,10 @@ record McpResultEnricher(UserVisibility visibility, RoomNameStore roomNames, Pub
   /** Maps each user ID in the response to its names, if the viewer may see them. */
   private ObjectNode findUsers(UserId viewer, JsonNode response) {
     List<JsonNode> values = new ArrayList<>(response.findValues("user_id"));
+    values.addAll(response.findValues("requester_id"));
+    values.addAll(response.findValues("editor_id"));
     response.findValues("user_ids").forEach(list -> list.forEach(values::add));
+    response.findValues("assignee_ids").forEach(list -> list.forEach(values::add));
     List<UserId> ids =
         values.stream().flatMap(id -> UserId.parse(id.asText()).stream()).distinct().toList();
     ObjectNode users = Json.JSON.createObjectNode();

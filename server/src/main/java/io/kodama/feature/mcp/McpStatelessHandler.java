@@ -89,7 +89,7 @@ final class McpStatelessHandler {
                 .annotations(
                     ToolAnnotations.builder()
                         .readOnlyHint(tool.readOnly())
-                        .destructiveHint(false)
+                        .destructiveHint(tool.destructive())
                         .idempotentHint(tool.readOnly())
                         .openWorldHint(false)
                         .build())

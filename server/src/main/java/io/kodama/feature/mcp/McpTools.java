@@ -1,5 +1,13 @@
 package io.kodama.feature.mcp;
 
+import static io.kodama.feature.mcp.McpSchemas.CURSOR_PROPERTY;
+import static io.kodama.feature.mcp.McpSchemas.REQUEST_PROPERTY;
+import static io.kodama.feature.mcp.McpSchemas.ROOM_PROPERTY;
+import static io.kodama.feature.mcp.McpSchemas.booleanProperty;
+import static io.kodama.feature.mcp.McpSchemas.integerProperty;
+import static io.kodama.feature.mcp.McpSchemas.schema;
+import static io.kodama.feature.mcp.McpSchemas.stringProperty;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kodama.core.rest.ApiRequest;
 import io.kodama.core.rest.RequestFields;
@@ -7,16 +15,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** The definitions of the MCP tools. */
 record McpTools(McpApiCaller api, McpResultEnricher enricher) {
 
   private static final String ROOM = "room_id";
   private static final String CURSOR = "cursor";
-  private static final Map<String, Object> CURSOR_PROPERTY =
-      stringProperty("The next_cursor of the previous page. Omit it for the first page.");
 
   List<McpTool> all() {
+    return Stream.concat(
+            conversationTools().stream(), new McpWorkTools(api, enricher).all().stream())
+        .toList();
+  }
+
+  private List<McpTool> conversationTools() {
     McpDocuments documents = new McpDocuments(api, enricher);
     return List.of(
         new McpTool(
@@ -59,11 +72,12 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
             "Returns the messages of a room, oldest first. Without before_seq or after_seq, returns"
                 + " the latest messages. Each message has a sequence number, seq. Use thread_seq to"
                 + " read one thread. In a poll, content is the question and poll has the options and"
-                + " vote counts. In a forward, forwarded has the original message.",
+                + " vote counts. In a forward, forwarded has the original message. A task or an"
+                + " approval has request, and a shared note has note.",
             "/rooms/:room_id/messages",
             Map.of(
                 ROOM,
-                stringProperty("The room ID."),
+                ROOM_PROPERTY,
                 "before_seq",
                 integerProperty("Return only messages with a lower seq."),
                 "after_seq",
@@ -79,12 +93,7 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
             "Lists the members of a room, with the user_id and name of each.",
             "/rooms/:room_id/members",
             Map.of(
-                ROOM,
-                stringProperty("The room ID."),
-                "limit",
-                integerProperty("1 to 500"),
-                CURSOR,
-                CURSOR_PROPERTY),
+                ROOM, ROOM_PROPERTY, "limit", integerProperty("1 to 500"), CURSOR, CURSOR_PROPERTY),
             ROOM),
         readOnlyTool(
             "find_people",
@@ -105,11 +114,16 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
             schema(
                 Map.of(
                     ROOM,
-                    stringProperty("The room ID."),
+                    ROOM_PROPERTY,
                     "content",
                     stringProperty("The message text, at most 4,000 characters."),
                     "thread_seq",
-                    integerProperty("To reply in a thread, the seq of its first message.")),
+                    integerProperty("To reply in a thread, the seq of its first message."),
+                    "request",
+                    REQUEST_PROPERTY,
+                    "note",
+                    booleanProperty(
+                        "Whether to send a shared note, which all members can edit. It can have 32,768 bytes.")),
                 ROOM,
                 "content"),
             false,
@@ -171,17 +185,5 @@ record McpTools(McpApiCaller api, McpResultEnricher enricher) {
         true,
         api.handler(
             (user, arguments) -> enricher.enrich(user, api.call(user, "GET", path, arguments))));
-  }
-
-  private static Map<String, Object> schema(Map<String, Object> properties, String... required) {
-    return Map.of("type", "object", "properties", properties, "required", List.of(required));
-  }
-
-  private static Map<String, Object> stringProperty(String description) {
-    return Map.of("type", "string", "description", description);
-  }
-
-  private static Map<String, Object> integerProperty(String description) {
-    return Map.of("type", "integer", "description", description);
   }
 }

@@ -124,6 +124,84 @@ class McpResultsIT {
         .isEqualTo("not_found");
   }
 
+  private Map<String, Object> inRoom(Map<String, Object> arguments) {
+    Map<String, Object> all = new HashMap<>(arguments);
+    all.put("room_id", room.toString());
+    return all;
+  }
+
+  @Test
+  void shouldCreateListAndFinishTask() throws IOException {
+    var task = Map.of("kind", "task", "assignee_ids", List.of(ben.id()), "due_date", "");
+    call(ann, "send_message", inRoom(Map.of("content", "Book the room", "request", task)));
+    await().until(() -> ben.get("/rooms/" + room + "/messages/1").status() == 200);
+
+    JsonNode owed = call(ben, "list_requests", Map.of()).at("/owed/0");
+
+    assertThat(owed.at("/author/display_name").asText()).isEqualTo("Ann");
+    assertThat(owed.path("permalink").asText()).endsWith("/r/" + room + "/1");
+    assertThat(call(ann, "list_requests", Map.of()).at("/awaited/0/room_name").asText())
+        .isEqualTo(roomName);
+    assertThat(call(ben, "fetch", Map.of("id", room + "/1")).path("text").asText())
+        .endsWith("Request: task (status: open, due: none)");
+
+    JsonNode done = call(ben, "set_task_status", inRoom(Map.of("seq", 1, "status", "done")));
+
+    assertThat(done.at("/request/status").asText()).isEqualTo("done");
+    assertThat(call(ben, "list_requests", Map.of()).required("owed")).isEmpty();
+  }
+
+  @Test
+  void shouldNotDecideApproval() throws IOException {
+    var approval = Map.of("kind", "approval", "assignee_ids", List.of(ben.id()));
+    send(ann, 1, Map.of("content", "A laptop", "request", approval));
+
+    for (String status : List.of("approved", "declined", "done")) {
+      var arguments = inRoom(Map.of("seq", 1, "status", status, "content", "A laptop"));
+      assertThat(call(ben, "set_task_status", arguments).path("code").asText())
+          .isEqualTo("invalid");
+    }
+
+    assertThat(
+            call(ben, "read_messages", inRoom(Map.of())).at("/messages/0/request/status").asText())
+        .isEqualTo("open");
+  }
+
+  @Test
+  void shouldEditOnlyTheCurrentRevisionOfNote() throws IOException {
+    call(ann, "send_message", inRoom(Map.of("content", "# Agenda", "note", true)));
+    send(ben, 2, Map.of("content", "Not a note"));
+    String longest = "木".repeat(10_922);
+
+    JsonNode edited =
+        call(ben, "edit_note", inRoom(Map.of("seq", 1, "rev", 0, "content", longest)));
+    JsonNode stale = call(ann, "edit_note", inRoom(Map.of("seq", 1, "rev", 0, "content", "Old")));
+    JsonNode other = call(ben, "edit_note", inRoom(Map.of("seq", 2, "rev", 0, "content", "New")));
+
+    assertThat(edited.at("/note/editor_id").asText()).isEqualTo(ben.id());
+    assertThat(stale.path("code").asText()).isEqualTo("changed");
+    assertThat(stale.at("/message/content").asText()).isEqualTo(longest);
+    assertThat(other.path("detail").asText()).contains("shared note");
+  }
+
+  @Test
+  void shouldCreateAndListRepeatingMessage() throws IOException {
+    var repeat =
+        Map.of(
+            "kind", "working_days", "time", "09:30", "time_zone", "Asia/Tokyo", "days", List.of());
+
+    JsonNode created =
+        call(
+            ann,
+            "schedule_message",
+            inRoom(Map.of("content", "Stand-up", "repeat", repeat, "send_at", "")));
+    JsonNode listed = call(ann, "list_scheduled_messages", Map.of()).at("/scheduled/0");
+
+    assertThat(created.path("send_at").asText()).endsWith("T00:30:00.000Z");
+    assertThat(listed.at("/repeat/kind").asText()).isEqualTo("working_days");
+    assertThat(listed.path("room_name").asText()).isEqualTo(roomName);
+  }
+
   @Test
   void shouldNameEachInvalidArgumentOfEachTool() throws IOException {
     String token = ann.post("/auth/assistants", Map.of("name", "List")).text("token");
@@ -134,13 +212,16 @@ class McpResultsIT {
     for (JsonNode tool : tools) {
       for (var property : tool.at("/inputSchema/properties").properties()) {
         List<Object> values =
-            property.getValue().get("type").asText().equals("integer")
-                ? List.of(List.of(1), "many", -1, 1.5)
-                : List.of(List.of("a"), Map.of("a", 1), true);
+            switch (property.getValue().get("type").asText()) {
+              case "integer" -> List.of(List.of(1), "many", -1, 1.5);
+              case "boolean", "object" -> List.of(List.of("a"), Map.of("a", 1), "a");
+              default -> List.of(List.of("a"), Map.of("a", 1), true);
+            };
         for (Object value : values) {
           Map<String, Object> arguments = new HashMap<>();
-          tool.at("/inputSchema/required")
-              .forEach(name -> arguments.put(name.asText(), room.toString()));
+          for (JsonNode name : tool.at("/inputSchema/required")) {
+            arguments.put(name.asText(), name.asText().equals("rev") ? 0 : room.toString());
+          }
           arguments.put(property.getKey(), value);
           softly
               .assertThat(call(ann, tool.get("name").asText(), arguments).path("detail").asText())
