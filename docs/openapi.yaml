@@ -11734,7 +11734,7 @@ components:
           description: The room's own retention period; 0 keeps messages permanently. Absent if the server's default applies, and for non-members.
         topic: {type: string, minLength: 1, maxLength: 250, description: Absent if the room has no topic.}
         posts_from: {type: string, const: admins, description: "Present in an announcement room, where members can only react and reply in threads."}
-        members_manage: {type: boolean, const: true, description: "Present if members can pin messages, set the topic and add colleagues. An announcement room or a managed room ignores it."}
+        members_manage: {type: boolean, x-const: true, description: "Present if members can pin messages, set the topic and add colleagues. An announcement room or a managed room ignores it."}
     RoomPage:
       type: object
       description: Newest activity first.
