@@ -29,7 +29,7 @@ test.beforeAll(async () => {
   await eventually(async () => {
     await session.login(AIKO);
     rooms = (await session.api.rooms()).rooms;
-    expect(rooms.filter((room) => room.lastSeq > 4)).toHaveLength(5);
+    expect(rooms.filter((room) => room.lastSeq > 4)).toHaveLength(6);
   });
   await session.logout();
 });

@@ -20,6 +20,7 @@ import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
 import io.kodama.feature.integrations.IntegrationsFeature;
+import io.kodama.feature.scheduled.ScheduledMessagesFeature;
 import io.kodama.feature.signin.SetupCodeStore;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.feature.users.ErasureFollowUp;
@@ -411,7 +412,8 @@ public final class Server implements AutoCloseable {
             core,
             features.get(SignInFeature.class),
             features.get(IntegrationsFeature.class).bots(),
-            features.get(AttachmentsFeature.class).files());
+            features.get(AttachmentsFeature.class).files(),
+            features.get(ScheduledMessagesFeature.class).scheduler());
     setupCodes = features.get(SignInFeature.class).setupCodes();
     WebUi ui = startupTasks.ui();
     new TeamNamePoller(core, ui::setServerName).start();

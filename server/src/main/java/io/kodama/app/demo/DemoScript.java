@@ -14,9 +14,24 @@ public record DemoScript(List<DemoUser> users, DemoUser bot, List<Conversation> 
    * @param members usernames; the first owns the room
    * @param lines oldest first. A line's index determines its client ID, so released lines must keep
    *     their index and author. Add new lines at the end.
+   * @param standUp a message that the owner repeats on working days, or null
    */
   record Conversation(
-      RoomType type, @Nullable String name, String topic, List<String> members, List<Line> lines) {
+      RoomType type,
+      @Nullable String name,
+      String topic,
+      List<String> members,
+      List<Line> lines,
+      @Nullable String standUp) {
+
+    Conversation(
+        RoomType type,
+        @Nullable String name,
+        String topic,
+        List<String> members,
+        List<Line> lines) {
+      this(type, name, topic, members, lines, null);
+    }
 
     Conversation(RoomType type, @Nullable String name, List<String> members, List<Line> lines) {
       this(type, name, "", members, lines);
@@ -42,5 +57,6 @@ public record DemoScript(List<DemoUser> users, DemoUser bot, List<Conversation> 
               PrivateRooms.trip(),
               PrivateRooms.direct(),
               EngineeringChannel.conversation(),
+              ReleaseChannel.conversation(),
               BuildsChannel.conversation()));
 }

@@ -6,6 +6,7 @@ import io.kodama.core.store.ProfileField;
 import io.kodama.core.user.UserStore.User;
 import io.kodama.feature.attachments.AttachmentServices;
 import io.kodama.feature.integrations.bots.BotService;
+import io.kodama.feature.scheduled.MessageScheduler;
 import io.kodama.feature.signin.DemoSignIn;
 import io.kodama.feature.signin.SignInFeature;
 import io.kodama.model.Room;
@@ -26,7 +27,11 @@ import java.util.Objects;
  * registered before. That never happens on a server in use, because the password is public.
  */
 public record DemoSeeder(
-    CoreServices core, SignInFeature signIn, BotService bots, AttachmentServices files) {
+    CoreServices core,
+    SignInFeature signIn,
+    BotService bots,
+    AttachmentServices files,
+    MessageScheduler scheduler) {
 
   /** The password of all demo users. */
   public static final String PASSWORD = "kodama-demo";
@@ -45,7 +50,7 @@ public record DemoSeeder(
     Map<String, UserId> userIds = new HashMap<>();
     users.forEach(user -> userIds.put(user.username().toLowerCase(Locale.ROOT), user.userId()));
     fillProfiles(script, userIds);
-    RoomSeeder rooms = new RoomSeeder(core, bots, script.bot(), userIds);
+    RoomSeeder rooms = new RoomSeeder(core, bots, scheduler, script.bot(), userIds);
     for (Conversation conversation : script.conversations()) {
       Room room = rooms.findOrCreate(conversation);
       if (!room.archived()) {

@@ -1,6 +1,7 @@
 package io.kodama.app.demo;
 
 import io.kodama.model.MessageExtras;
+import io.kodama.model.MessageRequest.Kind;
 import io.kodama.model.Poll;
 import java.util.Arrays;
 import java.util.List;
@@ -22,25 +23,29 @@ record Line(
     boolean pinned,
     @Nullable File file,
     List<Reaction> reactions,
-    MessageExtras extras) {
+    MessageExtras extras,
+    @Nullable Request request) {
 
   /**
    * @param content called only if the file is uploaded
    */
   record File(String name, Supplier<byte[]> content) {}
 
+  record Request(Kind kind, int dueInDays, List<String> usernames) {}
+
   record Reaction(String emoji, String username) {}
 
   Line(String username, int minutesAgo, String text) {
-    this(username, minutesAgo, text, false, false, null, List.of(), MessageExtras.NONE);
+    this(username, minutesAgo, text, false, false, null, List.of(), MessageExtras.NONE, null);
   }
 
   Line inThread() {
-    return new Line(username, minutesAgo, text, true, pinned, file, reactions, extras);
+    return new Line(username, minutesAgo, text, true, pinned, file, reactions, extras, request);
   }
 
   Line withPin() {
-    return new Line(username, minutesAgo, text, threadReply, true, file, reactions, extras);
+    return new Line(
+        username, minutesAgo, text, threadReply, true, file, reactions, extras, request);
   }
 
   Line withFile(String name, Supplier<byte[]> content) {
@@ -52,17 +57,31 @@ record Line(
         pinned,
         new File(name, content),
         reactions,
-        extras);
+        extras,
+        request);
   }
 
   Line withPoll(String... options) {
     MessageExtras poll = extras.withPoll(Poll.of(List.of(options), false, false));
-    return new Line(username, minutesAgo, text, threadReply, pinned, file, reactions, poll);
+    return new Line(
+        username, minutesAgo, text, threadReply, pinned, file, reactions, poll, request);
+  }
+
+  Line asNote() {
+    MessageExtras note = extras.withNote(MessageExtras.Note.NEW);
+    return new Line(
+        username, minutesAgo, text, threadReply, pinned, file, reactions, note, request);
+  }
+
+  Line withRequest(Kind kind, int dueInDays, String... assignees) {
+    Request wanted = new Request(kind, dueInDays, List.of(assignees));
+    return new Line(
+        username, minutesAgo, text, threadReply, pinned, file, reactions, extras, wanted);
   }
 
   Line withReaction(String emoji, String... usernames) {
     Stream<Reaction> added = Arrays.stream(usernames).map(name -> new Reaction(emoji, name));
     List<Reaction> all = Stream.concat(reactions.stream(), added).toList();
-    return new Line(username, minutesAgo, text, threadReply, pinned, file, all, extras);
+    return new Line(username, minutesAgo, text, threadReply, pinned, file, all, extras, request);
   }
 }

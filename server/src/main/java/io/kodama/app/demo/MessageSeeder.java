@@ -9,6 +9,8 @@ import io.kodama.core.store.RoomStore.ReadMarker;
 import io.kodama.model.Draft;
 import io.kodama.model.Message;
 import io.kodama.model.MessageKey;
+import io.kodama.model.MessageRequest;
+import io.kodama.model.MessageRequest.Assignee;
 import io.kodama.model.MessageText;
 import io.kodama.model.Placement;
 import io.kodama.model.RoomId;
@@ -17,6 +19,8 @@ import io.kodama.platform.runtime.StartupException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -106,9 +110,27 @@ record MessageSeeder(
         placement,
         files.upload(line.file(), room, author),
         List.of(),
-        line.extras(),
+        line.extras().withRequest(toRequest(line.request(), now)),
         /* imported= */ false,
         /* keepsThreadUnread= */ false);
+  }
+
+  /** Returns null if the line has no request, or its assignees have left. */
+  private @Nullable MessageRequest toRequest(Line.@Nullable Request request, Instant now) {
+    if (request == null) {
+      return null;
+    }
+    List<Assignee> assignees =
+        request.usernames().stream()
+            .filter(members::containsKey)
+            .map(members::get)
+            .map(Assignee::new)
+            .toList();
+    LocalDate due = LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(request.dueInDays());
+    boolean needsAll = request.kind() == MessageRequest.Kind.APPROVAL;
+    return assignees.isEmpty()
+        ? null
+        : new MessageRequest(request.kind(), null, assignees, needsAll, due, null);
   }
 
   private List<ChangeRequest> toChanges(Entry entry, long seq, Instant now) {

@@ -15,6 +15,7 @@ import io.kodama.core.store.RoomStore.NewRoom;
 import io.kodama.feature.integrations.bots.BotService;
 import io.kodama.feature.integrations.bots.BotStore;
 import io.kodama.feature.rooms.RoomAdminStore;
+import io.kodama.feature.scheduled.MessageScheduler;
 import io.kodama.model.Room;
 import io.kodama.model.RoomId;
 import io.kodama.model.RoomType;
@@ -29,12 +30,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Creates the demo's rooms. The bot is created together with its room, so a restart does not
- * restore a deleted bot.
+ * Creates the demo's rooms. The bot and the stand-up are created together with their rooms, so a
+ * restart does not restore them.
  *
  * @param people the demo users by username, without the bot
  */
-record RoomSeeder(CoreServices core, BotService bots, DemoUser bot, Map<String, UserId> people) {
+record RoomSeeder(
+    CoreServices core,
+    BotService bots,
+    MessageScheduler scheduler,
+    DemoUser bot,
+    Map<String, UserId> people) {
 
   private static final int MAX_ROOMS = 500;
 
@@ -86,7 +92,13 @@ record RoomSeeder(CoreServices core, BotService bots, DemoUser bot, Map<String, 
             members,
             core.clock().instant());
     CreateResult created = core.stores().rooms().create(room);
-    new RoomAdminStore(core.database()).setTopic(room.roomId(), conversation.topic());
+    RoomAdminStore settings = new RoomAdminStore(core.database());
+    settings.setTopic(room.roomId(), conversation.topic());
+    settings.setMembersManage(room.roomId(), conversation.type() == RoomType.CHANNEL);
+    if (conversation.standUp() != null) {
+      scheduler.addOnWorkingDays(
+          owner, room.roomId(), conversation.standUp(), "09:30", "Asia/Tokyo");
+    }
     DefaultChannels defaults = new DefaultChannels(core.database());
     if ("general".equals(conversation.name()) && defaults.list().isEmpty()) {
       defaults.replace(Set.of(room.roomId()), room.now());

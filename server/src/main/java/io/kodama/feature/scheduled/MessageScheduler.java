@@ -3,14 +3,20 @@ package io.kodama.feature.scheduled;
 import io.kodama.core.api.RoomAccess;
 import io.kodama.core.intake.MessageSubmission;
 import io.kodama.core.rest.ApiException;
+import io.kodama.core.rest.ApiJson;
 import io.kodama.feature.scheduled.ScheduledMessageStore.WriteResult;
+import io.kodama.feature.scheduled.repeat.RepeatFields;
 import io.kodama.model.MessageKey;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
 import io.kodama.platform.db.Slice;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class MessageScheduler {
   private final ScheduledMessageStore store;
   private final IntakeCheck intake;
+  private final SeriesPlanner planner;
   private final Consumer<UserId> onChange;
 
   /**
@@ -35,9 +42,14 @@ public final class MessageScheduler {
       String content,
       @Nullable String source) {}
 
-  MessageScheduler(ScheduledMessageStore store, IntakeCheck intake, Consumer<UserId> onChange) {
+  MessageScheduler(
+      ScheduledMessageStore store,
+      IntakeCheck intake,
+      SeriesPlanner planner,
+      Consumer<UserId> onChange) {
     this.store = store;
     this.intake = intake;
+    this.planner = planner;
     this.onChange = onChange;
   }
 
@@ -63,6 +75,29 @@ public final class MessageScheduler {
       case WriteResult.Conflict() -> throw RoomAccess.notFound();
       case WriteResult.TooMany() -> throw ScheduledMessageRoutes.tooMany();
     };
+  }
+
+  /**
+   * Repeats a text on working days. The text and the sender's rights are checked at each
+   * occurrence.
+   */
+  public void addOnWorkingDays(
+      UserId sender, RoomId room, String content, String time, String timeZone) {
+    store.database().versions().require(ScheduledMessagesFeature.REPEAT);
+    SeriesPlanner.Plan plan =
+        planner.plan(
+            new RepeatFields("working_days", null, null, null, null, time, timeZone, null, null));
+    UUID clientId = UUID.randomUUID();
+    var body =
+        Map.of(
+            "client_id", clientId.toString(), "content", content, SeriesBody.REPEAT, plan.repeat());
+    String json = new String(ApiJson.write(body), StandardCharsets.UTF_8);
+    switch (store.add(
+        new MessageKey(room, sender, clientId), plan.next().getFirst(), json, List.of())) {
+      case WriteResult.Written _ -> onChange.accept(sender);
+      case WriteResult.Conflict() -> throw RoomAccess.notFound();
+      case WriteResult.TooMany() -> throw ScheduledMessageRoutes.tooMany();
+    }
   }
 
   /** Lists the sender's unsent messages, soonest first. */

@@ -66,8 +66,7 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
   @Override
   public void registerRoutes(ApiContext api) throws StartupException {
     ScheduledMessageStore store = new ScheduledMessageStore(core.database());
-    SeriesPlanner planner =
-        new SeriesPlanner(core.settings().supplier(DaysOffSettings.GROUP), core.clock());
+    SeriesPlanner planner = planner();
     api.add(
         new ScheduledMessageRoutes(
             store, intake(), planner, api.limits(), core.clock(), changeNotifier()));
@@ -97,7 +96,11 @@ public record ScheduledMessagesFeature(CoreServices core) implements Feature {
 
   public MessageScheduler scheduler() throws StartupException {
     return new MessageScheduler(
-        new ScheduledMessageStore(core.database()), intake(), changeNotifier());
+        new ScheduledMessageStore(core.database()), intake(), planner(), changeNotifier());
+  }
+
+  private SeriesPlanner planner() {
+    return new SeriesPlanner(core.settings().supplier(DaysOffSettings.GROUP), core.clock());
   }
 
   private IntakeCheck intake() {

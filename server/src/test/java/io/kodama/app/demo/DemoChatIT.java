@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.kodama.api.KodamaApiClient;
+import io.kodama.api.model.RequestKind;
+import io.kodama.api.model.RequestList;
+import io.kodama.api.operations.MessagesApi;
 import io.kodama.api.operations.RoomsApi;
 import io.kodama.app.Server;
 import io.kodama.app.TestServers;
@@ -53,7 +56,7 @@ class DemoChatIT {
 
     assertThat(add(seeded)).isEqualTo(users);
 
-    assertThat(roomsOf(seeded, "aiko")).isEqualTo(first).hasSize(5);
+    assertThat(roomsOf(seeded, "aiko")).isEqualTo(first).hasSize(6);
     assertThat(users)
         .extracting(User::username, User::admin)
         .first()
@@ -68,8 +71,7 @@ class DemoChatIT {
     KodamaApi aiko = signIn(seeded, "aiko");
     String general = roomId(aiko, "general");
 
-    String token = TestServers.api(seeded).login("aiko", DemoSeeder.PASSWORD).accessToken();
-    RoomsApi rooms = KodamaApiClient.at(aiko.base()).as(token).api(RoomsApi::new);
+    RoomsApi rooms = clientOf("aiko").api(RoomsApi::new);
     assertThat(rooms.getRoom(general, null).getTopic()).startsWith("Team news");
     assertThat(posts(aiko, general)).filteredOn(post -> post.poll() != null).hasSize(1);
 
@@ -111,6 +113,29 @@ class DemoChatIT {
                       .as(query)
                       .isNotEmpty());
     }
+  }
+
+  @Test
+  void shouldShowRequestsNoteAndStandUpInChannelThatMembersManage() throws Exception {
+    add(seeded);
+    KodamaApi aiko = signIn(seeded, "aiko");
+    String release = roomId(aiko, "release");
+
+    RequestList requests = clientOf("aiko").api(MessagesApi::new).listRequests();
+
+    assertThat(requests.getOwed())
+        .extracting(message -> message.getRequest().getKind())
+        .containsExactly(RequestKind.TASK, RequestKind.APPROVAL, RequestKind.TASK);
+    assertThat(requests.getAwaited()).hasSize(1);
+    assertThat(aiko.posts().pins(release))
+        .singleElement()
+        .matches(post -> post.note() != null && post.message().content().contains("- [ ] "));
+    assertThat(clientOf("aiko").api(RoomsApi::new).getRoom(release, null).getMembersManage())
+        .isTrue();
+    assertThat(
+            clientOf("ben").api(MessagesApi::new).listScheduledMessages(50, null).getScheduled())
+        .singleElement()
+        .matches(series -> series.getRepeat() != null && series.getRoomId().equals(release));
   }
 
   @Test
@@ -210,6 +235,12 @@ class DemoChatIT {
   private static KodamaApi signIn(Server server, String username) {
     KodamaApi open = TestServers.api(server);
     return open.as(open.login(username, DemoSeeder.PASSWORD).accessToken());
+  }
+
+  private static KodamaApiClient clientOf(String username) {
+    KodamaApi open = TestServers.api(seeded);
+    return KodamaApiClient.at(open.base())
+        .as(open.login(username, DemoSeeder.PASSWORD).accessToken());
   }
 
   private static String roomId(KodamaApi user, String name) {
