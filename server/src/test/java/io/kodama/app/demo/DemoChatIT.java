@@ -132,8 +132,7 @@ class DemoChatIT {
         .matches(post -> post.note() != null && post.message().content().contains("- [ ] "));
     assertThat(clientOf("aiko").api(RoomsApi::new).getRoom(release, null).getMembersManage())
         .isTrue();
-    assertThat(
-            clientOf("ben").api(MessagesApi::new).listScheduledMessages(50, null).getScheduled())
+    assertThat(clientOf("ben").api(MessagesApi::new).listScheduledMessages(50, null).getScheduled())
         .singleElement()
         .matches(series -> series.getRepeat() != null && series.getRoomId().equals(release));
   }
