@@ -133,7 +133,7 @@ public class McpIT {
             .build();
     try (var mcpClient = McpClient.sync(transport).build()) {
       assertThat(mcpClient.initialize().serverInfo().name()).isEqualTo("kodama");
-      assertThat(mcpClient.listTools().tools()).hasSize(9);
+      assertThat(mcpClient.listTools().tools()).hasSize(14);
       var found =
           mcpClient.callTool(McpSchema.CallToolRequest.builder("list_conversations").build());
       assertThat(found.toString()).contains(room.toString());
