@@ -8,6 +8,8 @@ public enum Program {
   ALERTMANAGER,
   CADDY,
   COTURN,
+  /** Python with the packages dateutil and holidays. */
+  DATEUTIL,
   HAPROXY,
   VALGRIND,
   SQUID,
