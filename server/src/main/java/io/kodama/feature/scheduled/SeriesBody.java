@@ -99,14 +99,20 @@ public final class SeriesBody {
    * Replaces each assignee, and removes those without a replacement. If none is left, or an
    * approval would need fewer approvers than its author chose, the message becomes a task for the
    * author.
+   *
+   * @param author null for a bot, whose message then asks for nothing
    */
   public static void replaceAssignees(
-      ObjectNode body, Function<UserId, @Nullable UserId> replacement, UserId author) {
+      ObjectNode body, Function<UserId, @Nullable UserId> replacement, @Nullable UserId author) {
     if (body.get("request") instanceof ObjectNode request) {
       List<UserId> chosen = assignees(body);
       List<UserId> kept = chosen.stream().map(replacement).filter(Objects::nonNull).toList();
       if (kept.size() < chosen.size()
           && (kept.isEmpty() || request.path("kind").asText().equals("approval"))) {
+        if (author == null) {
+          body.remove("request");
+          return;
+        }
         request.put("kind", "task");
         kept = List.of(author);
       }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,10 +142,15 @@ final class SeriesTimer {
           LIST_AVAILABLE
               .on(connection)
               .set("room_id", key.roomId())
-              .setLongs("user_ids", assignees, UserId::value)
+              .setLongs(
+                  "user_ids",
+                  Stream.concat(assignees.stream(), Stream.of(key.userId())).toList(),
+                  UserId::value)
               .all(row -> new UserId(row.getLong(1)));
       SeriesBody.replaceAssignees(
-          body, user -> available.contains(user) ? user : null, key.userId());
+          body,
+          user -> available.contains(user) ? user : null,
+          available.contains(key.userId()) ? key.userId() : null);
     }
     cancelOccurrences(connection, series, clientId);
     INSERT_OCCURRENCE

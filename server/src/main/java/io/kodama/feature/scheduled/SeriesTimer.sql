@@ -7,7 +7,7 @@ FOR NO KEY UPDATE OF s SKIP LOCKED FOR KEY SHARE OF r SKIP LOCKED
 
 -- name: list_available_assignees
 SELECT user_id FROM room_members JOIN users USING (user_id)
-WHERE room_id = :room_id AND user_id = ANY (:user_ids::bigint[]) AND left_at IS NULL AND NOT deactivated
+WHERE room_id = :room_id AND user_id = ANY (:user_ids::bigint[]) AND left_at IS NULL AND NOT deactivated AND NOT is_bot
 
 -- name: insert_occurrence
 INSERT INTO scheduled_messages (room_id, user_id, client_id, send_at, due_at, body, file_ids, series_id)

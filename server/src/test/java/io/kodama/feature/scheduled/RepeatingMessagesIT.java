@@ -245,6 +245,20 @@ class RepeatingMessagesIT {
   }
 
   @Test
+  void shouldSendTheTaskOfABotAsTextWhenItsAssigneeHasLeft() {
+    ApiUser bot = fixture.api.createBot("read", "write");
+    owner.put("/rooms/" + fixture.room + "/members/" + bot.id(), Map.of());
+    Map<String, ?> task = Map.of("kind", "task", "assignee_ids", List.of(ann.id()));
+    Map<String, Object> body = fixture.body(Map.of("repeat", daily, "request", task));
+    body.remove("send_at");
+    assertThat(bot.post("/scheduled", body).status()).isEqualTo(201);
+    fixture.api.updateUser(ann, "deactivated", true);
+    rewind(1);
+    send();
+    assertThat(onlyMessage().extras().request()).isNull();
+  }
+
+  @Test
   void shouldRemindOfAnOccurrenceInTheNotesToSelf() {
     RoomId notes = fixture.api.createDirectRoom(ann, ann);
     create(Map.of("room_id", notes.toString()));
