@@ -37,6 +37,9 @@ paths:
           content:
             application/json:
               schema: {$ref: "#/components/schemas/ScheduledMessage"}
+              examples:
+                series:
+                  value: {scheduled_id: "9", room_id: "18236051738700", user_id: "18236051738624", client_id: 0b8a9b6c-3c56-4b5e-9d5e-0d6f7a3c1e2f, content: Stand-up, send_at: "2027-05-06T00:30:00.000Z", state: waiting, repeat: {kind: weekly, days: [1, 4], interval_weeks: 2, time: "09:30", time_zone: Asia/Tokyo, start_date: "2027-05-03", on_day_off: skip}}
         "201":
           description: The message is scheduled.
           content:

@@ -33,7 +33,7 @@ export function ScheduledItem<Action extends string>({
   const details = [
     repeat ? describeRule(repeat, t, language) : when,
     repeat && state === "waiting" && t("repeat.nextAt", { when }),
-    request && t(`repeat.request.${request.kind}`),
+    request && t(`request.kind.${request.kind}`),
     threadSeq && t("thread.title"),
     fileIds.length > 0 && t("scheduled.files", { count: fileIds.length }),
     message.poll && t("poll.title"),

@@ -50,6 +50,7 @@ export function SendLaterDialog({
 
   return (
     <ScheduleDialog
+      request={options.request}
       hasFiles={uploads.length > 0}
       title={t("composer.later")}
       action={t("scheduled.action")}

@@ -224,7 +224,7 @@ class RepeatingMessagesIT {
   @ValueSource(strings = {"task", "approval"})
   void shouldMoveTheDueDateAndSurviveAnAssigneeWhoLeft(String kind) {
     ApiUser ben = fixture.api.createUser();
-    owner.put("/rooms/" + fixture.room + "/members/" + ben.id(), Map.of());
+    owner.put("/rooms/" + fixture.room + "/members/" + ben.id(), Map.of("role", "member"));
     String due = nextDay.plusDays(3).toString();
     create(
         Map.of(
@@ -247,7 +247,7 @@ class RepeatingMessagesIT {
   @Test
   void shouldSendTheTaskOfABotAsTextWhenItsAssigneeHasLeft() {
     ApiUser bot = fixture.api.createBot("read", "write");
-    owner.put("/rooms/" + fixture.room + "/members/" + bot.id(), Map.of());
+    owner.put("/rooms/" + fixture.room + "/members/" + bot.id(), Map.of("role", "member"));
     Map<String, ?> task = Map.of("kind", "task", "assignee_ids", List.of(ann.id()));
     Map<String, Object> body = fixture.body(Map.of("repeat", daily, "request", task));
     body.remove("send_at");
