@@ -1,6 +1,6 @@
 import { OutboxFullError, type Room } from "@kodama/client";
 import { hasKeyboard, hasText, isWorkingInList, keyComboOf, lazyComponent } from "@kodama/ui";
-import { host } from "@kodama/ui/browser";
+import { host, useNavigation } from "@kodama/ui/browser";
 import { useT } from "@kodama/ui/i18n";
 import {
   type KeyboardEvent,
@@ -59,6 +59,7 @@ export function Composer({
 }) {
   const t = useT();
   const chat = useChat();
+  const { navigate } = useNavigation();
   const { roomId } = room;
   const title = useRoomTitle(room);
   const maxContent = useChatState((state) => state.maxContent);
@@ -304,6 +305,9 @@ export function Composer({
               <ComposerMenu
                 onAttach={chooseFiles}
                 onOpen={setDialog}
+                onNote={
+                  isReply ? undefined : () => navigate({ page: "room", roomId, panel: "note" })
+                }
                 onConfirm={() => {
                   update({ confirm: true, request: undefined });
                   field.current?.focus();

@@ -5,6 +5,7 @@ import {
   Check,
   Clock,
   ListTodo,
+  NotebookText,
   Paperclip,
   Plus,
   Stamp,
@@ -18,10 +19,13 @@ import type { DraftDialog } from "./options/types";
 export function ComposerMenu({
   onAttach,
   onOpen,
+  onNote,
   onConfirm,
 }: {
   readonly onAttach: () => void;
   readonly onOpen: (dialog: DraftDialog) => void;
+  /** Absent in a thread. */
+  readonly onNote: (() => void) | undefined;
   readonly onConfirm: () => void;
 }) {
   const t = useT();
@@ -31,6 +35,7 @@ export function ComposerMenu({
     ["composer.poll", ChartNoAxesColumn, () => onOpen("poll")],
     ["composer.task", ListTodo, () => onOpen("task")],
     ["composer.approval", Stamp, () => onOpen("approval")],
+    ...(onNote ? ([["note.new", NotebookText, onNote]] as const) : []),
     ["composer.confirm", Check, onConfirm],
     ...(canSchedule() ? ([["composer.later", Clock, () => onOpen("schedule")]] as const) : []),
     ["composer.format", Type, toggleToolbar],

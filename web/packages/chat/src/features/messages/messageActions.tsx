@@ -17,6 +17,7 @@ import {
   Lock,
   MailPlus,
   MessagesSquare,
+  NotebookText,
   Pencil,
   Pin,
   PinOff,
@@ -35,7 +36,7 @@ import { draftsOf } from "../drafts/plugin";
 import { showReportDialog, toggleBlock } from "../moderation/actions";
 import { type MessageDialog, showMessageDialog } from "./dialogs/openDialog";
 import { deleteMessage, markUnread, pin } from "./messageChanges";
-import { canPost, isWritable, managesAsMember } from "./permissions";
+import { canEdit, canPost, isWritable, managesAsMember } from "./permissions";
 
 /** Renders the full emoji picker and calls back with the chosen emoji. */
 export type EmojiSlot = (onChoose: (emoji: string) => void) => ReactNode;
@@ -73,6 +74,7 @@ export interface MessageAction {
     | "readers.open"
     | "poll.close"
     | "links.remove"
+    | "note.shareAs"
     | "diagnostics.title"
     | "report.open"
     | "block.user"
@@ -151,7 +153,7 @@ export function messageActions(
       ),
       run: () => chat.attempt(() => chat.saved.toggle(message)),
     },
-    isOwn &&
+    canEdit(chat, room, message) &&
       !message.call && {
         name: "edit",
         label: "message.edit",
@@ -216,6 +218,16 @@ export function messageActions(
       ),
       run: () => pin(chat, message),
     },
+    isOwn &&
+      isWritable(chat, room) &&
+      isOrdinary(message) &&
+      message.messageType === "text" &&
+      !message.forwarded && {
+        name: "shareAsNote",
+        label: "note.shareAs",
+        icon: <NotebookText size={17} aria-hidden="true" />,
+        run: () => showMessageDialog("shareAsNote", message),
+      },
     message.reactions !== undefined &&
       message.reactions.length > 0 && {
         name: "reactors",

@@ -24,6 +24,7 @@ const DIALOGS: Record<MessageDialog, ComponentType<MessageDialogProps>> = {
   voters: lazyComponent(() => import("./VotersDialog")),
   closePoll: lazyComponent(() => import("./ClosePollDialog")),
   removeLinks: lazyComponent(() => import("./RemoveLinksDialog")),
+  shareAsNote: lazyComponent(() => import("./ShareAsNoteDialog")),
   diagnostics: Diagnostics,
 };
 

@@ -14,6 +14,7 @@ export type MessageDialog =
   | "closePoll"
   | "removeLinks"
   | "voters"
+  | "shareAsNote"
   | "diagnostics";
 
 /** The open dialog and its message. Empty while no dialog is open. */
