@@ -115,6 +115,25 @@ test("a message becomes a note that others can edit", async () => {
   await expect.poll(() => noteIn(roomId)).toBe("# Rules\n- [x] Be kind");
 });
 
+test("a long note opens in the text area, and a rejected edit keeps its text", async () => {
+  const text = `${"x".repeat(63)}\n`.repeat(500).trim();
+  const roomId = await createRoom([ken], text);
+  const page = await open(ken, `/r/${roomId}/note/1`);
+  await button(panel(page), "Edit").click();
+  await expect(editor(page)).toHaveValue(text);
+  const edited = `${text}\n${"k".repeat(500)}`;
+  await editor(page).fill(edited);
+
+  // Each edit fits, but the two together exceed 32 KiB.
+  await ann.api.changes.edit(roomId, 1, `${"a".repeat(500)}\n${text}`, 0);
+  await button(page, "Save").click();
+  await button(panel(page), "Edit again").click();
+  await expect(editor(page)).toHaveValue(edited);
+  await editor(page).fill(`${text}\nshort`);
+  await button(page, "Save").click();
+  await expect.poll(() => noteIn(roomId)).toBe(`${"a".repeat(500)}\n${text}\nshort`);
+});
+
 for (const [count, tag] of [
   [15, []],
   [100, ["@long"]],

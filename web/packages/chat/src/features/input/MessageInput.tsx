@@ -84,7 +84,7 @@ export function MessageInput({
   const t = useT();
   const enterSends = useEnterSends() && !isInForm;
   const [hasToolbar, toggleToolbar] = useToolbar();
-  const { Editor, isPending, onTyping, onFocus } = useEditor();
+  const { Editor, isPending, onTyping, onFocus } = useEditor(isNote ? text : "");
   const takeSelection = useHandover(field, text, Editor !== undefined);
   const [names, addName] = useNames(text);
   const { token, onCaretChange } = useToken(field, text);

@@ -8,6 +8,8 @@ import type { RichFieldProps } from "./rich/RichField";
 const TOOLBAR_KEY = "kodama.toolbar";
 /** The pause in typing after which the editor may replace the text area. */
 const PAUSE_MS = 500;
+/** ProseMirror's time for a key press grows with the square of the lines. */
+const MAX_LINES = 400;
 
 interface Mode {
   /** Undefined until the user toggles the toolbar on this page. */
@@ -46,11 +48,13 @@ export async function loadEditor(): Promise<void> {
 
 /**
  * Returns the editor if an input is to use it, and loads it when the page is idle. The toolbar needs it
- * even if the user prefers plain text. The field is never exchanged while the user types in it.
+ * even if the user prefers plain text, or a note opens with too many lines. The field is never
+ * exchanged while the user types in it.
  */
-export function useEditor() {
+export function useEditor(note: string) {
   const [hasToolbar] = useToolbar();
-  const isWanted = usePrefersRichText() || hasToolbar;
+  const [isTooLong] = useState(() => note.split("\n").length > MAX_LINES);
+  const isWanted = (usePrefersRichText() && !isTooLong) || hasToolbar;
   const loaded = useMode(({ editor }) => editor);
   const hasFailed = useMode((mode) => mode.hasFailed);
   const wanted = isWanted ? loaded : undefined;
