@@ -61,6 +61,18 @@ test("only admins can quote in an announcement room", () => {
   expect(actionsOf(OTHER, room({ postsFrom: "admins", role: "admin" }), {})).toContain("quote");
 });
 
+test("members who may post edit a note, and only its author turns a message into one", () => {
+  const note = { note: {} };
+  expect(actionsOf(OTHER, room(), {}, note)).toContain("edit");
+  expect(actionsOf(OTHER, room({ postsFrom: "admins" }), {}, note)).not.toContain("edit");
+  expect(actionsOf(OTHER, room({ archived: true }), {}, note)).not.toContain("edit");
+  expect(actionsOf(OTHER, room(), {})).not.toContain("edit");
+
+  expect(actionsOf(SELF, room(), {})).toContain("shareAsNote");
+  expect(actionsOf(SELF, room(), {}, note)).not.toContain("shareAsNote");
+  expect(actionsOf(OTHER, room(), {})).not.toContain("shareAsNote");
+});
+
 test.each([SELF, OTHER])(
   "menus have each action once, and Pin and Remind me among at most ten outside the submenu",
   (author) => {
