@@ -152,7 +152,7 @@ export function details(page: Page) {
   return page.getByRole("complementary", { name: "Conversation details" });
 }
 
-type DetailsTab = "About" | "Members" | "Files" | "Settings";
+type DetailsTab = "About" | "Members" | "Files" | "Tasks" | "Settings";
 
 export function selectDetailsTab(page: Page, name: DetailsTab): Promise<void> {
   return details(page).getByRole("tab", { name }).click();
