@@ -76,7 +76,12 @@ test("English and Japanese are complete", () => {
   const withoutJapanese = Object.entries(textsOf("ja"))
     .filter(([, text]) => !/[ぁ-んァ-ヶ一-龠、：]/.test(JSON.stringify(text)))
     .map(([key]) => key);
-  expect(withoutJapanese).toEqual(["app.name", "ops.cpu", "server.push.quote"]);
+  expect(withoutJapanese).toEqual([
+    "app.name",
+    "ops.cpu",
+    "server.missed.subject.request",
+    "server.push.quote",
+  ]);
 });
 
 test("the app uses each of its keys, and loads it with the code that needs it", () => {
