@@ -51,7 +51,8 @@ final class CachingReads {
     api.send(
         operation,
         Route.STATE,
-        STATE + "blocks,groups,mentions,notifications,saved,scheduled,self,sidebar,threads,drafts");
+        STATE
+            + "blocks,groups,mentions,notifications,requests,saved,scheduled,self,sidebar,threads,drafts");
     profiles.fetchChanges(operation);
     verify(operation, shown);
     for (RoomState state : rooms) {
