@@ -34,10 +34,15 @@ async function runCommandsOf(...pages: string[]): Promise<string> {
   return stdout;
 }
 
-test("the commands of the API quick start and the Slack migration work", async () => {
-  const output = await runCommandsOf("develop/quick-start.md", "develop/slack.md");
+test("the commands of the API quick start and the pages that continue it work", async () => {
+  const output = await runCommandsOf(
+    "develop/quick-start.md",
+    "develop/tasks-and-notes.md",
+    "develop/slack.md",
+  );
 
   expect(output).toContain("1 Hello from curl\n2 Hello from the WebSocket\n");
+  expect(output).toContain("Book the room\ndone\napproved\n# Agenda\n- [x] Budget\n2 versions\n");
   expect(output).toContain('"user":"ops-bot"');
 });
 
