@@ -96,7 +96,8 @@ public record MessageRecord(
         .map(MessageExtras.Forwarded::userId)
         .ifPresent(users::add);
     Optional.ofNullable(extras.call()).map(MessageExtras.Call::userIds).ifPresent(users::addAll);
-    if (extras.request() instanceof MessageRequest request) {
+    MessageRequest request = extras.request();
+    if (request != null) {
       users.add(request.requesterOf(message));
       request.assignees().forEach(assignee -> users.add(assignee.userId()));
     }

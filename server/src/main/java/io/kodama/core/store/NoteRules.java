@@ -74,6 +74,7 @@ final class NoteRules {
   }
 
   static boolean isCoedited(Message message) {
-    return message.extras().note() instanceof Note note && note.coedited();
+    Note note = message.extras().note();
+    return note != null && note.coedited();
   }
 }

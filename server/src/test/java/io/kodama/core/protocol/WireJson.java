@@ -157,7 +157,8 @@ final class WireJson {
       options.set(
           "data", ApiJson.read(preset.data().getBytes(StandardCharsets.UTF_8), JsonNode.class));
     }
-    if (preset.request() instanceof MessageRequest request) {
+    MessageRequest request = preset.request();
+    if (request != null) {
       ObjectNode json = options.putObject("request");
       json.put("kind", request.kind().name().toLowerCase(Locale.ROOT));
       request

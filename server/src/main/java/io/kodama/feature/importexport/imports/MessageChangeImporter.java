@@ -97,8 +97,8 @@ final class MessageChangeImporter {
         changes.add(new PlannedChange(item, reaction.user(), react, message.atMillis()));
       }
     }
-    if (message.extras().request() instanceof SourceRequest request
-        && request.hasUnknownAssignee(accounts)) {
+    SourceRequest request = message.extras().request();
+    if (request != null && request.hasUnknownAssignee(accounts)) {
       report.skipped(
           Kind.OTHER, SkipReason.UNKNOWN_USER, "the task or approval of " + nameOf(message));
     }

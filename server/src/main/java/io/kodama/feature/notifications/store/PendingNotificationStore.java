@@ -296,7 +296,7 @@ public record PendingNotificationStore(ChatDatabase database) {
         SqlValues.instant(row, "since"),
         row.getInt("attempts"),
         SqlValues.longOrNull(row, "named_seq"),
-        SqlValues.longOrNull(row, "named_by") instanceof Long editor ? new UserId(editor) : null);
+        row.getObject("named_by") == null ? null : new UserId(row.getLong("named_by")));
   }
 
   /**

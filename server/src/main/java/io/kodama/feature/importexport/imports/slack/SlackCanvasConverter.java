@@ -53,11 +53,10 @@ record SlackCanvasConverter(SlackMentionResolver names) {
     }
     Element code = null;
     for (Element line : root.getElementsByTag("p")) {
+      Element previous = line.previousElementSibling();
       if (!line.hasClass(CODE_LINE)) {
         line.tagName("div");
-      } else if (code != null
-          && line.previousElementSibling() instanceof Element previous
-          && previous.hasClass(CODE_LINE)) {
+      } else if (code != null && previous != null && previous.hasClass(CODE_LINE)) {
         code.appendText("\n" + line.wholeText());
         line.empty();
       } else {
@@ -68,9 +67,8 @@ record SlackCanvasConverter(SlackMentionResolver names) {
   }
 
   private @Nullable String mentionOrEmoji(Element element) {
-    if (element.nameIs("control")
-        && element.firstElementChild() instanceof Element image
-        && image.nameIs("img")) {
+    Element image = element.firstElementChild();
+    if (element.nameIs("control") && image != null && image.nameIs("img")) {
       Matcher emoji = EMOJI.matcher(image.attr("alt"));
       return emoji.matches() ? names.emoji(emoji.group(1)) : null;
     }
