@@ -37,7 +37,12 @@ public final class TeamSettingsService {
   }
 
   public TeamConfig current() {
-    TeamConfig chosen = TeamConfig.DEFAULT.with(fixed.or(store.read()));
+    return resolve(store.read());
+  }
+
+  /** Returns the effective settings for the administrators' stored choices. */
+  public TeamConfig resolve(TeamOverrides stored) {
+    TeamConfig chosen = TeamConfig.DEFAULT.with(fixed.or(stored));
     return chosen.withInvites(permissions.effectiveInvites(chosen.invites()));
   }
 

@@ -5,6 +5,8 @@ import io.kodama.core.audit.AuditEvent;
 import io.kodama.core.audit.AuditLogWriter;
 import io.kodama.core.store.Actor;
 import io.kodama.core.store.postgres.ChatDatabase;
+import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.model.UserId;
 import io.kodama.platform.config.TeamConfig;
 import io.kodama.platform.config.TeamConfig.PermittedUsers;
 import io.kodama.platform.config.TeamConfig.RegistrationPolicy;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record TeamSettingsStore(ChatDatabase database) {
 
   private static final Sql READ = Sql.of("read_settings");
+  private static final Sql READ_WITH_USER = Sql.of("read_settings_with_user");
   private static final Sql LOCK = Sql.of("lock_settings");
   private static final Sql UPDATE_SETTINGS = Sql.of("update_settings");
 
@@ -44,6 +47,20 @@ public record TeamSettingsStore(ChatDatabase database) {
 
   public TeamOverrides read() {
     return database.autocommit("read the server's settings", connection -> read(connection, READ));
+  }
+
+  public record WithUser(UserProfile user, TeamOverrides settings) {}
+
+  /** Also reads a user's profile, because each connecting client needs both. */
+  public Optional<WithUser> readWithUser(UserId user) {
+    return database
+        .query(READ_WITH_USER)
+        .set("user_id", user)
+        .one(
+            row ->
+                new WithUser(
+                    new UserProfile(UserStore.readUser(row), ProfileStore.readProfile(row)),
+                    readOverrides(row)));
   }
 
   /** Updates the settings that are present and keeps the others. */

@@ -3,6 +3,12 @@ SELECT name, registration, invites, emoji, edit_window_s, max_file_size, retenti
   file_quota, file_quota_per_person, offline_storage
 FROM team_settings
 
+-- name: read_settings_with_user
+SELECT {profile}, u.username, u.display_name, u.is_admin, u.created_at, t.name, t.registration, t.invites, t.emoji, t.edit_window_s,
+  t.max_file_size, t.retention_days, t.room_retention, t.email_domains, t.file_quota, t.file_quota_per_person, t.offline_storage
+FROM users u LEFT JOIN profiles p ON p.user_id = u.user_id LEFT JOIN team_settings t ON true
+WHERE u.user_id = :user_id
+
 -- name: lock_settings
 SELECT name, registration, invites, emoji, edit_window_s, max_file_size, retention_days, room_retention, email_domains,
   file_quota, file_quota_per_person, offline_storage

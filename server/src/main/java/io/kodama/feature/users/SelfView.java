@@ -20,7 +20,15 @@ record SelfView(
 
   static SelfView of(
       UserProfile user, Caller.Person caller, TeamSettingsService settings, OwnProfiles own) {
-    TeamConfig team = settings.current();
+    return of(user, settings.current(), caller, settings, own);
+  }
+
+  static SelfView of(
+      UserProfile user,
+      TeamConfig team,
+      Caller.Person caller,
+      TeamSettingsService settings,
+      OwnProfiles own) {
     List<String> permissions =
         settings.permissions().of(caller.grantee(), team).stream()
             .filter(permission -> !user.profile().guest() || permission.appliesToGuests())

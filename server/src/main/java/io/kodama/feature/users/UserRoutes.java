@@ -23,6 +23,7 @@ import io.kodama.core.rest.TimedWaits;
 import io.kodama.core.user.ProfileStore;
 import io.kodama.core.user.ProfileStore.Update;
 import io.kodama.core.user.ProfileStore.UserProfile;
+import io.kodama.core.user.TeamSettingsStore;
 import io.kodama.core.user.UserVisibility;
 import io.kodama.feature.users.ProfileFields.HoursFields;
 import io.kodama.feature.users.ProfileFields.StatusFields;
@@ -47,6 +48,7 @@ public final class UserRoutes implements Routes {
 
   private final UserVisibility visibility;
   private final ProfileStore profiles;
+  private final TeamSettingsStore settingsStore;
   private final OwnProfiles own;
   private final UsernameChanges usernames;
   private final Predicate<UserId> isManaged;
@@ -67,6 +69,7 @@ public final class UserRoutes implements Routes {
       InstantSource clock) {
     this.visibility = stores.visibility();
     this.profiles = stores.profiles();
+    this.settingsStore = stores.settings();
     this.own = new OwnProfiles(stores.guard());
     this.usernames = usernames;
     this.isManaged = isManaged;
@@ -141,9 +144,12 @@ public final class UserRoutes implements Routes {
   }
 
   private ApiResponse getCurrentUser(ApiRequest request) {
+    TeamSettingsStore.WithUser stored =
+        settingsStore.readWithUser(request.userId()).orElseThrow(ApiException::userDeleted);
     return ApiResponse.ok(
         SelfView.of(
-            findProfile(request, request.userId()).orElseThrow(ApiException::userDeleted),
+            stored.user(),
+            teamSettings.resolve(stored.settings()),
             request.requireUser(),
             teamSettings,
             own));
