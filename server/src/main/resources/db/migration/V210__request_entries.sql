@@ -42,6 +42,18 @@ COMMENT ON FUNCTION log_request_entry IS 'Also logs on an embedded server, becau
 CREATE TRIGGER log_request_entries AFTER INSERT OR UPDATE OR DELETE ON request_entries FOR EACH ROW EXECUTE FUNCTION log_request_entry();
 COMMENT ON TRIGGER log_request_entries ON request_entries IS 'Logs the topics request_entries and state_requests. Purpose: change signal.';
 
+CREATE FUNCTION log_confirmation() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM log_topic_entry('state_requests', unnest(ARRAY[user_id, NEW.user_id]))
+  FROM request_entries WHERE room_id = NEW.room_id AND seq = NEW.seq AND assignee_id = 0;
+  RETURN NULL;
+END $$;
+COMMENT ON FUNCTION log_confirmation IS 'Signals the author, and the member, who has no entry. Owner: feature.requests.';
+
+CREATE TRIGGER log_confirmations AFTER INSERT OR UPDATE OF choices ON message_responses FOR EACH ROW
+  WHEN (NEW.kind = '/confirmation') EXECUTE FUNCTION log_confirmation();
+COMMENT ON TRIGGER log_confirmations ON message_responses IS 'Logs the topic state_requests. Purpose: change signal.';
+
 ALTER TABLE direct_pushes ADD COLUMN notice text;
 COMMENT ON COLUMN direct_pushes.notice IS 'What happened to a task, an approval or a confirmation request. Null for other notifications.';
 ALTER TABLE missed_messages ADD COLUMN notice text;

@@ -122,6 +122,7 @@ CREATE TABLE message_responses (
   CONSTRAINT message_responses_pkey PRIMARY KEY (room_id, seq, user_id, kind)
 );
 CREATE INDEX message_responses_rev ON message_responses (room_id, rev);
+-- Trigger log_confirmations: feature.requests
 -- Trigger response_held: feature.compliance
 
 -- Messages with their current text.

@@ -114,14 +114,13 @@ public final class RequestIndexer implements StoreListener {
         : request.status() == Status.RETURNED ? RequestNotice.RETURNED : null;
   }
 
-  /** The trigger of the table signals the rows that are added or removed. */
+  /** Triggers signal confirmations, and the rows that are added or removed. */
   private static boolean changesLists(MessageTransition transition) {
     Message before = transition.before();
     Message after = transition.after();
     return before != null
         && !RequestEntry.of(after).isEmpty()
         && !(Objects.equals(before.extras().request(), after.extras().request())
-            && Objects.equals(before.extras().confirmations(), after.extras().confirmations())
             && before.content().equals(after.content()));
   }
 

@@ -24,7 +24,7 @@ WHERE user_id = ANY (:user_ids) AND state <> 'finished' AND state IN ('owed', 'r
 UPDATE request_entries SET check_at = clock_timestamp() WHERE user_id = :user_id AND state <> 'finished' AND state IN ('owed', 'returned')
 
 -- name: signal_messages
--- A member who confirms a message has no row.
+-- An assignee who has responded has no row.
 SELECT log_topic_entry('state_requests', user_id) FROM (
   SELECT e.user_id FROM unnest(:room_ids::bigint[], :seqs::bigint[]) AS d (room_id, seq)
   CROSS JOIN LATERAL (SELECT user_id FROM request_entries WHERE room_id = d.room_id AND seq = d.seq OFFSET 0) e

@@ -32,6 +32,22 @@ CREATE INDEX request_entries_checks ON request_entries (check_at) WHERE check_at
 CREATE INDEX request_entries_open ON request_entries (user_id, room_id) WHERE state <> 'finished'::text;
 -- Trigger log_request_entries: feature.requests
 
+-- Signals the author, and the member, who has no entry.
+CREATE FUNCTION log_confirmation()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+  PERFORM log_topic_entry('state_requests', unnest(ARRAY[user_id, NEW.user_id]))
+  FROM request_entries WHERE room_id = NEW.room_id AND seq = NEW.seq AND assignee_id = 0;
+  RETURN NULL;
+END $function$;
+
+-- Logs the topic state_requests. Purpose: change signal.
+CREATE TRIGGER log_confirmations AFTER INSERT OR UPDATE OF choices ON message_responses
+  FOR EACH ROW WHEN (new.kind = '/confirmation'::text)
+  EXECUTE FUNCTION log_confirmation();
+
 -- Also logs on an embedded server, because no hint accompanies these changes.
 CREATE FUNCTION log_request_entry()
  RETURNS trigger
