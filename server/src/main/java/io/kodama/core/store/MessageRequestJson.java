@@ -17,7 +17,7 @@ final class MessageRequestJson {
     json.put("kind", request.kind().name())
         .put("requester", request.requester() == null ? null : request.requester().value())
         .put("all", request.needsAll())
-        .put("due_date", request.dueDate() == null ? null : request.dueDate().toString())
+        .put("due_day", request.dueDate() == null ? null : (int) request.dueDate().toEpochDay())
         .put("due_at", millis(request.dueAt()));
     for (Assignee assignee : request.assignees()) {
       json.withArrayProperty("assignees")
@@ -34,7 +34,7 @@ final class MessageRequestJson {
         json.hasNonNull("requester") ? new UserId(json.path("requester").longValue()) : null,
         json.path("assignees").valueStream().map(MessageRequestJson::assignee).toList(),
         json.path("all").booleanValue(),
-        json.hasNonNull("due_date") ? LocalDate.parse(json.path("due_date").asText()) : null,
+        json.hasNonNull("due_day") ? LocalDate.ofEpochDay(json.path("due_day").intValue()) : null,
         instant(json.path("due_at")));
   }
 
