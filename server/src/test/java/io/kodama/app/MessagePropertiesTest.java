@@ -24,6 +24,9 @@ class MessagePropertiesTest {
   /** Only the server's consumers use it. */
   private static final String STREAM_REV = "extras.stream.Ended.rev";
 
+  /** Only erasure reads it. The versions of a note name its editors. */
+  private static final String COEDITED = "extras.note.coedited";
+
   @Test
   void shouldStoreEveryExtra() {
     assertKept(
@@ -58,12 +61,13 @@ class MessagePropertiesTest {
         MessagePropertiesTest::json,
         "extras.source",
         "extras.linksRemoved",
-        STREAM_REV);
+        STREAM_REV,
+        COEDITED);
   }
 
   @Test
   void shouldRecordEveryProperty() {
-    assertKept("MessageRecord", message -> json(record(message)), STREAM_REV);
+    assertKept("MessageRecord", message -> json(record(message)), STREAM_REV, COEDITED);
   }
 
   @Test

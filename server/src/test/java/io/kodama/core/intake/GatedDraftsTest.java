@@ -34,7 +34,7 @@ class GatedDraftsTest {
           GatedDrafts.REQUESTS,
           "request(kind(TASK APPROVAL) requester assignees(userId status(OPEN DONE APPROVED DECLINED RETURNED) respondedAt) needsAll dueDate dueAt)",
           GatedDrafts.NOTES,
-          "note(editor)");
+          "note(editor coedited)");
 
   private static final String NEVER_IN_THE_INGEST_LOG =
       "imported groupMentions(from to groupId) links(url title description site imageUrl) call(durationSeconds userIds missed)";

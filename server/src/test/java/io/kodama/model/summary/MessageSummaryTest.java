@@ -71,7 +71,8 @@ class MessageSummaryTest {
       Map.of(
           "identifies or places the message",
               List.of("roomId", "seq", "messageId", "userId", "clientId", "timestamp", "placement"),
-          "is a response or a control for one", List.of("revision", "buttons", "confirmations"),
+          "is a response or a control for one",
+              List.of("revision", "buttons", "confirmations", "request", "note"),
           "is already in the content",
               List.of("groupMentions", "links", "linksRemoved", "source", "blocks", "data"));
 
