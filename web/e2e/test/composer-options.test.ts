@@ -51,7 +51,7 @@ test("the formatting toolbar and polls work by keyboard and fit a phone", async 
   await button(page, "Curry, 1 vote").and(page.locator(":focus")).waitFor();
   await messageToolsReady(page);
   await composer(page).press("ArrowUp");
-  await page.getByText("A message with votes or confirmations cannot be edited").first().waitFor();
+  await page.getByText("A message with votes, confirmations or decisions").first().waitFor();
   await checkScreen(page, "writing");
 });
 
