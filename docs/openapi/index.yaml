@@ -74,7 +74,7 @@ info:
     | 409 | `changed` | The message, draft or sidebar was changed concurrently. For a message, `message` contains its current state. |
     | 409 | `deleted` | The message has been deleted. |
     | 409 | `closed` | The poll is closed and accepts no more votes, or the stream has ended. |
-    | 409 | `has_responses` | The message has votes or confirmations and cannot be edited. Send a new message. |
+    | 409 | `has_responses` | The message has votes, confirmations or approval decisions, which are final. Send a new message. |
     | 409 | `already_voted` | This credential cannot change the user's anonymous vote. Use the one that voted. |
     | 409 | `sent` | The scheduled message has already been sent. Edit or delete it in its room. |
     | 409 | `managed` | A directory or identity provider manages the password or the group's members. Make the change there. |

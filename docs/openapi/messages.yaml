@@ -301,7 +301,7 @@ components:
     Changed:
       description: |
         `changed`: the message was changed concurrently, and for an edit, `message` contains its current state (omitted without the `read` right).
-        `deleted`: the message has been deleted. `has_responses`: the message has votes or confirmations.
+        `deleted`: the message has been deleted. `has_responses`: the message has votes, confirmations or approval decisions.
       content:
         application/problem+json:
           schema:
