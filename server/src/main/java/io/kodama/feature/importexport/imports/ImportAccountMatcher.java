@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * UserMapping}, then by email address, and never by name alone. All other users get new accounts,
  * but the mapping must confirm that for a user with {@link SimilarAccounts}. Not thread-safe.
  */
-final class ImportAccountMatcher implements SourceExtras.Accounts {
+final class ImportAccountMatcher implements SourceAccounts {
 
   private static final int BATCH_SIZE = 5_000;
 

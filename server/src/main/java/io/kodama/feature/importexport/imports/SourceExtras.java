@@ -83,13 +83,6 @@ public record SourceExtras(
       @Nullable String room,
       @Nullable String message) {}
 
-  /** Looks up users by their source id. */
-  interface Accounts {
-    @Nullable SourceUser sourceUser(String id);
-
-    @Nullable UserId userId(String id);
-  }
-
   List<SourceFile> forwardedFiles() {
     return forward == null ? List.of() : forward.files();
   }
@@ -99,7 +92,7 @@ public record SourceExtras(
    * the responses of known users and closes the poll, and {@link ForwardLinker} links the original
    * message.
    */
-  MessageExtras initialState(Accounts accounts, List<Attachment> storedFiles) {
+  MessageExtras initialState(SourceAccounts accounts, List<Attachment> storedFiles) {
     MessageExtras extras =
         linksRemoved ? MessageExtras.NONE.withLinksRemoved() : MessageExtras.NONE.withLinks(links);
     if (poll != null) {
@@ -137,7 +130,7 @@ public record SourceExtras(
         .withData(data);
   }
 
-  private static Poll withoutKnownVoters(SourcePoll source, Accounts accounts) {
+  private static Poll withoutKnownVoters(SourcePoll source, SourceAccounts accounts) {
     List<Poll.Option> options = new ArrayList<>();
     for (SourceOption option : source.options()) {
       int index = options.size();

@@ -31,12 +31,12 @@ public record SourceRequest(
   public record SourceAssignee(String user, MessageRequest.Status status, long respondedMillis) {}
 
   /** Without one of its assignees, a request could appear approved or done. */
-  boolean hasUnknownAssignee(SourceExtras.Accounts accounts) {
+  boolean hasUnknownAssignee(SourceAccounts accounts) {
     return assignees.stream().anyMatch(assignee -> accounts.sourceUser(assignee.user()) == null);
   }
 
   /** Returns null if an assignee has no account. */
-  @Nullable MessageRequest toRequest(SourceExtras.Accounts accounts) {
+  @Nullable MessageRequest toRequest(SourceAccounts accounts) {
     Map<UserId, Assignee> resolved = new LinkedHashMap<>();
     for (SourceAssignee assignee : assignees) {
       UserId user = accounts.userId(assignee.user());
