@@ -107,6 +107,10 @@ class RemindersIT {
     sql("UPDATE saved_messages SET remind_at = now() - seq * interval '1 ms' WHERE room_id = :room_id AND seq <> 2")
         .update();
 
+    // Other tests share the database, and can leave due reminders.
+    sql("UPDATE saved_messages SET remind_at = NULL WHERE room_id <> :room_id AND remind_at <= now()")
+        .update();
+
     List<Duration> delays = new ArrayList<>();
     try (MemoryDelivery delivery = new MemoryDelivery("reminders")) {
       delivery.open(api.deliveries);
