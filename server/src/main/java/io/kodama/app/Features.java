@@ -3,6 +3,7 @@ package io.kodama.app;
 import io.kodama.core.feature.CoreServices;
 import io.kodama.core.feature.Feature;
 import io.kodama.core.intake.GatedDrafts;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.feature.admin.AdminFeature;
 import io.kodama.feature.attachments.AttachmentsFeature;
 import io.kodama.feature.calls.CallsFeature;
@@ -67,6 +68,7 @@ public final class Features {
   public static final List<GatedFeature> GATES =
       List.of(
           ImportExportService.USER_MAPPING,
+          RoomPolicy.MEMBERS_MANAGE,
           ScheduledMessagesFeature.REPEAT,
           GatedDrafts.REQUESTS,
           GatedDrafts.NOTES);

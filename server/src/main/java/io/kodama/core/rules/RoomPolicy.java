@@ -22,6 +22,8 @@ import static io.kodama.core.rules.Rule.TEAM_PERMISSION;
 
 import io.kodama.model.Role;
 import io.kodama.model.RoomType;
+import io.kodama.platform.version.GatedFeature;
+import io.kodama.platform.version.Release;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,15 @@ import org.jspecify.annotations.Nullable;
  * number of users that a mention addresses, and a ban that races with a join.
  */
 public final class RoomPolicy {
+
+  /** No room has {@code members_manage} until every process turns it off for a private channel. */
+  public static final GatedFeature MEMBERS_MANAGE =
+      new GatedFeature(
+          "members_manage",
+          Release.V0_6_0,
+          "Letting members manage a room",
+          "It leaves the setting on when it makes a channel private. New rooms therefore have the setting off, even if the request asks for it.");
+
   private static final List<Rule> POSTING =
       List.of(ARCHIVED, BLOCKED_ROOM, ANNOUNCEMENT, BLOCKED_WORD, SLOW_MODE);
   private static final List<Rule> REPLYING =

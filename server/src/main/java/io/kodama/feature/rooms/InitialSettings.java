@@ -2,6 +2,7 @@ package io.kodama.feature.rooms;
 
 import io.kodama.core.rest.ApiException;
 import io.kodama.core.rest.RequestFields;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.feature.rooms.RoomRoutes.CreateRoomRequest;
 import io.kodama.model.EventPublishers;
 import io.kodama.model.RoomId;
@@ -59,7 +60,8 @@ record InitialSettings(
     if (slowModeS != null) {
       roomAdmin.setSlowMode(room, slowModeS);
     }
-    if (membersManage) {
+    // The web app asks for it in every new channel, which an upgrade must not prevent.
+    if (membersManage && roomAdmin.versions().allows(RoomPolicy.MEMBERS_MANAGE)) {
       roomAdmin.setMembersManage(room, true);
     }
     if (topic != null) {

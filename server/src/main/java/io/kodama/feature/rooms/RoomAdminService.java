@@ -16,6 +16,7 @@ import io.kodama.model.PostsFrom;
 import io.kodama.model.Role;
 import io.kodama.model.RoomId;
 import io.kodama.model.UserId;
+import io.kodama.platform.version.ClusterVersions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,10 @@ public record RoomAdminService(
   /** Replaces the application data with a valid value. Members are not notified. */
   public void setData(RoomId room, JsonNode data) {
     new RoomSettingsChange(store.database(), room).setData(ApplicationData.toStored(data));
+  }
+
+  ClusterVersions versions() {
+    return store.database().versions();
   }
 
   void makePrivate(RoomId room) {

@@ -17,6 +17,7 @@ import io.kodama.core.rest.ReadOnlyFields;
 import io.kodama.core.rest.RequestFields;
 import io.kodama.core.rest.Routes;
 import io.kodama.core.rules.RoomAction;
+import io.kodama.core.rules.RoomPolicy;
 import io.kodama.core.rules.SlowModeTracker;
 import io.kodama.core.store.RoomStore;
 import io.kodama.core.store.RoomStore.Membership;
@@ -106,6 +107,9 @@ public record RoomSettingsRoutes(
             || (membersManage != null && membersManage != room.membersManage())
             || (publishers != null && publishers != rooms.findPublishers(room));
     authorize(request.caller(), membership, body.archived(), configures, name, topic);
+    if (Boolean.TRUE.equals(membersManage)) {
+      roomAdmin.versions().require(RoomPolicy.MEMBERS_MANAGE);
+    }
     boolean makesPrivate = Boolean.TRUE.equals(body.makePrivate());
     // First, so that a new name or topic is never public.
     if (makesPrivate) {

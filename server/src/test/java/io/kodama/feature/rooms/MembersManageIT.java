@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kodama.app.api.ApiFixture;
 import io.kodama.app.api.ApiUser;
 import io.kodama.app.api.TestResponse;
+import io.kodama.platform.version.Release;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,6 +116,25 @@ class MembersManageIT {
     assertThat(add(ann, api.createUser()).status()).isEqualTo(403);
     owner.patch(room, ON);
     assertThat(manage(ann)).isEqualTo(ALLOWED);
+  }
+
+  @Test
+  void shouldKeepTheSettingOffDuringARollingUpgrade() {
+    api.database.versions().setOldest(Release.PREVIOUS);
+    try {
+      assertThat(owner.patch(room, Map.of("members_manage", true, "topic", "Tea")).text("detail"))
+          .contains("Letting members manage a room");
+      assertThat(owner.get(room).body()).doesNotContain("members_manage", "Tea");
+
+      TestResponse created =
+          owner.post(
+              "/rooms",
+              Map.of("room_type", "channel", "name", api.newUsername(), "members_manage", true));
+      assertThat(created.status()).isEqualTo(201);
+      assertThat(created.body()).doesNotContain("members_manage");
+    } finally {
+      api.database.versions().setOldest(Release.CURRENT);
+    }
   }
 
   @Test
