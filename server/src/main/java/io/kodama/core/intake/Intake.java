@@ -193,7 +193,7 @@ public final class Intake {
             message,
             submission.weight(),
             check,
-            validator.resolver(message, submission, newest, check),
+            validator.resolver(message, submission, newest, author.needsAssigneeCheck(), check),
             resolution ->
                 switch (resolution) {
                   // The worker would drop the message of a member who left during the check.

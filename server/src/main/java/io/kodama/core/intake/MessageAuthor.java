@@ -51,6 +51,14 @@ public interface MessageAuthor {
     return false;
   }
 
+  /**
+   * Returns false if the assignees of a request were checked when the message was scheduled. The
+   * part of one who has left since then returns to the requester once the message is stored.
+   */
+  default boolean needsAssigneeCheck() {
+    return true;
+  }
+
   /** Returns true if a room is read-only. Called only for rooms of which the author is a member. */
   boolean isArchived(RoomId room);
 

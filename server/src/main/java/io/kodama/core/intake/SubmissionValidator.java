@@ -101,9 +101,10 @@ final class SubmissionValidator {
       MessageKey message,
       MessageSubmission submission,
       long newestSeq,
+      boolean checksAssignees,
       @Nullable MessageCheck check) {
     if (check == null) {
-      return _ -> resolve(message, submission, newestSeq);
+      return _ -> resolve(message, submission, newestSeq, checksAssignees);
     }
     // A late check is not shortened instead: with check-failure=allow, its timeout would pass it.
     Instant latestStart = clock.instant().plus(check.timeout());
@@ -111,16 +112,17 @@ final class SubmissionValidator {
         clock.instant().isAfter(latestStart)
             ? CompletableFuture.completedStage(
                 new Unapproved(new SubmissionOutcome.CheckUnavailable()))
-            : resolveAndCheck(message, submission, newestSeq, check, cancellation);
+            : resolveAndCheck(message, submission, newestSeq, checksAssignees, check, cancellation);
   }
 
   private CompletionStage<Resolution> resolveAndCheck(
       MessageKey message,
       MessageSubmission submission,
       long newestSeq,
+      boolean checksAssignees,
       MessageCheck check,
       Cancellation cancellation) {
-    return resolve(message, submission, newestSeq)
+    return resolve(message, submission, newestSeq, checksAssignees)
         .thenCompose(
             resolution ->
                 resolution instanceof Proceed proceed
@@ -143,11 +145,11 @@ final class SubmissionValidator {
 
   /** Runs {@link #check} if it is needed, and reads the source of a forward. */
   private CompletionStage<Resolution> resolve(
-      MessageKey message, MessageSubmission submission, long newestSeq) {
+      MessageKey message, MessageSubmission submission, long newestSeq, boolean checksAssignees) {
     if (!needsCheck(submission, newestSeq)) {
       return resolveExtras(message, submission.options());
     }
-    return check(message, submission, newestSeq)
+    return check(message, submission, newestSeq, checksAssignees)
         .thenCompose(
             outcome ->
                 outcome.isPresent()
@@ -209,10 +211,11 @@ final class SubmissionValidator {
    * @param newestSeq the newest sequence number known to have reached the author
    */
   private CompletionStage<Optional<SubmissionOutcome>> check(
-      MessageKey message, MessageSubmission submission, long newestSeq) {
+      MessageKey message, MessageSubmission submission, long newestSeq, boolean checksAssignees) {
     Supplier<Optional<SubmissionOutcome>> query =
         () ->
-            Optional.ofNullable(findRejectionReason(message, submission, newestSeq))
+            Optional.ofNullable(
+                    findRejectionReason(message, submission, newestSeq, checksAssignees))
                 .map(reason -> rejectUnlessStored(message, new Rejected(reason)));
     return queryAsync(
             message.userId(), query, Optional.<SubmissionOutcome>of(new Busy(RETRY_AFTER)))
@@ -228,7 +231,7 @@ final class SubmissionValidator {
   }
 
   private @Nullable Reason findRejectionReason(
-      MessageKey message, MessageSubmission submission, long newestSeq) {
+      MessageKey message, MessageSubmission submission, long newestSeq, boolean checksAssignees) {
     try {
       Placement placement = submission.placement();
       if (!placement.isWithin(newestSeq)
@@ -248,7 +251,9 @@ final class SubmissionValidator {
         return Reason.NO_SUCH_FILE;
       }
       MessageRequest request = submission.options().preset().request();
-      if (request != null && !messages.areAssignable(message.roomId(), request.assigneeIds())) {
+      if (checksAssignees
+          && request != null
+          && !messages.areAssignable(message.roomId(), request.assigneeIds())) {
         return Reason.NOT_ASSIGNABLE;
       }
       return rules.mayMentionTooMany(submission.content())

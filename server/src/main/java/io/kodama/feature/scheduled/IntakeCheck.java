@@ -57,6 +57,15 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
     return submit(submission, new Author(stores.sendingRules(), sender, false));
   }
 
+  /** Throws unless the sender could send the message now, and the backend approves it. */
+  void requireSendable(MessageSubmission submission, UserId sender) {
+    Optional<ApiException> error = dryRun(submission, sender);
+    if (error.isPresent()) {
+      throw error.get();
+    }
+    requireApproval(submission, sender);
+  }
+
   /** Returns the error that sending the message now would cause, ignoring slow mode. */
   Optional<ApiException> dryRun(MessageSubmission submission, UserId sender) {
     return switch (submit(submission, new Author(stores.sendingRules(), sender, true))) {
@@ -169,6 +178,11 @@ record IntakeCheck(CoreStores stores, InstantSource clock, MessageTracer traces)
 
     @Override
     public boolean isDryRun() {
+      return dryRun;
+    }
+
+    @Override
+    public boolean needsAssigneeCheck() {
       return dryRun;
     }
 

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -59,11 +58,7 @@ public final class MessageScheduler {
    * @throws ApiException if the sender could not send it now, or has too many
    */
   public Entry add(UserId sender, MessageSubmission submission, Instant sendAt) {
-    Optional<ApiException> error = intake.dryRun(submission, sender);
-    if (error.isPresent()) {
-      throw error.get();
-    }
-    intake.requireApproval(submission, sender);
+    intake.requireSendable(submission, sender);
     MessageKey key =
         new MessageKey(Objects.requireNonNull(submission.roomId()), sender, submission.clientId());
     String body = ScheduledMessageJson.toBody(submission, intake.clock().instant());

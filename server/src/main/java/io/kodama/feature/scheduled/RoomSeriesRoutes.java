@@ -20,7 +20,6 @@ import io.kodama.model.UserId;
 import io.kodama.platform.db.Database;
 import io.kodama.platform.db.Slice;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,11 +75,7 @@ public record RoomSeriesRoutes(
     ScheduledMessage adopted = ScheduledMessageJson.adopted(series, admin, content);
     MessageSubmission submission =
         ScheduledMessageJson.toEditedSubmission(adopted, content, intake.stores().profiles());
-    Optional<ApiException> error = intake.dryRun(submission, admin);
-    if (error.isPresent()) {
-      throw error.get();
-    }
-    intake.requireApproval(submission, admin);
+    intake.requireSendable(submission, admin);
     return switch (store.takeOver(
         adopted, planner.replan(series, null), audit(SeriesAction.SERIES_TAKEN_OVER, series))) {
       case WriteResult.Written(ScheduledMessage taken) -> {

@@ -140,11 +140,10 @@ final class ScheduledMessageJson {
     return parse(message, bodyOf(message), profiles);
   }
 
-  /** Replaces the content and its blocks. The assignees of a series need not be members. */
+  /** Replaces the content and its blocks. Omits the request, whose assignees may have left. */
   static MessageSubmission toEditedSubmission(
       ScheduledMessage message, String content, ProfileStore profiles) {
-    ObjectNode body = view(message).put("content", content);
-    return parse(message, body.has(SeriesBody.REPEAT) ? body.without("request") : body, profiles);
+    return parse(message, view(message).put("content", content).without("request"), profiles);
   }
 
   private static MessageSubmission parse(

@@ -127,11 +127,7 @@ public record ScheduledMessageRoutes(
     Plan plan = plan(schedule);
     Instant sendAt = plan == null ? parseSendAt(schedule.sendAt()) : plan.next().getFirst();
     Object stored = plan == null ? body : SeriesBody.create(body, plan.repeat(), sendAt);
-    Optional<ApiException> error = intake.dryRun(submission, user);
-    if (error.isPresent()) {
-      throw error.get();
-    }
-    intake.requireApproval(submission, user);
+    intake.requireSendable(submission, user);
     String json = new String(ApiJson.write(stored), StandardCharsets.UTF_8);
     return switch (store.add(key, sendAt, json, submission.fileIds())) {
       case WriteResult.Written(ScheduledMessage added) -> {

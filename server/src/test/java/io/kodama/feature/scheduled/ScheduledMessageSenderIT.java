@@ -9,6 +9,7 @@ import io.kodama.model.DraftRejection;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,21 @@ class ScheduledMessageSenderIT {
   private void setRoom(String field, Object value) {
     assertThat(fixture.owner.patch("/rooms/" + fixture.room, Map.of(field, value)).status())
         .isEqualTo(200);
+  }
+
+  @Test
+  void shouldEditAndSendATaskWhoseAssigneeHasLeft() {
+    Map<String, ?> task = Map.of("kind", "task", "assignee_ids", List.of(fixture.owner.id()));
+    String path = fixture.schedule(Map.of("request", task));
+    fixture.api.updateUser(fixture.owner, "deactivated", true);
+
+    assertThat(fixture.ann.post("/scheduled", fixture.body(Map.of("request", task))).text("detail"))
+        .startsWith("request.assignee_ids ");
+    assertThat(fixture.ann.patch(path, Map.of("content", "edited")).status()).isEqualTo(200);
+    fixture.sendAll();
+
+    assertThat(fixture.ann.get("/requests").fieldValues("awaited", "content"))
+        .containsExactly("edited");
   }
 
   @Test
